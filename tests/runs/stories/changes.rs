@@ -129,3 +129,20 @@ fn a_stored_link_keeps_its_script_until_a_setting_changes() {
     assert_eq!(stored.trace.digest(), at("quorum?w=2").trace.digest());
     assert!(!set(&stored, "w", "1").link.acts.is_empty());
 }
+
+#[test]
+fn a_rule_that_the_chapter_had_off_is_named_when_it_is_switched_on() {
+    let own = open(at("sharding").storyboard().unwrap().chapters[0].link("sharding"));
+    let story = set(&own, "off", "wait-for-cart").printed_story();
+    let both = "the rule “wait-for-cart” switched off and the rule “hand-off” switched on";
+    assert!(story.contains(both), "{story}");
+}
+
+#[test]
+fn a_fault_gives_a_role_an_article_and_a_person_none() {
+    let cast = at("leader-follower").trace.cast.clone();
+    for (actor, start) in [(&cast[0], "Ana crashes"), (&cast[5], "The failover manager crashes")] {
+        let crashed = at(&format!("leader-follower?do=1ms.crash.{}&note=chapter.2", actor.code));
+        assert!(text(&crashed, "fault-added").starts_with(start), "{}", crashed.printed_story());
+    }
+}

@@ -3,7 +3,6 @@
 use super::open;
 use super::walk::set;
 use patternscope::lesson::storyboard::Part;
-use patternscope::lesson::telling::ToldPart;
 use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
 use patternscope::link::Link;
 use patternscope::session::{Action, Session, Undo};
@@ -32,21 +31,6 @@ fn steps(param: &Param, values: &Values) -> Vec<String> {
     near.map(|it| param.text(param.of(it))).collect()
 }
 
-/// Returns the words of a part's title and text, without its numbers, its nodes' letters, and the
-/// endings and conjunctions that depend on them.
-fn words(part: &ToldPart) -> Vec<String> {
-    const NUMBERS: &str = "one two three four five six seven eight nine second third fourth both \
-                           all and or ms";
-    let text = format!("{} {}", part.title, part.text).to_lowercase().replace("replies", "reply");
-    let is_number = |word: &&str| {
-        word.len() < 2
-            || word.contains(|it: char| it.is_ascii_digit())
-            || NUMBERS.split(' ').any(|number| number == *word)
-    };
-    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|word| !is_number(word));
-    words.map(|word| word.trim_end_matches('s').to_string()).collect()
-}
-
 /// Returns a session at each part of the chapter with this index.
 fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
     let (pattern, chapter) = (lesson.about().name, lesson.storyboard().unwrap().chapters[index]);
@@ -58,8 +42,7 @@ fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
 }
 
 /// Returns, for each step of a setting at each part, whether it keeps the part with its layout, and
-/// whether it also keeps its wording. A written branch counts as kept, because its words are meant
-/// to change with the outcome.
+/// whether a written branch tells it too.
 fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<(bool, bool)> {
     let (storyboard, mut all) = (lesson.storyboard().unwrap(), Vec::new());
     let layout = |session: &Session| {
@@ -77,11 +60,10 @@ fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<(bool, bool)> {
                 for text in steps(param, values) {
                     let next = set(start, param.name, &text);
                     assert_eq!(next.chapter().map(|it| it.0), Some(index), "{}", next.link);
-                    let (written, part) = (start.part().unwrap(), next.part().unwrap());
                     let is_kept = next.origin_of(next.page().number - 1) == Some(position)
                         && layout(&next) == layout(start);
-                    let is_written = lesson.story().is_some() && next.chapter().unwrap().1.fits;
-                    all.push((is_kept, is_kept && (is_written || words(part) == words(written))));
+                    let is_written = next.chapter().unwrap().1.fits;
+                    all.push((is_kept, is_kept && is_written));
                 }
             }
         }

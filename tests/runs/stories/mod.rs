@@ -15,6 +15,7 @@ mod placed;
 mod quorum;
 mod sharding;
 mod state_machine_replication;
+mod stored_places;
 mod two_phase_commit;
 mod vector_clock;
 mod version_vector;
@@ -57,7 +58,7 @@ fn walk(lesson: &dyn AnyLesson, oracle: Option<&Oracle>) -> Vec<String> {
         let trace = lesson.run(&link);
         let session = open(link.clone());
         let mut faults = false_sentences(&trace);
-        faults.extend(placed::faults(lesson, &session));
+        faults.extend(placed::faults(&session));
         if let Some(oracle) = oracle {
             faults.extend(walk::faults(oracle, &trace));
             faults.extend(walk::page_faults(oracle, &link));

@@ -2,14 +2,11 @@
 
 use super::oracle::Oracle;
 use super::{open, walk};
-use patternscope::lesson::AnyLesson;
 use patternscope::lesson::storyboard::Part;
 use patternscope::lesson::telling::ToldPart;
 use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::PropertyStatus;
-use patternscope::session::{Action, Session};
-use test_catalog::{catalog, has_quotas};
+use patternscope::session::Session;
+use test_catalog::catalog;
 
 /// Returns all that a reader can read of `part`.
 fn wording(part: &ToldPart) -> String {
@@ -43,13 +40,9 @@ pub fn oracle_faults(oracle: &Oracle, session: &Session) -> Vec<String> {
     for part in trace.beats.iter().filter(|part| !walk::is_quiz(session, part)) {
         all.extend(walk::question_faults(oracle, trace, part));
     }
-    // A static text may tell a turn at a later event, but only those that its own run has. A
-    // branch is written for its run, so it may tell any turn later.
-    let has_branches = catalog().get(trace.pattern).unwrap().story().is_some();
+    // A branch is written for its run, so it may tell a turn at a later event.
     let untold = |trace: &Trace| -> Vec<u32> {
-        let tells = |at: u32, event: u32| at == event || (has_branches && at > event);
-        let is_told =
-            |event: &u32| trace.beats.iter().any(|it| it.at.is_some_and(|at| tells(at, *event)));
+        let is_told = |event: &u32| trace.beats.iter().any(|part| part.at >= Some(*event));
         (oracle.turns)(trace).into_iter().filter(|event| !is_told(event)).collect()
     };
     if untold(trace).len() > untold(&own.trace).len() {
@@ -59,28 +52,20 @@ pub fn oracle_faults(oracle: &Oracle, session: &Session) -> Vec<String> {
 }
 
 /// Returns what is false or missing in the chapter that `session` shows, in any pattern.
-pub fn faults(lesson: &dyn AnyLesson, session: &Session) -> Vec<String> {
+pub fn faults(session: &Session) -> Vec<String> {
     if !session.is_changed() {
         return Vec::new();
     }
     let (trace, own) = (&session.trace, own_run(session));
     let (chapter, mut all) = (session.chapter().unwrap().1, Vec::new());
-    let has_ending = trace.beats.iter().any(|part| part.name == "ending");
-    if lesson.story().is_some() {
-        let is_missing = !chapter.fits && !has_hidden_change(session, &own);
-        all.extend(is_missing.then(|| "no branch fits".to_string()));
-    } else if !has_ending && outcome(trace) != outcome(&own.trace) {
-        all.push("the run ends differently, and the chapter does not say how".to_string());
-    }
+    let is_missing = !chapter.fits && !has_hidden_change(session, &own);
+    all.extend(is_missing.then(|| "no branch fits".to_string()));
     if !chapter.parts.is_sorted_by_key(|part| part.event) || chapter.parts[0].event > trace.opening
     {
         all.push("the parts are out of order".to_string());
     }
     for (part, written) in retold_parts(session) {
         all.extend(unknown_figures(session, part, written));
-        if lesson.story().is_none() {
-            all.extend(unused_swaps(lesson, trace, part));
-        }
     }
     all
 }
@@ -89,12 +74,6 @@ pub fn faults(lesson: &dyn AnyLesson, session: &Session) -> Vec<String> {
 fn has_hidden_change(session: &Session, own: &Session) -> bool {
     let mut hidden = session.chapter().unwrap().1.hidden_settings.iter();
     hidden.any(|name| session.link.param(name) != own.link.param(name))
-}
-
-fn outcome(trace: &Trace) -> (Vec<&str>, bool) {
-    let broken =
-        trace.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
-    (broken.map(|it| it.name).collect(), trace.has_failed_request())
 }
 
 /// Returns each node that `part` names and the run lacks, and each vector in its text that the
@@ -112,33 +91,12 @@ fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<St
     absent.chain(unknown).map(|it| format!("“{}” names {it}: {text}", written.id)).collect()
 }
 
-/// Returns each swap for `part` whose words no chapter has, as after rewording.
-fn unused_swaps(lesson: &dyn AnyLesson, trace: &Trace, part: &ToldPart) -> Vec<String> {
-    let parts = lesson.storyboard().unwrap().chapters.iter().flat_map(|chapter| chapter.parts);
-    let texts: String = parts.map(|part| wording(&part.into()) + &part.focus.join(" ")).collect();
-    let retold = (lesson.retellings().retell)(part.id, trace, part.event).unwrap();
-    let unused = retold.swaps.iter().filter(|(words, _)| !texts.contains(words));
-    unused.map(|(words, _)| format!("no text has “{words}”, which “{}” swaps", part.id)).collect()
-}
-
-/// Whether the pattern vouches for any part, at least in the part's own run.
-fn declares_retellings(lesson: &dyn AnyLesson) -> bool {
-    lesson.storyboard().unwrap().chapters.iter().any(|chapter| {
-        let trace = lesson.run(&chapter.link(lesson.about().name));
-        let retold = |part: &Part| (lesson.retellings().retell)(part.id, &trace, part.event);
-        chapter.parts.iter().any(|part| retold(part).is_some())
-    })
-}
-
 /// `loss=0` changes the link but not its run, so each part must be found again as it is.
 #[test]
 fn in_its_own_run_every_part_is_retold_word_for_word() {
     let mut faults = Vec::new();
     for lesson in catalog().iter() {
-        let (pattern, self_placed) = (lesson.about().name, lesson.retellings().self_placed);
-        if !has_quotas(pattern) && !declares_retellings(lesson) {
-            continue;
-        }
+        let pattern = lesson.about().name;
         for (number, chapter) in (1..).zip(lesson.storyboard().unwrap().chapters) {
             let open_as = |link: Link, origin: String| {
                 open(link.with_param("loss", Some("0")).with_origin(Some(origin)))
@@ -153,7 +111,7 @@ fn in_its_own_run_every_part_is_retold_word_for_word() {
                 let part = &session.chapter().unwrap().1.parts[position - 1];
                 let is_same = wording(part) == wording(&written.into())
                     && (part.cues, part.focus) == (written.cues, written.focus)
-                    && (part.event == event || self_placed.contains(&part.id));
+                    && part.event == event;
                 faults.extend((!is_same).then(|| format!("{pattern} {}: {part:?}", written.id)));
             }
         }
@@ -206,18 +164,6 @@ fn a_result_without_rows_is_not_said_to_include_new_prices() {
     };
     assert!(tells_prices("federated-query?replicas=1&seed=66"));
     assert!(!tells_prices("federated-query?replicas=1&seed=66&do=1.6s.crash.P1"));
-}
-
-#[test]
-fn no_static_text_follows_a_fault_of_the_reader() {
-    let story = open(Link::parse("lease"));
-    let written: Vec<u32> = story.stops().iter().map(|stop| stop.at).take(3).collect();
-    let story = story.update(&catalog(), Action::Go(written[2]));
-    let crashed = story.update(&catalog(), Action::AddAct("crash.B".into()));
-    let fault = crashed.trace.acts[0].event.unwrap();
-    let events: Vec<u32> = retold_parts(&crashed).iter().map(|(part, _)| part.event).collect();
-    assert_eq!(events, written);
-    assert!(crashed.stops().iter().any(|stop| stop.at == fault));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::faults::{cut, loss};
 use crate::lesson::text::in_sentence;
 use crate::live::duration;
 use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Ending, Message, Stretch, StretchKind, Trace};
+use crate::run::trace::{Actor, Ending, Message, Stretch, StretchKind, Trace};
 use crate::sim::fault::MessageName;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::Span;
@@ -38,7 +38,7 @@ pub fn added_faults(trace: &Trace, faults: &[AddedFault]) -> Option<(u32, String
 }
 
 fn after(wait: Span, sentence: &str) -> String {
-    let articles = [("The ", "the "), ("A ", "a ")];
+    let articles = [("The ", "the "), ("A ", "a "), ("All ", "all ")];
     let lowered = articles.iter().find_map(|(upper, lower)| {
         sentence.strip_prefix(upper).map(|rest| format!("{lower}{rest}"))
     });
@@ -73,9 +73,9 @@ fn tell(trace: &Trace, fault: &AddedFault) -> (u32, String) {
 
 /// Turns the names that are roles into nouns: "Database crashes" into "The database crashes".
 fn with_articles(trace: &Trace, mut text: String) -> String {
-    for name in trace.cast.iter().map(|actor| actor.name.as_str()) {
+    for name in trace.cast.iter().filter(|actor| is_role(actor)).map(|actor| actor.name.as_str()) {
         let namesakes = trace.cast.iter().filter(|actor| actor.name.starts_with(name));
-        if name.contains(' ') || namesakes.count() > 1 {
+        if namesakes.count() > 1 {
             continue;
         }
         let noun = name.to_ascii_lowercase();
@@ -87,6 +87,13 @@ fn with_articles(trace: &Trace, mut text: String) -> String {
         }
     }
     text
+}
+
+/// Whether the node is named after its kind, like "Failover manager" and unlike "Ana" or "Node A".
+fn is_role(actor: &Actor) -> bool {
+    let noun = actor.name.rsplit(' ').next().unwrap_or_default().to_ascii_lowercase();
+    let is_owned = actor.name.contains(['\'', '’']);
+    noun.len() > 2 && actor.kind.contains(&noun) && !is_owned
 }
 
 /// Returns the first stretch of this kind from `event` on.

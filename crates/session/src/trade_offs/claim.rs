@@ -170,8 +170,8 @@ impl Pair {
             let board = self.lesson.storyboard();
             let value = value_name(board, param, self.values[1].get(param.name));
             if param.name == "off" {
-                let rules = if value.contains(',') { "these rules are" } else { "this rule is" };
-                return format!("Nothing while {rules} off: **{}**.", value.replace(',', ", "));
+                let rules = if value.contains('~') { "these rules are" } else { "this rule is" };
+                return format!("Nothing while {rules} off: **{}**.", value.replace('~', ", "));
             }
             format!("Nothing while **{}** is set to {value}.", setting_label(board, param))
         });

@@ -2,6 +2,7 @@
 //! simulates the runs without those changes.
 
 use crate::first_difference;
+use crate::kit::words::listed;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{AnyLesson, Kind, Param, Value};
 use crate::link::Link;
@@ -61,7 +62,14 @@ impl Edits {
             params.applying(&values).filter(differs).collect()
         };
         let described = |all: &[&Param]| -> Vec<String> {
-            all.iter().map(|param| describe(storyboard, param, values.get(param.name))).collect()
+            let describe =
+                |param: &&Param| match (plain_values.get(param.name), values.get(param.name)) {
+                    (Value::Several(before), Value::Several(now)) if param.name == "off" => {
+                        describe_rules(param, before, now)
+                    }
+                    (_, value) => vec![describe(storyboard, param, value)],
+                };
+            all.iter().flat_map(describe).collect()
         };
         let from_drawer = differing(&plain);
         let mut shown = differing(&script);
@@ -160,11 +168,18 @@ fn describe(storyboard: &Storyboard, param: &Param, value: Value) -> String {
         Value::Span(span) => span.to_string(),
         _ => value_name(Some(storyboard), param, value),
     };
-    match (param.kind, value) {
-        (Kind::Several(_), Value::Several(rules)) if param.name == "off" => {
-            let noun = if rules.count_ones() == 1 { "rule" } else { "rules" };
-            format!("the {noun} “{}” switched off", name.replace(',', "”, “"))
-        }
-        _ => format!("“{}” set to {name}", setting_label(Some(storyboard), param)),
-    }
+    format!("“{}” set to {name}", setting_label(Some(storyboard), param))
+}
+
+/// Returns noun phrases for the rules that the reader has switched off, and for those that the
+/// chapter had off. `before` and `now` have a bit for each rule that is off.
+fn describe_rules(param: &Param, before: u64, now: u64) -> Vec<String> {
+    let Kind::Several(rules) = param.kind else { return Vec::new() };
+    let phrase = |(bits, state): (u64, &str)| {
+        let chosen = rules.iter().enumerate().filter(|(index, _)| bits >> index & 1 == 1);
+        let names: Vec<String> = chosen.map(|(_, (id, _))| format!("“{id}”")).collect();
+        let noun = if names.len() == 1 { "rule" } else { "rules" };
+        (bits != 0).then(|| format!("the {noun} {} switched {state}", listed(&names)))
+    };
+    [(now & !before, "off"), (before & !now, "on")].into_iter().filter_map(phrase).collect()
 }

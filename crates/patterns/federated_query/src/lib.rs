@@ -76,8 +76,7 @@ pub use settings::{
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::inspect::Lasting;
 use crate::lesson::narration::Narration;
-use crate::lesson::retelling::Retellings;
-use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Detail, Lesson,
     MessageRole, Metric, Milestone, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Tree,
@@ -125,12 +124,8 @@ impl Lesson for Federation {
         activities::experiments::TOPICS
     }
 
-    fn retellings() -> Retellings {
-        story::retellings::RETELLINGS
-    }
-
-    fn storyboard() -> Option<&'static Storyboard> {
-        Some(&story::chapters::STORYBOARD)
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
     }
 
     fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {

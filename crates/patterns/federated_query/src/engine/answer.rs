@@ -122,6 +122,11 @@ impl Answer {
         self.reads.iter().filter(move |read| mask >> read.sub_query & 1 == 1)
     }
 
+    /// Returns whether `read` contributed to any row.
+    pub(crate) fn uses(&self, read: &Read) -> bool {
+        self.origins.iter().any(|mask| mask >> read.sub_query & 1 == 1)
+    }
+
     /// Returns the query's latency at the engine.
     pub fn latency(&self) -> Span {
         self.finished_at.since(self.started_at)

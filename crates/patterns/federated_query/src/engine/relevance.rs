@@ -2,6 +2,7 @@
 //! which price feed the story follows, which stock symbol each feed displays, and whether the
 //! manager can sell a holding.
 
+use super::answer::{Answer, Read};
 use super::prices::cents;
 use super::queries::Question;
 use super::relation::{Name, Row, Tables, Value};
@@ -18,6 +19,13 @@ impl Federation {
     /// Returns whether the result lists holdings with prices, so that the manager can sell one.
     pub(crate) fn is_sellable(&self) -> bool {
         matches!(self.question, Question::Portfolio { .. })
+    }
+
+    /// Returns whether other prices in `read` could change `answer`. If prices select the rows,
+    /// that includes a feed which contributed none.
+    pub(crate) fn depends_on(&self, answer: &Answer, read: &Read) -> bool {
+        answer.uses(read)
+            || matches!(self.question, Question::Movers { .. } | Question::OverLimit { .. })
     }
 
     /// Returns the client whose holdings are queried.
@@ -68,7 +76,7 @@ impl Federation {
     }
 
     /// Returns a client's symbols and share counts in one portfolio database.
-    fn holdings(&self, source: u8, client: i64) -> impl Iterator<Item = (&Name, i64)> {
+    pub(crate) fn holdings(&self, source: u8, client: i64) -> impl Iterator<Item = (&Name, i64)> {
         let table = self.data.sources[source as usize].table("positions");
         let rows = table.into_iter().flat_map(|table| table.rows());
         rows.filter_map(move |row: &Row| match (&row[0], &row[1], &row[2]) {

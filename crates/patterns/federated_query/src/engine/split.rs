@@ -144,6 +144,11 @@ impl SplitQuery {
         SplitQuery { plan, parts, queried, pruned, lineage: None, formats: Formats::Same }
     }
 
+    /// Returns whether any part waits for the keys that another one returns.
+    pub(crate) fn has_bind_join(&self) -> bool {
+        self.parts.iter().any(|part| !part.depends_on.is_empty())
+    }
+
     /// Returns the request for the part at index `at`.
     ///
     /// A bind join fetches only the rows that match a list of keys. The keys are computed from

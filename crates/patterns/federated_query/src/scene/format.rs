@@ -5,7 +5,7 @@ use crate::kit::words::{dollars, pluralize};
 use crate::sim::Span;
 
 /// Formats cents with two decimals, so that prices line up: `$180.00`.
-pub(super) fn price(cents: i64) -> String {
+pub(crate) fn price(cents: i64) -> String {
     format!("{}.{:02}", dollars(cents / 100), cents.unsigned_abs() % 100)
 }
 

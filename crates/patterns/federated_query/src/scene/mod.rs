@@ -11,7 +11,7 @@
 mod adapters;
 mod close_up;
 mod engine;
-mod format;
+pub(crate) mod format;
 mod latency_bars;
 mod layout;
 mod manager;

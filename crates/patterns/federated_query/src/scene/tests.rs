@@ -8,13 +8,16 @@ use crate::engine::message::Note;
 use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::sim::NodeId;
-use crate::story::chapters::STORYBOARD;
+use crate::story::chapters::STORY;
 use testing::{notes, run};
 use view::stage;
 
 fn part_scene(id: &str, room: Room) -> Scene {
-    let mut parts =
-        STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
+    let mut parts = STORY
+        .storyboard()
+        .chapters
+        .iter()
+        .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
     let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
     stage::scene(&run::<Federation>(chapter.query), part.event, room, &direction).expect("a scene")
@@ -94,10 +97,10 @@ fn every_part_shows_the_figures_that_its_text_states() {
 
 #[test]
 fn every_moment_of_every_chapter_is_laid_out_with_all_nodes() {
-    for chapter in STORYBOARD.chapters {
+    for chapter in STORY.storyboard().chapters {
         let trace = run::<Federation>(chapter.query);
         for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
-            let direction = STORYBOARD.direction(chapter, event, "");
+            let direction = STORY.storyboard().direction(chapter, event, "");
             let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
             assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}, {room:?}", chapter.title);
             assert!((0..).take(trace.cast.len()).all(|id| scene.node(NodeId(id)).is_some()));
@@ -119,7 +122,7 @@ fn the_overview_shows_the_plan_the_rows_and_the_times_together() {
 
 #[test]
 fn each_chapter_begins_where_its_link_opens() {
-    for chapter in STORYBOARD.chapters {
+    for chapter in STORY.storyboard().chapters {
         assert_eq!(chapter.parts[0].event, run::<Federation>(chapter.query).opening);
     }
 }
@@ -145,7 +148,7 @@ fn the_part_after_each_question_shows_its_answer() {
         ("A full result with the old price", "screen", "$181.79 5.2 s old Total"),
         ("A result marked as partial", "screen", "Partial total"),
     ];
-    let pairs = STORYBOARD.chapters.iter().flat_map(|chapter| chapter.parts.windows(2));
+    let pairs = STORY.storyboard().chapters.iter().flat_map(|chapter| chapter.parts.windows(2));
     let quizzes: Vec<_> = pairs.filter_map(|two| Some((two[0].quiz?, two[1].id))).collect();
     assert_eq!(quizzes.len(), expected.len());
     for ((quiz, next), (answer, key, claim)) in quizzes.into_iter().zip(expected) {
@@ -186,7 +189,7 @@ fn the_verdict_describes_the_last_result() {
 
 #[test]
 fn the_runs_at_the_end_give_a_complete_and_a_wrong_result() {
-    let runs = STORYBOARD.chapters[2].parts.last().expect("a part").runs;
+    let runs = STORY.storyboard().chapters[2].parts.last().expect("a part").runs;
     let color = |query| scene_at_last(query, "receives-result").verdict.expect("a verdict").1;
     assert_eq!([color(runs[0].1), color(runs[1].1)], [Color::Answer, Color::Bad]);
     let is_missing = |(.., note): &(_, _, Note)| matches!(note, Note::Missing { .. });

@@ -1,135 +1,296 @@
 //! Chapter 2: a federated query reads the sources directly.
 
-use super::chapters::{ENGINE, FEED_B, SCREEN};
-use crate::lesson::storyboard::{Chapter, Part, Quiz};
-use crate::scene::cue::{CLOSE_UP, FEED, JOIN, LATENCY, PRICE, RESULT, ROWS};
+use super::chapters::ENGINE;
+use super::durations::{age, bound, seconds};
+use super::facts::feed::{Feed, Price};
+use super::facts::query::{Order, Origin, Query, sent_by};
+use super::facts::{first_note, is_central};
+use super::{Run, first_query, market};
+use crate::Federation;
+use crate::draw::Color;
+use crate::engine::answer::Consistency;
+use crate::engine::message::Note;
+use crate::kit::words::{listed, pluralize, spelled};
+use crate::lesson::Switch;
+use crate::lesson::telling::{Plot, Question, Telling, ToldPart, label};
+use crate::scene::cue::{CLOSE_UP, JOIN, LATENCY, RESULT, ROWS};
+use crate::scene::format::price as dollars;
+use crate::sim::Span;
+use crate::text::{rounded_rest, short_duration};
 
-pub(super) const PATTERN: Chapter = Chapter {
-    title: "The pattern",
-    query: "",
-    cues: &[CLOSE_UP],
-    hidden_settings: &[],
-    hides_mechanism: false,
-    parts: &[
-        Part::new(
-            "data-stays",
-            9,
-            "Leave the data where it is",
-            "Now there is no central copy. For each query, a [[query engine]] scans (reads) the \
-             sources and joins (combines) their rows. This is called a federated query.",
-        )
-        .with_focus(ENGINE)
-        .with_detail(
+pub(super) const PATTERN: Plot<Federation> = Plot::new("The pattern", "", tell).cues(&[CLOSE_UP]);
+
+const USUAL_WAIT: Question = Question {
+    text: "The four sub-queries take 34, 34, 30 and 32\u{a0}ms. How long does the engine wait in \
+           all?",
+    options: &["34\u{a0}ms", "68\u{a0}ms", "130\u{a0}ms"],
+};
+const ANY_WAIT: Question = Question {
+    text: "How long does the engine wait for its sub-queries in all?",
+    options: &["As long as the slowest one takes", "As long as all their times added up"],
+};
+const PRIMARYS_PRICE: &str = "A result with the primary's price";
+const OLD_PRICE: &str = "A full result with the old price";
+const NEXT_RESULT: Question = Question {
+    text: "The manager sends the same query again. What does she get?",
+    options: &[PRIMARYS_PRICE, "A result without Feed B", OLD_PRICE],
+};
+
+fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    if !run.settings.is_sellable() {
+        return None;
+    }
+    let first = if is_central(run) { from_copy(run, story) } else { from_sources(run, story) };
+    first_query::over_bound(run, story, &first?);
+    let feed = Feed::find(run)?;
+    market::fall(run, story, "falls-behind", &feed)?;
+    let query = Query::find(run, 2)?;
+    let price = feed.price_in(run, &query)?;
+    let mut part = market::next_result(run, "stale-result", &feed, &query, &price)?;
+    ask_for_price(part.lasting(), &feed, &query, &price);
+    cost_of_sale(run, &mut part, &price);
+    story.parts.push(part);
+    Some(())
+}
+
+/// Tells the first query if it reads a central copy.
+fn from_copy<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Query<'r>> {
+    let part = story.part("data-stays", run.trace.opening, "Back to a central copy").focus(ENGINE);
+    part.say(
+        "With “Central copy” on, the query is not federated. A [[central database]] copies all \
+         sources every 10 seconds, and answers from that copy.",
+    );
+    part.say(first_query::slow_copy(run));
+    let query = Query::find(run, 1).filter(|it| it.is_sound(run) && it.sub_queries.is_empty())?;
+    let wait = short_duration(query.wait(run));
+    let age = age(run, query.answer.age());
+    sum(story, &query)?.cues(&[RESULT]).say(format!(
+        "No source was asked, so the [[manager]] waited {wait}. But the copy is already {age} old."
+    ));
+    Some(query)
+}
+
+/// Tells the first query if it is federated.
+fn from_sources<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Query<'r>> {
+    data_stays(run, story);
+    let query = Query::find(run, 1).filter(|it| it.wait(run) < run.settings.manager_timeout())?;
+    split(run, story, &query);
+    if !query.is_sound(run) {
+        return None;
+    }
+    let filtered = pushdown(run, story, &query)?;
+    rows_return(run, story, &query, filtered);
+    last_rows(run, story, &query);
+    first_query::second_attempt(run, story, &query);
+    join(run, story, &query)?;
+    Some(query)
+}
+
+fn data_stays(run: &Run, story: &mut Telling) {
+    let part = story.part("data-stays", run.trace.opening, "Leave the data where it is");
+    part.focus(ENGINE).say(
+        "Now there is no central copy. For each query, a [[query engine]] scans (reads) the \
+         sources and joins (combines) their rows. This is called a federated query.",
+    );
+    if let Some(bound) = bound(run) {
+        part.say(format!("Your [[freshness bound]] asks for data at most {bound} old."));
+    }
+    if run.settings.replicas == 2 {
+        part.detail(format!(
             "Each source runs on two machines. The primary has the live data. The replica has a \
-             copy, which the primary updates every 2 seconds.",
+             copy, which the primary updates every {}.",
+            seconds(run.settings.tick)
+        ));
+    }
+}
+
+fn split(run: &Run, story: &mut Telling, query: &Query) {
+    let it = run.settings;
+    let title = label(format!("One query becomes {}", spelled(it.split.parts.len())));
+    let part = story.part("four-sub-queries", query.planned, title).focus(ENGINE);
+    let count = it.split.queried.len();
+    let all = if count > 2 && count == usize::from(it.sources) { "all " } else { "" };
+    match Order::of(run) {
+        Order::AtOnce => part.say(format!(
+            "The engine sends a [[sub-query]] to {all}{} sources at once.",
+            spelled(count)
+        )),
+        Order::OneByOne => {
+            part.say("With “One by one”, the engine sends a [[sub-query]] to one source at a time.")
+        }
+        Order::InRounds => part.say(
+            "The engine sends a [[sub-query]] for the holdings, then asks for only their prices.",
         ),
-        Part::new(
-            "four-sub-queries",
-            10,
-            "One query becomes four",
-            "The engine sends a [[sub-query]] to all four sources at once. Each source has a \
-             primary with the live data, and a replica that copies it. Replicas answer, so the \
-             primaries have less work.",
-        )
-        .with_focus(ENGINE)
-        .with_detail(
+    };
+    if it.replicas > 1 {
+        let replicas =
+            if it.replicas == 2 { "a replica that copies" } else { "replicas that copy" };
+        part.say(format!("Each source has a primary with the live data, and {replicas} it."));
+        part.say(if query.sub_queries.iter().all(|it| it.retry.is_none()) {
+            "Replicas answer, so the primaries have less work."
+        } else {
+            "The engine tries the replicas first."
+        });
+    }
+    if !it.known.is_stale() {
+        part.detail(
             "The engine's catalog lists which source holds which rows. A source that cannot have \
              any of the rows is skipped. Sending requests to many nodes and combining their \
              replies is also called scatter-gather.",
-        ),
-        Part::new(
-            "pushdown",
-            18,
-            "The sources do the filtering",
-            "[[Portfolio DB]] has 200 rows, with the holdings of all clients. It sends only the 7 \
-             rows of client 1. Running a filter at the source is called predicate pushdown.",
-        )
-        .with_cues(&[ROWS])
-        .lasting()
-        .with_focus(&["replica-0-1"])
-        .with_detail(
-            "A source can also add up rows, or send only its top 5, instead of sending them all. \
-             For an average, each source sends a sum and a count, because an average of averages \
-             would be wrong.",
-        ),
-        Part::new(
-            "rows-return",
-            20,
-            "The rows come back",
-            "[[Feed B]] and [[Analytics]] have answered. The join needs the rows of all four \
-             sources, so it still waits for [[Portfolio DB]] and [[Feed A]].",
-        )
-        .with_focus(ENGINE)
-        .with_quiz(Quiz {
-            question: "The four sub-queries take 34, 34, 30 and 32\u{a0}ms. How long does the \
-                       engine wait in all?",
-            options: &["34\u{a0}ms", "68\u{a0}ms", "130\u{a0}ms"],
-            answer: 0,
-            reason: "They run at the same time, and the join needs all of them, so the slowest one \
-                     sets the time.",
-        }),
-        Part::new(
-            "slowest",
-            22,
-            "The last rows arrive",
-            "The sub-queries ran in parallel and took [[34\u{a0}ms]]. One by one, they would take \
-             130\u{a0}ms. A federated query is as slow as its slowest source.",
-        )
-        .with_focus(ENGINE)
-        .with_cues(&[LATENCY]),
-        Part::new(
-            "join-and-sum",
-            23,
-            "Join and sum",
-            "The join matches each holding with its price, and the sum is $156,551.05. The \
-             [[manager]] waited 57\u{a0}ms: [[34\u{a0}ms]] for the sources, and 23\u{a0}ms for the \
-             trip to the engine and back.",
-        )
-        .with_focus(&["engine", "screen"])
-        .with_cues(&[JOIN, RESULT])
-        .lasting()
-        .with_detail(
+        );
+    }
+}
+
+/// Tells which holdings the first portfolio database sends, and returns the part's event.
+fn pushdown(run: &Run, story: &mut Telling, query: &Query) -> Option<u32> {
+    let it = run.settings;
+    let Federation { rows, client, .. } = it;
+    let read = query.read(0)?;
+    let first_reply = query.sub_queries.iter().map(|it| it.ended).min()?;
+    let event = sent_by(run, query.sub_query(0)?.ended)?.max(first_reply - 1);
+    let is_file = it.reads_file(read.sub_query.into());
+    let part = story.part("pushdown", event, "The engine does the filtering").lasting();
+    part.focus(if it.replica_of(read.from) == 0 { &["primary-0"] } else { &["replica-0-1"] });
+    let whose = if it.portfolios().len() == 1 { "all" } else { "its" };
+    let name = it.source_name(0);
+    part.say(format!("[[{name}]] has {rows} rows, with the holdings of {whose} clients."));
+    if is_file || it.pushdown == Switch::Off {
+        let cause = if is_file { "A CSV file cannot filter" } else { "“Pushdown” is off" };
+        part.say(format!(
+            "{cause}, so it sends {} rows, and the engine picks out those of client {client}.",
+            read.rows
+        ));
+        return Some(event);
+    }
+    part.title = "The sources do the filtering";
+    part.cues(&[ROWS]).say(format!(
+        "It sends only the {} of client {client}. Running a filter at the source is called \
+         predicate pushdown.",
+        pluralize(read.rows, "row")
+    ));
+    part.detail(
+        "A source can also add up rows, or send only its top 5, instead of sending them all. For \
+         an average, each source sends a sum and a count, because an average of averages would be \
+         wrong.",
+    );
+    Some(event)
+}
+
+/// Tells the first moment from event `from` on at which two sources have answered, but not all.
+fn rows_return(run: &Run, story: &mut Telling, query: &Query, from: u32) {
+    let sources = &run.settings.split.queried;
+    for event in from..query.answered {
+        let mut answered = Vec::new();
+        let mut awaited = Vec::new();
+        for source in sources.iter().filter(|it| query.sub_query(**it).is_some()) {
+            let is_open =
+                query.sub_queries.iter().any(|it| it.source == *source && it.ended > event);
+            let list = if is_open { &mut awaited } else { &mut answered };
+            list.push(format!("[[{}]]", run.settings.source_name(*source)));
+        }
+        if answered.len() >= 2 {
+            story.part("rows-return", event, "The rows come back").focus(ENGINE).say(format!(
+                "{} have answered. The join needs the rows of all {} sources, so it still waits \
+                 for {}.",
+                listed(&answered),
+                spelled(answered.len() + awaited.len()),
+                listed(&awaited)
+            ));
+            return;
+        }
+    }
+}
+
+fn last_rows(run: &Run, story: &mut Telling, query: &Query) {
+    let times = query.sub_queries.iter().map(|it| run.span(it.sent, it.ended).0);
+    let wait = short_duration(run.span(query.planned, query.answered));
+    let part = story.part("slowest", query.answered, "The last rows arrive");
+    part.focus(ENGINE).cues(&[LATENCY]).word(wait.clone(), Color::Answer);
+    match Order::of(run) {
+        Order::AtOnce => {
+            let is_usual = times.clone().map(|us| (us + 500) / 1_000).eq([34, 34, 30, 32]);
+            let question = if is_usual { USUAL_WAIT } else { ANY_WAIT };
+            let reason = "They run at the same time, and the join needs all of them, so the \
+                          slowest one sets the time.";
+            part.answers(question, question.options[0], reason).say(format!(
+                "The sub-queries ran in parallel and took [[{wait}]]. One by one, they would take \
+                 {}. A federated query is as slow as its slowest source.",
+                short_duration(Span(times.sum()))
+            ))
+        }
+        Order::OneByOne => {
+            let reason = "Each one starts only when the one before it has ended.";
+            part.answers(ANY_WAIT, ANY_WAIT.options[1], reason).say(format!(
+                "The sub-queries ran one by one, so their times add up to [[{wait}]]. The slowest \
+                 of them took only {}.",
+                short_duration(Span(times.max().unwrap_or(0)))
+            ))
+        }
+        Order::InRounds => part.say(format!(
+            "The sub-queries took [[{wait}]], because those for prices had to wait for the \
+             holdings. This is called a bind join."
+        )),
+    };
+}
+
+/// Begins the part about the first result.
+fn sum<'s>(story: &'s mut Telling, query: &Query) -> Option<&'s mut ToldPart> {
+    let total = dollars(query.answer.total?);
+    let part = story.part("join-and-sum", query.received, "Join and sum");
+    part.say(format!("The join matches each holding with its price, and the sum is {total}."));
+    Some(part.focus(&["engine", "screen"]).lasting())
+}
+
+fn join(run: &Run, story: &mut Telling, query: &Query) -> Option<()> {
+    let at_sources = run.span(query.planned, query.answered);
+    let wait = short_duration(query.wait(run));
+    let trip = short_duration(rounded_rest(query.wait(run), at_sources));
+    let at_sources = short_duration(at_sources);
+    let part = sum(story, query)?.cues(&[JOIN, RESULT]).say(format!(
+        "The [[manager]] waited {wait}: [[{at_sources}]] for the sources, and {trip} for the trip \
+         to the engine and back."
+    ));
+    part.word(at_sources, Color::Answer);
+    if query.answer.consistency != Consistency::Consistent {
+        part.button("Read all prices as of one moment", "moment=common").detail(
             "Each row says how old its price was when the engine read it. The prices come from \
              different moments, so the holdings may never have been worth exactly this total. If \
              the sources keep past versions, the engine can ask them all for the same past \
              moment. That result is consistent, but a little older.",
-        )
-        .with_runs(&[("Read all prices as of one moment", "moment=common")]),
-        Part::new(
-            "falls-behind",
-            32,
-            "A replica falls behind",
-            "The connection between Feed B's primary and its [[replica]] is cut, so the replica \
-             gets no more updates. SAGE falls to [[$166.24]], but the replica still says \
-             [[$181.79]].",
-        )
-        .with_focus(FEED_B)
-        .with_cues(&[FEED, PRICE])
-        .with_quiz(Quiz {
-            question: "The manager sends the same query again. What does she get?",
-            options: &[
-                "A result with the primary's price",
-                "A result without Feed B",
-                "A full result with the old price",
-            ],
-            answer: 2,
-            reason: "The replica is up and answers quickly, so the engine has no reason to ask the \
-                     primary.",
-        }),
-        Part::new(
-            "stale-result",
-            58,
-            "The next result",
-            "The result shows SAGE at [[$181.79]], although it trades at [[$165.36]]. The only \
-             hint for the [[manager]] is the age beside the price, 5.2 seconds. A stale replica \
-             gives a stale result.",
-        )
-        .with_focus(SCREEN)
-        .with_cues(&[FEED, PRICE, RESULT])
-        .lasting()
-        .with_detail(
-            "If the manager now sells her 135 shares, she gets $2,218.05 less than her screen \
-             shows. The next chapter keeps such a replica out of the result.",
+        );
+    }
+    Some(())
+}
+
+fn ask_for_price(part: &mut ToldPart, feed: &Feed, query: &Query, price: &Price) {
+    let sub_query = query.sub_query(feed.source);
+    let (option, reason) = match price.origin {
+        Origin::Copy if price.is_stale => (OLD_PRICE, "No new copy has been made since the fall."),
+        Origin::Replica if sub_query.is_some_and(|it| it.retry.is_none()) => (
+            OLD_PRICE,
+            "The replica is up and answers quickly, so the engine has no reason to ask the \
+             primary.",
         ),
-    ],
-};
+        Origin::Primary if sub_query.is_some_and(|it| it.rejected_age.is_some()) => {
+            (PRIMARYS_PRICE, "A replica rejects a sub-query if its data is older than the bound.")
+        }
+        _ => return,
+    };
+    if NEXT_RESULT.options[1].ends_with(&feed.name) {
+        part.answers(NEXT_RESULT, option, reason);
+    }
+}
+
+fn cost_of_sale(run: &Run, part: &mut ToldPart, price: &Price) {
+    let sale = first_note(run, part.event, &|note| matches!(note, Note::Sold { .. }));
+    let Some((_, &Note::Sold { shares, expected, paid, .. })) = sale else { return };
+    if price.is_stale && expected == price.shown && paid < expected {
+        part.detail(format!(
+            "If the manager now sells her {shares} shares, she gets {} less than her screen shows.",
+            dollars((expected - paid) * shares)
+        ));
+        if price.origin == Origin::Replica {
+            part.detail("The next chapter keeps such a replica out of the result.");
+        }
+    }
+}

@@ -1,4 +1,4 @@
-//! The storyboard: its chapters, the suggested experiments, the settings shown above the scene, and
+//! Declares the story: its chapters, the suggested experiments, the settings above the scene, and
 //! the color of each word that a text marks as `[[word]]`.
 //!
 //! No chapter starts at time 0. The page skips ahead to the first query or the first central copy.
@@ -6,38 +6,42 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::outcomes::outcomes;
+use crate::Federation;
 use crate::draw::Color;
-use crate::lesson::storyboard::{Storyboard, Word};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::Story;
+use crate::scene::cue::{CLOSE_UP, FEED, RESULT};
 
-pub(crate) static STORYBOARD: Storyboard = Storyboard {
-    chapters: &[PROBLEM, PATTERN, LIMIT],
-    settings: &[
+pub(crate) static STORY: Story<Federation> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(&[
         ("centralised", "Central copy"),
         ("execution", "Sub-queries"),
         ("freshness", "Freshness bound"),
-    ],
-    value_names: &[("parallel", "In parallel"), ("sequential", "One by one")],
-    words: &[
-        Word::node("manager", Color::Id(3), "M"),
-        Word::node("central database", Color::Ink, "E"),
-        Word::node("query engine", Color::Ink, "E"),
-        Word::node("Portfolio DB", Color::Id(0), "P1"),
-        Word::node("Feed A", Color::Id(2), "FA1"),
-        Word::node("Feed B", Color::Id(1), "FB1"),
-        Word::node("Analytics", Color::Id(4), "R1"),
-        Word::node("replica", Color::Bad, "FB2"),
-        Word::new("sub-query", Color::Request),
-        Word::new("freshness bound", Color::Warn),
-        Word::new("$180.00", Color::Bad),
-        Word::new("$181.79", Color::Bad),
-        Word::new("$166.24", Color::Id(1)),
-        Word::new("$165.36", Color::Id(1)),
-        Word::new("34\u{a0}ms", Color::Answer),
-        Word::new("missing", Color::Bad),
-    ],
-    suggested: &["fail-over", "changed-unit", "say-missing"],
-};
+    ])
+    .value_names(&[("parallel", "In parallel"), ("sequential", "One by one")])
+    .words(WORDS)
+    .suggested(&["fail-over", "changed-unit", "say-missing"])
+    .layout_cues(&[CLOSE_UP, FEED, RESULT]);
+
+const WORDS: &[Word] = &[
+    Word::node("manager", Color::Id(3), "M"),
+    Word::node("central database", Color::Ink, "E"),
+    Word::node("query engine", Color::Ink, "E"),
+    Word::node("Portfolio DB", Color::Id(0), "P1"),
+    Word::node("Feed A", Color::Id(2), "FA1"),
+    Word::node("Feed B", Color::Id(1), "FB1"),
+    Word::node("Analytics", Color::Id(4), "R1"),
+    Word::node("replica", Color::Bad, "FB2"),
+    Word::new("sub-query", Color::Request),
+    Word::new("freshness bound", Color::Warn),
+    Word::new("$180.00", Color::Bad),
+    Word::new("$181.79", Color::Bad),
+    Word::new("$166.24", Color::Id(1)),
+    Word::new("$165.36", Color::Id(1)),
+    Word::new("34\u{a0}ms", Color::Answer),
+    Word::new("missing", Color::Bad),
+];
 
 pub(super) const SCREEN: &[&str] = &["screen"];
 pub(super) const ENGINE: &[&str] = &["engine"];
-pub(super) const FEED_B: &[&str] = &["primary-2", "replica-2-1"];

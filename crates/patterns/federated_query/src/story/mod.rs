@@ -1,9 +1,16 @@
-//! The story: its script and its chapters.
+//! The story. Each chapter is a function of its run: `facts/` finds what happened, and the
+//! chapter's file has the words for it. `market.rs` and `first_query.rs` have the shared parts.
 
 pub(crate) mod adaptive;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;
 pub(crate) mod chapters;
-pub(crate) mod retellings;
+mod durations;
+mod facts;
+mod first_query;
+mod market;
+mod outcomes;
 pub(crate) mod script;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::Federation>;

@@ -8,7 +8,7 @@ use crate::sim::{Fault, Intervention, NodeId, Time};
 use crate::{Federation, Workload};
 
 /// The price change in percent that happens while the replica is cut off.
-const FALL: i32 = -8;
+pub(super) const FALL: i32 = -8;
 
 /// Returns the default script. Its times are in tenths of `tick`, the interval between price
 /// updates.

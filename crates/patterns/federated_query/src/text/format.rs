@@ -31,6 +31,12 @@ pub fn short_duration(span: Span) -> String {
     }
 }
 
+/// Returns `whole` minus `part`, such that the two parts still add up in whole milliseconds.
+pub(crate) fn rounded_rest(whole: Span, part: Span) -> Span {
+    let ms = |span: Span| (span.0 + 500) / 1_000;
+    Span::ms(ms(whole).saturating_sub(ms(part)))
+}
+
 /// Formats a size: `950 bytes`, `12.3 kB`.
 pub fn bytes(count: u64) -> String {
     match count {

@@ -49,6 +49,7 @@ fn price_headline<'s>(
         _ if !chart.has_missed_jump => "The prices are close together again",
         Some((.., Note::Sold { .. })) => "She sold at the live price, not at the one on her screen",
         _ if is_behind && ctx.is_central() => "Her next result still comes from the stale copy",
+        _ if is_behind && ctx.lesson.cache.is_some() => "Her next result still has the old price",
         _ if is_behind => "A stale replica gives a stale result",
         _ if ctx.is_central() => "The price has fallen, but the copy has not changed",
         _ => "The price has fallen, but the replica gets no updates",

@@ -15,10 +15,16 @@ use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, cue, messages};
 use crate::draw::{CapsuleContent, Color, Point, Scene};
 use crate::engine::cast::{ENGINE, MANAGER};
+use crate::engine::formats::Formats;
 use crate::engine::message::{Message, Why};
-use crate::story::retellings::USUAL_AGE_MAX;
+use crate::sim::Span;
 use crate::text;
 use seats::Seats;
+
+/// The most rows that the picture of a table has cells for.
+const TABLE_ROWS_MAX: u32 = 400;
+/// The room that a freshness bound must leave above the age of a healthy replica's data.
+const AGE_MARGIN: Span = Span::ms(100);
 
 /// The drawing context of the close-up.
 struct CloseUp<'c, 's> {
@@ -29,9 +35,13 @@ struct CloseUp<'c, 's> {
 
 /// Returns whether the story asks for the close-up, and the canvas has room for it.
 pub(super) fn is_wanted(ctx: &SceneContext<'_>) -> bool {
+    let it = ctx.lesson;
     // Under a lower bound every replica may reject its sub-query, and there is room for only one.
-    let is_strict = ctx.lesson.freshness.is_some_and(|bound| bound < USUAL_AGE_MAX);
-    ctx.shot.has_cue(cue::CLOSE_UP) && !ctx.layout.is_narrow() && !is_strict
+    let usual_age = Span(it.tick.0 + it.lag.0 + AGE_MARGIN.0);
+    let is_strict = !ctx.is_central() && it.freshness.is_some_and(|bound| bound < usual_age);
+    let has_room = it.sources == 4 && it.replicas <= 2 && it.rows <= TABLE_ROWS_MAX;
+    let is_usual = has_room && it.is_sellable() && it.formats() == Formats::Same && !is_strict;
+    ctx.shot.has_cue(cue::CLOSE_UP) && !ctx.layout.is_narrow() && is_usual
 }
 
 pub(super) fn add<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>, scene: &mut Scene) {
@@ -76,6 +86,7 @@ impl CloseUp<'_, '_> {
                 scene.items.extend(seats.stub(source).map(|it| it.idle(format!("stub-{source}"))));
                 continue;
             }
+            let mut has_outcome = false;
             for number in 0..lesson.replicas {
                 let node = lesson.replica(source, number);
                 let attempt = self.attempts().iter().rfind(|it| it.to == node);
@@ -92,7 +103,12 @@ impl CloseUp<'_, '_> {
                 } else {
                     track.idle(key)
                 });
-                scene.items.extend(attempt.and_then(|it| messages::outcome(self.ctx, it, center)));
+                let outcome = attempt.and_then(|it| messages::outcome(self.ctx, it, center));
+                // Only an enlarged source has room for the outcomes at both of its machines.
+                if outcome.is_some() && (!has_outcome || seats.enlarged.is_some()) {
+                    has_outcome = true;
+                    scene.items.extend(outcome);
+                }
             }
         }
     }

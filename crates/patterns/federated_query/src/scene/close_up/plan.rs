@@ -4,16 +4,17 @@
 use super::CloseUp;
 use super::board::Board;
 use super::source_cards::data_name;
+use crate::Execution;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use crate::engine::central_copy::COPY_EVERY;
 use crate::engine::message::Why;
 use crate::scene::engine::{self, StepState};
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
-use crate::scene::timeline::{Attempt, Outcome};
+use crate::scene::timeline::{Attempt, Outcome, Timeline};
 use crate::scene::{cue, format};
 use crate::sim::Span;
-use crate::text::short_duration;
+use crate::text::{rounded_rest, short_duration};
 
 /// Number of rows of the result that the board of the join shows.
 const JOINED_ROWS: usize = 3;
@@ -27,6 +28,10 @@ fn beside(view: &CloseUp<'_, '_>, source: u8, width: f64) -> Rect {
     Rect::new(seats.engine.right() - 10.0 - width, top, width, height)
 }
 
+fn sends_at_once(view: &CloseUp<'_, '_>) -> bool {
+    view.ctx.lesson.execution == Execution::Parallel && !view.ctx.lesson.split.has_bind_join()
+}
+
 pub(super) fn copies(view: &CloseUp<'_, '_>) -> Board {
     let (ctx, mut picture) = (view.ctx, Item::new("copies", view.seats.engine));
     for source in ctx.lesson.all_sources() {
@@ -38,7 +43,8 @@ pub(super) fn copies(view: &CloseUp<'_, '_>) -> Board {
         } else {
             (CylinderStyle::dashed(Color::Edge), "no copy yet".to_string())
         };
-        let tip = Point::new(view.seats.engine.right() + 2.0, view.seats.entry(source, 0));
+        let entry = view.seats.entry(source, ctx.lesson.replicas - 1);
+        let tip = Point::new(view.seats.engine.right() + 2.0, entry);
         let line = [Line::plain(vec![label], Color::Ink)];
         picture = picture
             .shape(Shape::path(tip, "M0 0l10-6v12z").solid(Color::Soft))
@@ -93,6 +99,9 @@ pub(super) fn steps(view: &CloseUp<'_, '_>) -> Board {
         Some(_) if has_rows => {
             ("The join waits until all four sources have answered", StepState::Waiting)
         }
+        Some(_) if !sends_at_once(view) => {
+            ("One query becomes four sub-queries, sent in turn", StepState::Idle)
+        }
         Some(_) => ("One query becomes four sub-queries, all sent at once", StepState::Idle),
     };
     (headline.to_string(), picture.child(engine::step("join", join, vec!["Join".into()], state)))
@@ -114,17 +123,20 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
         };
         let width = (x(attempt.end) - x(attempt.start)).max(2.0);
         let bar = Rect::new(x(attempt.start), y - height / 2.0, width, height);
-        let is_slowest = timeline.answer.is_some() && attempt.end == timeline.elapsed;
+        let is_slowest =
+            sends_at_once(view) && timeline.answer.is_some() && attempt.end == timeline.elapsed;
         let key =
             format!("bar-{}-{}-{}", attempt.id.query, attempt.id.sub_query, attempt.id.attempt);
         let item = Item::new(key, frame).backdrop();
         if !is_followed {
             let (name, label) = (ctx.lesson.source_name(source), attempt_label(view, attempt).0);
             let label = format!("{name}: {label}");
-            picture = picture.child(item.shapes([
-                Shape::rect(bar, 2.0).solid(ctx.color(source)),
-                plain(bar.at(0.0, -9.0), &label, Anchor::Start, Color::Soft),
-            ]));
+            let label = plain(Point::new(left, bar.y - 9.0), &label, Anchor::Start, Color::Soft);
+            // A thin row has room for one label.
+            let last = timeline.attempts.iter().rfind(|it| ctx.lesson.source_of(it.to) == source);
+            let label = last.is_some_and(|it| it.id == attempt.id).then_some(label);
+            let item = item.shape(Shape::rect(bar, 2.0).solid(ctx.color(source)));
+            picture = picture.child(item.shapes(label));
             continue;
         }
         let (label, color) = match attempt.outcome {
@@ -146,9 +158,19 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
             plain(at, &label, Anchor::Start, color).bold(),
         ]));
     }
+    Some((latency_headline(view, timeline), picture))
+}
+
+fn latency_headline(view: &CloseUp<'_, '_>, timeline: &Timeline<'_>) -> String {
+    let ctx = view.ctx;
     let waited = short_duration(timeline.elapsed);
-    let timeout = timeline.attempts.iter().find(|it| it.outcome == Outcome::TimedOut);
-    let headline = match (timeline.answer, timeout) {
+    let is_given_up = |it: &&Attempt| {
+        it.outcome == Outcome::TimedOut
+            && timeline.answer.is_some_and(|answer| answer.absent.contains(&it.id.sub_query))
+    };
+    let timeout = timeline.attempts.iter().find(is_given_up);
+    let has_rejection = timeline.attempts.iter().any(|it| it.outcome == Outcome::TooOld);
+    match (timeline.answer, timeout) {
         (None, _) => format!("After {waited}, the join is still waiting for rows"),
         (Some(_), Some(attempt)) => {
             let name = ctx.lesson.source_name(ctx.lesson.source_of(attempt.to));
@@ -157,15 +179,20 @@ pub(super) fn latencies(view: &CloseUp<'_, '_>) -> Option<Board> {
                 short_duration(attempt.latency())
             )
         }
+        (Some(_), None) if timeline.is_first_try() && !sends_at_once(view) => {
+            format!("Sub-queries wait for each other, and take {waited} in all")
+        }
         (Some(_), None) if timeline.is_first_try() => {
             format!(
                 "As slow as the slowest: {waited}\n(one by one: {})",
                 short_duration(timeline.total())
             )
         }
-        (Some(_), None) => "Fresh data costs an extra round trip to the primary".to_string(),
-    };
-    Some((headline, picture))
+        (Some(_), None) if has_rejection => {
+            "Fresh data costs an extra round trip to the primary".to_string()
+        }
+        (Some(_), None) => "A replica is late, so the engine asks the primary".to_string(),
+    }
 }
 
 fn attempt_label(view: &CloseUp<'_, '_>, attempt: &Attempt) -> (String, Color) {
@@ -210,8 +237,9 @@ pub(super) fn join(view: &CloseUp<'_, '_>) -> Option<Board> {
     let total = format!("Sum: {}", format::price(shown.answer.total?));
     let (waited, sources) =
         (*ctx.shot.world.history().stats.latencies.last()?, ctx.timeline.as_ref()?.elapsed);
-    let (bar, trip) = (line(6.7), Span(waited.0.saturating_sub(sources.0)));
-    let split = bar.width * sources.0 as f64 / waited.0.max(1) as f64;
+    let (bar, trip) = (line(6.7), rounded_rest(waited, sources));
+    // Each piece keeps room for its label.
+    let split = bar.width * (sources.0 as f64 / waited.0.max(1) as f64).clamp(0.45, 0.68);
     let wait = format!("The manager waited {}:", short_duration(waited));
     let picture = picture
         .shape(plain(line(2.9).center(), &format!("and {more} more"), Anchor::Middle, Color::Soft))

@@ -10,6 +10,8 @@ use crate::scene::{cue, format};
 
 /// Number of cells in one line of the picture of a table.
 const TABLE_COLUMNS: usize = 25;
+/// The least height of a machine that shows both its role and its outage.
+const TWO_LINES: f64 = 40.0;
 
 pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
     let (lesson, mut items) = (view.ctx.lesson, Vec::new());
@@ -127,6 +129,9 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
     let quote = ctx.source(node).and_then(|it| Some((it, ctx.quote(source, it.ticks.len())?)));
     if let Some((word, ink, icon)) = things::outage(ctx.shot.status(node)) {
         style = CylinderStyle::dashed(ink);
+        if frame.height < TWO_LINES {
+            lines.clear();
+        }
         lines.push(Line::state(word, ink, icon));
     } else if let Some((state, (symbol, cents))) = quote.filter(|_| view.has(cue::FEED)) {
         let price = format::price(cents);

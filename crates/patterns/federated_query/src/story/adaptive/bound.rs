@@ -1,7 +1,7 @@
 //! Triggers for the story parts about the freshness bound: that it applies, that a result exceeds
 //! it, and that it is too loose to keep old prices out.
 
-use super::market::outdated_feed;
+use super::market::misleading_feed;
 use super::planning::planned;
 use super::wording::{self, Aging};
 use super::{Now, computed_result};
@@ -40,7 +40,7 @@ pub(super) fn exceeded(now: &Now) -> Option<String> {
 
 pub(super) fn too_loose(now: &Now) -> Option<String> {
     let (it, result) = (now.protocol, computed_result(now)?);
-    let ((feed, age), bound) = (outdated_feed(now, result)?, it.freshness?);
+    let ((feed, age), bound) = (misleading_feed(now, result)?, it.freshness?);
     let is_true_age = it.is_enabled(Line::TimeAtSource) && !now.world.history().skewed;
     (is_true_age && age <= bound && !result.stale.contains(&feed))
         .then(|| wording::within_bound(bound))

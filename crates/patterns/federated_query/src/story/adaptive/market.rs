@@ -8,7 +8,7 @@ use super::{Now, computed_result, note, received_result};
 use crate::engine::algorithm::{Line, broken_rules};
 use crate::engine::answer::{Answer, Read};
 use crate::engine::message::{Command, Message, Note};
-use crate::sim::{DeliveryStatus, Lines, Span};
+use crate::sim::{DeliveryStatus, Lines, Span, Status};
 use crate::{Moment, text};
 
 /// Narrates a lost price update.
@@ -32,21 +32,44 @@ pub(super) fn jump(now: &Now) -> Option<String> {
 
 /// If a result has prices from before a price jump, returns their feed and their age.
 pub(crate) fn outdated_feed(now: &Now, result: &Answer) -> Option<(u8, Span)> {
-    let history = now.world.history();
-    result.reads.iter().find_map(|read| {
-        let latest = history.version(read.source, u32::MAX);
-        let later_ticks = latest.get(read.version as usize..)?;
-        let has_jumped = later_ticks.iter().any(|tick| tick.jump != 0);
-        (now.protocol.is_feed(read.source) && has_jumped)
-            .then(|| (read.source, result.finished_at.since(read.as_of)))
+    let read = result.reads.iter().find(|read| misses_jump(now, read))?;
+    Some((read.source, result.finished_at.since(read.as_of)))
+}
+
+/// Like `outdated_feed`, but only for prices on which the result depends.
+pub(super) fn misleading_feed(now: &Now, result: &Answer) -> Option<(u8, Span)> {
+    let mut reads = result.reads.iter().filter(|read| now.protocol.depends_on(result, read));
+    let read = reads.find(|read| misses_jump(now, read))?;
+    Some((read.source, result.finished_at.since(read.as_of)))
+}
+
+fn misses_jump(now: &Now, read: &Read) -> bool {
+    let latest = now.world.history().version(read.source, u32::MAX);
+    latest.iter().skip(read.version as usize).any(|tick| tick.jump != 0)
+}
+
+fn is_primary_down(now: &Now, feed: u8) -> bool {
+    now.world.slot(now.protocol.replica(feed, 0)).status == Status::Down
+}
+
+/// Returns the situation in which a result has old prices. The story tells one result for each.
+pub(super) fn occasion_of_old_prices(now: &Now) -> Option<&'static str> {
+    let (feed, _) = misleading_feed(now, computed_result(now)?)?;
+    Some(match now.world.history().stats.sold {
+        _ if is_primary_down(now, feed) => "after a crash",
+        0 => "before a sale",
+        _ => "after a sale",
     })
 }
 
 pub(super) fn old_prices(now: &Now) -> Option<String> {
-    let (result, (feed, age)) = note(now, |_, note| match note {
+    let (result, (outdated, _)) = note(now, |_, note| match note {
         Note::Answered { answer } => Some((&**answer, outdated_feed(now, answer)?)),
         _ => None,
     })?;
+    let Some((feed, age)) = misleading_feed(now, result) else {
+        return Some(wording::unused_old_prices(&now.protocol.source_name(outdated)));
+    };
     let history = now.world.history();
     // Compare the total with the total at current prices only if the result has no other error.
     // Otherwise, old prices would not be the only cause of the difference. Without rows, the total
@@ -55,12 +78,12 @@ pub(super) fn old_prices(now: &Now) -> Option<String> {
         !result.rows.rows().is_empty() && now.protocol.check_result(result, history).is_ok();
     let current = now.protocol.current_total(result, history).filter(|_| is_right);
     let is_reported = result.stale.contains(&feed);
-    Some(wording::old_prices(
-        &now.protocol.source_name(feed),
-        age,
-        result.total.zip(current),
-        is_reported,
-    ))
+    let name = now.protocol.source_name(feed);
+    let mut text = wording::old_prices(&name, age, result.total.zip(current), is_reported);
+    if is_primary_down(now, feed) {
+        text += wording::PRIMARY_DOWN;
+    }
+    Some(text)
 }
 
 pub(super) fn sells(now: &Now) -> Option<String> {
@@ -146,9 +169,7 @@ pub(super) fn result_after_sale(now: &Now) -> Option<String> {
 /// Returns the read through which this step's result includes a price jump, if it misses none.
 pub(super) fn read_after_jump<'m>(now: &Now<'m>) -> Option<&'m Read> {
     let result = computed_result(now).filter(|result| outdated_feed(now, result).is_none())?;
-    let is_used =
-        |read: &&Read| result.origins.iter().any(|mask| mask & (1 << read.sub_query) != 0);
-    result.reads.iter().filter(is_used).find(|read| {
+    result.reads.iter().filter(|read| result.uses(read)).find(|read| {
         now.world.history().version(read.source, read.version).iter().any(|tick| tick.jump != 0)
     })
 }

@@ -101,6 +101,7 @@ pub(crate) fn narration() -> Narration<Federation> {
             let is_told = now.protocol.workload == Workload::Story && market::follows_sale(now);
             completeness(now).filter(|_| !is_told)
         })
+        .retold("old-prices", market::occasion_of_old_prices)
         .retold("again", completeness)
         .retold("pays", |now| {
             note(now, |_, note| match note {

@@ -439,6 +439,12 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, is_reported:
     text
 }
 
+pub const PRIMARY_DOWN: &str = " The feed's primary is down.";
+
+pub fn unused_old_prices(feed: &str) -> String {
+    format!("The prices from {feed} are from before the sudden change, but no row here uses them.")
+}
+
 pub fn new_prices(feed: &str, node: &str) -> String {
     format!("This result includes the sudden change on {feed}. Those prices come from {node}.")
 }

@@ -1,0 +1,197 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use federated_query::Federation;
+use federated_query::guide::lesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use testing::stories::{Asked, CatalogEntry, Subject};
+
+/// Returns the query of a chapter with these settings. In chapter 3, a fault starts with `~`.
+macro_rules! changed {
+    (1, $change:literal) => {
+        concat!("centralised=on&replicas=1&", $change, "&note=chapter.1")
+    };
+    (2, $change:literal) => {
+        concat!($change, "&note=chapter.2")
+    };
+    (3, $change:literal) => {
+        concat!("freshness=3s&do=7.5s.crash.FB1", $change, "&note=chapter.3")
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Bounds between the points of the grid
+    changed!(2, "freshness=1.63s"),
+    changed!(2, "freshness=5.23s"),
+    "freshness=6s&do=7.5s.crash.FB1&note=chapter.3",
+    // Settings from the drawer
+    changed!(1, "sources=2"),
+    changed!(1, "tick=10s"),
+    changed!(1, "timeout=10ms"),
+    changed!(2, "pushdown=off"),
+    changed!(2, "formats=mixed"),
+    changed!(2, "formats=changed"),
+    changed!(2, "join=bind"),
+    changed!(2, "cache=60s"),
+    changed!(2, "moment=common"),
+    changed!(2, "moment=common&freshness=1s"),
+    changed!(2, "seed=15"),
+    changed!(2, "timeout=10ms"),
+    changed!(2, "replicas=1"),
+    changed!(2, "replicas=3"),
+    changed!(2, "sources=8"),
+    changed!(2, "query=movers"),
+    changed!(2, "workload=burst"),
+    changed!(2, "off=time-at-source"),
+    changed!(2, "catalog=stale&client=3&join=bind&off=prove-first"),
+    changed!(2, "off=sell-once&do=0.dup.M-FB1.1"),
+    changed!(3, "&off=reject-old"),
+    changed!(3, "&off=say-missing"),
+    changed!(3, "&off=next-replica"),
+    changed!(3, "&cache=60s"),
+    // Faults
+    changed!(1, "do=3s.crash.FB1"),
+    changed!(1, "do=3s.crash.M"),
+    changed!(1, "do=3s.pause.E"),
+    changed!(1, "do=0.drop.FB1-M.1"),
+    changed!(2, "do=1s.crash.FA2"),
+    changed!(2, "do=5s.crash.FB2"),
+    changed!(3, "~1s.crash.FA2"),
+    changed!(3, "~8s.crash.FA1~8s.crash.FA2"),
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<Federation>(lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem: |_, id| panic!("no oracle for {id}"),
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    if asked.question.contains("How long") {
+        return is_wait(asked, option);
+    }
+    let message = trace.record(asked.decided).message.expect("the result");
+    let computed = trace.letters[message as usize].sent_by;
+    let is_partial = says(trace, computed, "It is partial");
+    let has_new_prices = has_new_prices(trace, computed);
+    match option {
+        "None, only an error" | "No result at all" => {
+            count(trace, asked.decided, "receives-result") == 0
+        }
+        "A result without Feed B" | "A result marked as partial" => is_partial,
+        "About $166" | "A result with the primary's price" => !is_partial && has_new_prices,
+        "Still $180.00" | "A full result with the old price" | "A full result with old prices" => {
+            !is_partial && !has_new_prices
+        }
+        _ => panic!("no oracle for {option}"),
+    }
+}
+
+fn count(trace: &Trace, event: u32, fact: &str) -> usize {
+    trace.record(event).notes.iter().filter(|note| note.fact == fact).count()
+}
+
+fn says(trace: &Trace, event: u32, words: &str) -> bool {
+    trace.record(event).notes.iter().any(|note| note.text.contains(words))
+}
+
+fn is_wait(asked: &Asked, option: &str) -> bool {
+    let Asked { trace, decided, .. } = *asked;
+    let planned = (0..decided).rfind(|at| count(trace, *at, "plans") > 0).expect("a plan");
+    let wait = trace.record(decided).time.since(trace.record(planned).time);
+    let mut sent = (planned..decided).map(|at| count(trace, at, "sends"));
+    match option {
+        "As long as the slowest one takes" => sent.skip(1).all(|count| count == 0),
+        "As long as all their times added up" => sent.all(|count| count <= 1),
+        _ => option == format!("{:.0}\u{a0}ms", wait.as_ms()),
+    }
+}
+
+/// Whether the last rows that the engine took from Feed B up to `event` left its primary after the
+/// fall.
+fn has_new_prices(trace: &Trace, event: u32) -> bool {
+    let fall = trace.records.iter().find(|it| it.text.contains("fall by 8%")).expect("the fall");
+    let taken = (0..=event).filter(|at| count(trace, *at, "gets-rows") > 0);
+    let mut rows = taken.filter_map(|at| trace.letters.get(trace.record(at).message? as usize));
+    let last = rows.rfind(|it| trace.name(it.name.from).starts_with("Feed B")).expect("rows");
+    Some(last.name.from) == trace.node("FB1") && last.sent > fall.time
+}
+
+fn run(query: &str) -> Trace {
+    lesson().run(&Link::parse(&format!("federated-query?{query}")))
+}
+
+fn results(query: &str) -> Vec<String> {
+    let outcomes = lesson().story().expect("a story").outcomes(&run(query));
+    outcomes.into_iter().map(|outcome| outcome.result).collect()
+}
+
+#[test]
+fn the_chapters_fit_where_the_bound_is_near_the_age_of_some_data() {
+    let story = lesson().story().expect("a story");
+    let ages = [0, 400, 800, 1_200, 1_600, 2_000, 5_200, 6_400, 7_600, 8_800];
+    let bounds = ages.into_iter().flat_map(|age| [0, 20, 30, 60, 110].map(|more| age + more));
+    for bound in bounds {
+        for mode in ["execution=parallel", "execution=sequential", "centralised=on"] {
+            for (chapter, script) in [(1, ""), (2, "&do=7.5s.crash.FB1")] {
+                let query = format!("freshness={bound}ms&{mode}{script}");
+                let telling = story.tell((chapter, None), &run(&query));
+                assert!(telling.fits, "{query}");
+                assert!(telling.parts.iter().all(|it| it.text.split(' ').count() <= 40), "{query}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_second_replica_helps_under_every_bound_for_which_it_is_advised() {
+    for bound in ["2.3s", "3s", "7.6s"] {
+        let script = "skip=2~6&do=2.8s.cut.FB1-FB2~8.2s.crash.FB1";
+        let trace = run(&format!("freshness={bound}&replicas=3&{script}"));
+        assert!(!(0..=trace.last()).any(|event| says(&trace, event, "It is partial")), "{bound}");
+    }
+}
+
+#[test]
+fn a_fault_changes_the_outcomes_only_if_the_manager_notices_it() {
+    assert_eq!(results("do=1s.crash.R1"), results(""));
+    assert_ne!(results("do=1s.crash.R2"), results(""));
+}
+
+#[test]
+fn a_request_that_never_ends_has_an_outcome() {
+    for fault in ["do=3s.crash.M", "do=3s.pause.M", "do=3s.crash.E", "do=7s.pause.FB1"] {
+        assert_eq!(results(fault).len(), results("").len(), "{fault}");
+    }
+}
+
+/// Returns the adaptive story's parts about results with old prices, each with its event.
+fn old_prices(trace: &Trace) -> Vec<(u32, &str)> {
+    let parts = trace.beats.iter().filter(|it| it.text.contains("before the sudden change"));
+    parts.filter_map(|part| Some((part.at?, part.text.as_str()))).collect()
+}
+
+#[test]
+fn the_adaptive_story_blames_only_a_feed_that_the_result_depends_on() {
+    for query in ["centralised=on&freshness=1s&seed=15", "freshness=60s&seed=15"] {
+        let trace = run(query);
+        assert!(!old_prices(&trace)[0].1.contains('$'), "{query}");
+        assert!(trace.beats.iter().all(|it| it.name != "within-bound" || it.at.is_none()));
+    }
+    assert!(old_prices(&run("centralised=on"))[0].1.contains('$'));
+}
+
+#[test]
+fn the_adaptive_story_tells_a_stale_result_after_a_crash_or_a_sale() {
+    let crashes = ["freshness=60s&do=7.5s.crash.FB1", "query=sectors&do=7s.crash.FB1"];
+    for query in crashes.into_iter().chain(["centralised=on"]) {
+        let trace = run(query);
+        let last = (0..=trace.last()).rfind(|at| count(&trace, *at, "has-result") > 0);
+        assert_eq!(old_prices(&trace).last().map(|(event, _)| *event), last, "{query}");
+    }
+}

@@ -130,7 +130,7 @@ impl Session {
     pub fn own_run(&self, declared: TradeOffs) -> Option<OwnRun> {
         let before = self.before().filter(|before| before.removed.is_empty())?;
         let until = self.live.map(|_| before.changed_at);
-        Some(OwnRun::new(declared, [before.trace.clone(), self.trace.clone()], until))
+        Some(OwnRun::new(declared, [self.comparable_run(before), self.trace.clone()], until))
     }
 
     /// Says that the latest change has replayed free play, unless there was nothing to replay.
@@ -166,7 +166,7 @@ impl Session {
         let mut run = self.own_run(declared)?;
         if self.live.is_none() && !has_same_script(&run.traces) {
             let mut timed = link.clone();
-            timed.skips.extend(script_times(&before.trace, &self.trace));
+            timed.skips.extend(script_times(&run.traces[0], &self.trace));
             let traces = [Rc::new(self.lesson?.run(&timed)), self.trace.clone()];
             let other = OwnRun::new(declared, traces, None);
             if other.traces[0].complaints.is_empty() && other.difference(time).is_some() {

@@ -127,9 +127,6 @@ impl Session {
             |source| applied.removed.iter().any(|it| source == Source::Link(*it as u32));
         let gone = earlier.trace.acts.iter().filter(|it| is_removed(it.source));
         removed.extend(gone.map(|it| it.text.clone()));
-        let is_adapted = self.has_other_script(&link) || self.has_other_script(&earlier.link);
-        let comparable = is_adapted.then(|| self.with_own_script(catalog, &link));
-        let trace = comparable.flatten().unwrap_or(trace);
         let (after, changed_at) = (self.link.experiment(), self.act_time());
         let adapted = applied.adapted;
         let before = Before {
@@ -176,12 +173,15 @@ impl Session {
         self.live.is_none() && !is_same
     }
 
-    /// Runs this run's adapted script under the settings of `earlier`, so that a comparison shows
-    /// the effect of the settings alone. Returns `None` if the script does not fit them.
-    fn with_own_script(&self, catalog: &Catalog, earlier: &Link) -> Option<Rc<Trace>> {
+    /// Returns the run to compare this one with. If the change has adapted the script, that script
+    /// runs under the earlier settings, so that the comparison shows the effect of the settings
+    /// alone. Only the card calls this, so the extra run does not delay the scene.
+    pub(crate) fn comparable_run(&self, before: &Before) -> Rc<Trace> {
+        let lesson = self.lesson.filter(|_| self.has_other_script(&before.link));
         let (acts, skips) = (self.link.acts.clone(), self.link.skips.clone());
-        let link = Link { acts, skips, ..earlier.clone() };
-        catalog.run(&link).filter(|trace| trace.complaints.is_empty()).map(Rc::new)
+        let run = lesson.map(|lesson| lesson.run(&Link { acts, skips, ..before.link.clone() }));
+        let fitting = run.filter(|trace| trace.complaints.is_empty());
+        fitting.map_or_else(|| before.trace.clone(), Rc::new)
     }
 
     pub(crate) fn before(&self) -> Option<&Before> {

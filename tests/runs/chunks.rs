@@ -86,7 +86,7 @@ fn a_chapter_reads_the_same_without_the_adaptive_story() {
 #[test]
 fn a_federated_query_opens_at_its_first_adaptive_part_also_without_that_story() {
     let lesson = catalog().get("federated-query").unwrap();
-    let mut queries: Vec<&str> = lesson.presets().iter().map(|it| it.query).collect();
+    let mut queries: Vec<&str> = lesson.presets().iter().map(|it| it.link).collect();
     queries.extend(["do=0.crash.E", "do=0.crash.M", "loss=50", "formats=changed", "skip=all"]);
     for query in queries {
         for central in ["on", "off"] {

@@ -5,6 +5,7 @@ use super::{open, walk};
 use patternscope::lesson::storyboard::Part;
 use patternscope::lesson::telling::ToldPart;
 use patternscope::link::Link;
+use patternscope::run::Trace;
 use patternscope::session::Session;
 use test_catalog::catalog;
 

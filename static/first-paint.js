@@ -130,7 +130,7 @@
   function keepClick({ target, shiftKey }) {
     const control = target.closest('[data-live]');
     // Links, folds, the theme button and the search work without the engine.
-    if (!control || control.matches('a, summary, .theme, .search-button, :disabled')) return;
+    if (!control || control.matches('a, summary, .theme, .search-button, [aria-disabled]')) return;
     cover.querySelector('.kept')?.classList.remove('kept');
     control.classList.add('kept');
     const live = counterpart(control);
@@ -171,10 +171,12 @@
     const focused = cover.querySelector('[data-live]:focus-visible');
     const focus = focused && counterpart(focused);
     const { scrollTop } = cover.querySelector('.column');
+    const pageTop = cover.scrollTop;
     const early = inputs;
     uncover();
     for (const summary of folds) summary()?.parentElement.setAttribute('open', '');
     if (scrollTop > 0) find('.column')?.scrollTo(0, scrollTop);
+    if (pageTop > 0) scrollTo(0, pageTop);
     focus?.()?.focus();
     // Only the last input counts: a reader who sees no reaction tries again, or tries another way.
     early.reverse().some((input) => input());

@@ -108,6 +108,8 @@ export function open(from, typed) {
   input.value = typed();
   dialog.showModal();
   input.focus();
+  // WebKit leaves the caret before the text.
+  input.setSelectionRange(input.value.length, input.value.length);
   update();
 }
 

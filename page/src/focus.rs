@@ -1,6 +1,9 @@
 //! Keeps the keyboard focus on the page. A browser drops the focus when the focused element is
 //! removed or disabled, as an answer is once it has been chosen. The focus then moves to the next
 //! thing to press.
+//!
+//! A button that is pressed repeatedly, such as + or Back, must keep the focus at its limit, or the
+//! next press would do the opposite. It gets `aria-disabled` and no listener instead of `disabled`.
 
 use crate::browser::{is_present, window};
 use js_sys::JSON;

@@ -3,7 +3,7 @@
 
 use crate::browser::window;
 use crate::lazy::{Lazy, LazyView};
-use crate::shortcuts::{SHORTCUTS, use_keys};
+use crate::shortcuts::{SHORTCUTS, has_character_keys, toggle_character_keys, use_keys};
 use crate::widgets::icon::icon;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
@@ -47,7 +47,7 @@ pub fn Help() -> Html {
     }
 }
 
-/// The table of keyboard shortcuts.
+/// The table of keyboard shortcuts, below the switch for those of one character.
 pub fn shortcut_table() -> Html {
     let keys = |names: &[&'static str]| {
         let key = |name: &&'static str| html! { <kbd>{ *name }</kbd> };
@@ -55,6 +55,14 @@ pub fn shortcut_table() -> Html {
     };
     html! {
         <>
+            <label class="row">
+                <input type="checkbox" class="switch" role="switch" data-test="character-keys"
+                    aria-describedby="character-keys-hint" checked={has_character_keys()}
+                    onchange={|_: Event| toggle_character_keys()} />
+                { "Single-key shortcuts" }
+            </label>
+            <p class="hint" id="character-keys-hint">{ "Letters, digits and symbols, including \
+                “?”. To return here, choose Keyboard in a pattern's Settings." }</p>
             <div class="columns">
                 { for SHORTCUTS.iter().map(|(title, lines)| html! {
                     <section>

@@ -71,10 +71,12 @@ fn buttons(panel: &Panel) -> Html {
         <div class="buttons">
             { play_button(panel) }
             <button class="button back" aria-label="Step back" title="One event back: ←"
-                data-test="back" onclick={panel.on(Action::Step(-1))} disabled={cursor == 0}>
+                data-test="back" aria-disabled={(cursor == 0).then_some("true")}
+                onclick={(cursor != 0).then(|| panel.on(Action::Step(-1)))}>
                 { icon("previous") }</button>
             <button class="button forward" aria-label="Step forward" title="One event on: →"
-                data-test="forward" onclick={panel.on(Action::Step(1))} disabled={cursor == last}>
+                data-test="forward" aria-disabled={(cursor == last).then_some("true")}
+                onclick={(cursor != last).then(|| panel.on(Action::Step(1)))}>
                 <span>{ "Step" }</span>{ icon("next") }</button>
         </div>
     }

@@ -1,6 +1,6 @@
 //! The keyboard shortcuts for playback, selection, clocks, undo, redo and the cut (a snapshot
 //! line). Also holds the help dialog's list of all keys. A key that a focused field or button needs
-//! is not treated as a shortcut.
+//! is not treated as a shortcut. Shortcuts of one character can be switched off (WCAG 2.1.4).
 //!
 //! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
 //!
@@ -15,9 +15,10 @@
 //! - `help.rs`: `?`
 //! - `static/search-button.js`: Ctrl+K
 
-use crate::browser::{focus, is_present, window};
+use crate::browser::{focus, is_present, read_preference, window, write_preference};
 use gloo_timers::callback::Timeout;
 use patternscope::session::{Action, Kind};
+use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, KeyboardEvent};
@@ -68,6 +69,25 @@ pub const SHORTCUTS: [(&str, &[Line]); 3] = [
         ],
     ),
 ];
+
+/// The name of the preference for shortcuts of one character.
+const STORAGE_KEY: &str = "patternscope-shortcuts";
+
+thread_local! {
+    static HAS_CHARACTER_KEYS: Cell<bool> = Cell::new(read_preference(STORAGE_KEY) != "off");
+}
+
+/// Whether letters, digits and symbols act as shortcuts.
+pub fn has_character_keys() -> bool {
+    HAS_CHARACTER_KEYS.get()
+}
+
+/// Switches the shortcuts of one character on or off, and saves the choice.
+pub fn toggle_character_keys() {
+    let is_on = !has_character_keys();
+    HAS_CHARACTER_KEYS.set(is_on);
+    write_preference(STORAGE_KEY, if is_on { "on" } else { "off" });
+}
 
 /// The phase of a DOM event in which a listener runs.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -207,12 +227,16 @@ fn history_step(event: &KeyboardEvent) -> Option<i32> {
     }
 }
 
-/// Returns the key, unless it belongs to the browser, a form field or a dialog.
+/// Returns the key, unless it is switched off or belongs to the browser, a form field or a dialog.
 pub fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
     let key = event.key();
+    let is_character = key != " " && key.chars().nth(1).is_none();
+    if is_character && !has_character_keys() {
+        return None;
+    }
     let is_pointer_focus = || is_inside(event, &format!("[{POINTER_FOCUS}]"));
     let is_on_button = is_inside(event, "button, a, summary, [role=button]") && !is_pointer_focus();
     // A presenter who has clicked a control goes on with the clicker.

@@ -89,7 +89,8 @@ pub fn SideButtons(Props { view, side }: &Props) -> Html {
                 <button class="button" data-test="play-again" onclick={view.on(Command::Replay)}>
                     { outline(AGAIN) }{ "Play it again" }</button>
             } else {
-                <button class="button" data-test="undo" disabled={undo.is_none()} onclick={undo}>
+                <button class="button" data-test="undo"
+                    aria-disabled={undo.is_none().then_some("true")} onclick={undo}>
                     { icon("undo") }{ "Undo last action" }</button>
             }
             <button class="button" data-test="new-run" disabled={!view.can_run()}

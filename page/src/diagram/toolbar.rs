@@ -23,10 +23,11 @@ impl Render {
     ) -> Html {
         let session = &self.props.session;
         let zoom = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
+            let onclick = self.set_viewport.reform(move |_: MouseEvent| next);
             html! {
                 <button class="button square small" aria-label={label} title={label}
-                    disabled={next == self.viewport} data-test={test}
-                    onclick={self.set_viewport.reform(move |_: MouseEvent| next)}>
+                    aria-disabled={(next == self.viewport).then_some("true")} data-test={test}
+                    onclick={(next != self.viewport).then_some(onclick)}>
                     { icon(name) }
                 </button>
             }

@@ -124,15 +124,18 @@ fn fold(test: &'static str, title: Html, contents: Html) -> Html {
 fn Changes(panel: &Panel) -> Html {
     let Some(history) = use_context::<History>() else { return html! {} };
     let link = &panel.session.link;
+    let is_default = link.same_experiment(&Link::of(&link.pattern));
     let go = |by: i32| history.go_history.reform(move |_: MouseEvent| by);
     html! {
         <p class="undo-row">
             <button class="quiet" data-test="settings-undo" title="Undo the last change: ctrl Z"
-                disabled={!history.back} onclick={go(-1)}>{ "Undo" }</button>
+                aria-disabled={(!history.back).then_some("true")}
+                onclick={history.back.then(|| go(-1))}>{ "Undo" }</button>
             <button class="quiet" data-test="redo" title="Redo it: ctrl shift Z"
-                disabled={!history.forward} onclick={go(1)}>{ "Redo" }</button>
-            <button class="quiet" data-test="reset" onclick={panel.on(Action::Reset)}
-                disabled={link.same_experiment(&Link::of(&link.pattern))}>
+                aria-disabled={(!history.forward).then_some("true")}
+                onclick={history.forward.then(|| go(1))}>{ "Redo" }</button>
+            <button class="quiet" data-test="reset" aria-disabled={is_default.then_some("true")}
+                onclick={(!is_default).then(|| panel.on(Action::Reset))}>
                 { "Reset everything" }</button>
         </p>
     }

@@ -41,10 +41,12 @@ pub(super) fn transport(clock: &Clock, set_speed: UseStateSetter<u16>) -> Html {
                     onclick={send.reform(|_| Msg::Toggle)}>
                     { icon(sign) }<span>{ label }</span></button>
                 <button class="button back" aria-label="Step back" data-test="back"
-                    onclick={send.reform(|_| Msg::Previous)} disabled={step == 0}>
+                    aria-disabled={(step == 0).then_some("true")}
+                    onclick={(step != 0).then(|| send.reform(|_: MouseEvent| Msg::Previous))}>
                     { icon("previous") }</button>
                 <button class="button forward" aria-label="Step forward" data-test="forward"
-                    onclick={send.reform(|_| Msg::Next)} disabled={step == last}>
+                    aria-disabled={(step == last).then_some("true")}
+                    onclick={(step != last).then(|| send.reform(|_: MouseEvent| Msg::Next))}>
                     <span>{ "Step" }</span>{ icon("next") }</button>
             </div>
             <div class="caption">

@@ -127,9 +127,11 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, changed: &[&str]) 
                     wanted.set((wanted.get() + by).clamp(least, most));
                     editor.set_text(editor.param.text(Value::Number(wanted.get())));
                 };
+                let can_step = (least..=most).contains(&next);
                 html! {
                     <button aria-label={format!("{verb} {label}")} data-test={format!("{id}{by:+}")}
-                        disabled={!(least..=most).contains(&next)} {onclick}>
+                        aria-disabled={(!can_step).then_some("true")}
+                        onclick={can_step.then_some(onclick)}>
                         { sign }</button>
                 }
             };

@@ -24,8 +24,8 @@ pub fn StepButtons(panel: &Panel) -> Html {
     let onclick = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
     html! {
         <div class="steps" {onclick}>
-            <button class="button" data-test="beat-back" disabled={is_first}
-                onclick={back}>{ "Back" }</button>
+            <button class="button" data-test="beat-back" aria-disabled={is_first.then_some("true")}
+                onclick={(!is_first).then_some(back)}>{ "Back" }</button>
             { next_button(panel, "beat-next") }
         </div>
     }

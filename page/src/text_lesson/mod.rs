@@ -87,8 +87,10 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
                     { column::progress(&reader, part) }{ column::telling(&reader, part) }
                 </div>
                 <div class="steps">
-                    <button class="button" data-test="beat-back" disabled={part.number == 1}
-                        onclick={reader.on(Reader::back)}>{ "Back" }</button>
+                    <button class="button" data-test="beat-back"
+                        aria-disabled={(part.number == 1).then_some("true")}
+                        onclick={(part.number > 1).then(|| reader.on(Reader::back))}>
+                        { "Back" }</button>
                     { column::next_button(&reader, part) }
                 </div>
             </aside>

@@ -341,7 +341,9 @@ fn step_button(editor: &Editor, value: Value, step: Step) -> Html {
     let editor = editor.clone();
     let onclick = Callback::from(move |_: MouseEvent| editor.set(editor.param.of(next)));
     html! {
-        <button class="button square small" aria-label={label} disabled={next == current} {onclick}>
+        <button class="button square small" aria-label={label}
+            aria-disabled={(next == current).then_some("true")}
+            onclick={(next != current).then_some(onclick)}>
             { icon(icon_name) }
         </button>
     }

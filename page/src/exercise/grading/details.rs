@@ -100,9 +100,11 @@ impl Grading {
             <span class="row mark-steps">
                 <span class="hint">{ format!("{} of {}", position + 1, all.len()) }</span>
                 <button class="button small" aria-label="Previous student"
-                    disabled={previous.is_none()} onclick={previous}>{ "Previous" }</button>
+                    aria-disabled={previous.is_none().then_some("true")}
+                    onclick={previous}>{ "Previous" }</button>
                 <button class="button small" data-test="mark-next-student"
-                    disabled={next.is_none()} onclick={next}>{ "Next student" }</button>
+                    aria-disabled={next.is_none().then_some("true")}
+                    onclick={next}>{ "Next student" }</button>
             </span>
         }
     }

@@ -75,10 +75,11 @@ impl Listing {
         html! {
             if count > PAGE_SIZE || self.page > 0 {
                 <p class="row">
-                    <button class="button small" disabled={self.page == 0}
-                        onclick={go(self.page.saturating_sub(1))}>{ "Previous" }</button>
-                    <button class="button small" disabled={last == count} data-test="mark-next"
-                        onclick={go(self.page + 1)}>{ "Next" }</button>
+                    <button class="button small" aria-disabled={(self.page == 0).then_some("true")}
+                        onclick={self.page.checked_sub(1).map(go)}>{ "Previous" }</button>
+                    <button class="button small" data-test="mark-next"
+                        aria-disabled={(last == count).then_some("true")}
+                        onclick={(last != count).then(|| go(self.page + 1))}>{ "Next" }</button>
                     <span class="hint">{ format!("Students {first} to {last} of {count}") }</span>
                 </p>
             }

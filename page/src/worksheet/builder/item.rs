@@ -64,7 +64,8 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
     let button = |name: &'static str, label: String, symbol, msg: Option<fn(usize) -> Msg>| {
         html! {
             <button class={classes!("button", "square", "bare", name)} data-test={name}
-                aria-label={label.clone()} title={label} disabled={msg.is_none()}
+                aria-label={label.clone()} title={label}
+                aria-disabled={msg.is_none().then_some("true")}
                 onclick={msg.map(|msg| send.reform(move |_: MouseEvent| msg(at)))}>
                 { icon(symbol) }</button>
         }

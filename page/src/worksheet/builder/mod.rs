@@ -241,10 +241,8 @@ impl Builder {
         self.sheet.items.swap(from, to);
         self.expanded = self.expanded.filter(|at| *at == from).map(|_| to);
         self.status = format!("Item {} is now item {}.", from + 1, to + 1);
-        // Keep the focus on the arrow button that was pressed. At either end of the list that
-        // button becomes disabled, so focus the opposite one.
-        let is_last = to + 1 == self.sheet.items.len();
-        let button = if is_last || to < from && to > 0 { "move-up" } else { "move-down" };
+        // Keep the focus on the arrow button that was pressed.
+        let button = if to < from { "move-up" } else { "move-down" };
         self.focus = Some(item::selector(to, button));
     }
 

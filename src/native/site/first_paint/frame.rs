@@ -85,9 +85,11 @@ fn playback_bar(session: &Session) -> Markup {
                 button.button.play aria-label="Play" data-live=(live_selector("play")) {
                     (icon("play")) span { "Play" }
                 }
-                button.button.back aria-label="Step back" disabled[cursor == 0]
+                button.button.back aria-label="Step back"
+                    aria-disabled=[(cursor == 0).then_some("true")]
                     data-live=(live_selector("back")) { (icon("previous")) }
-                button.button.forward aria-label="Step forward" disabled[cursor == last]
+                button.button.forward aria-label="Step forward"
+                    aria-disabled=[(cursor == last).then_some("true")]
                     data-live=(live_selector("forward")) { span { "Step" } (icon("next")) }
             }
             (stage::caption(session))

@@ -91,7 +91,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
             let step = |by: i64, verb: &str, sign: &str| {
                 html! {
                     button aria-label={ (verb) " " (label) }
-                        disabled[!(least..=most).contains(&(number + by))]
+                        aria-disabled=[(!(least..=most).contains(&(number + by))).then_some("true")]
                         data-live=(live_selector(&format!("{id}{by:+}"))) { (sign) }
                 }
             };

@@ -29,7 +29,7 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
             @if session.before_chapter().is_some() {
                 button.button data-live=(live_selector("beat-back")) { "Back" }
             } @else {
-                button.button disabled { "Back" }
+                button.button aria-disabled="true" { "Back" }
             }
             (next_button(session))
         }

@@ -74,7 +74,7 @@ fn the_keyboard_steps_plays_and_jumps() {
     page.press(Key::Left);
     page.wait_event(1);
     page.press(Key::End);
-    page.wait_until("the end", "document.querySelector('[data-test=forward]').disabled");
+    page.wait_until("the end", "document.querySelector('.forward[aria-disabled]') != null");
     page.press(Key::Home);
     page.wait_event(0);
     page.wait_during("playing", PLAYING, || page.press(' '));

@@ -72,7 +72,7 @@ fn back_works_on_a_later_part_at_the_first_event_and_from_the_next_chapter() {
     let page = Page::open("#/two-phase-commit?do=0.crash.N2&note=chapter.2&at=0.1");
     page.click("[data-test=beat-next]");
     page.wait_text("[data-test=beat-count]", "Part 2 of");
-    page.click("[data-test=beat-back]:enabled");
+    page.click("[data-test=beat-back]:not([aria-disabled])");
     page.wait_text("[data-test=beat-count]", "Part 1 of");
 
     page.visit("#/quorum?w=5&note=chapter.2");
@@ -82,7 +82,7 @@ fn back_works_on_a_later_part_at_the_first_event_and_from_the_next_chapter() {
     let title = page.text(".telling h2");
     page.click("[data-test=beat-next]");
     page.wait_text("#key-w", "3");
-    page.click("[data-test=beat-back]:enabled");
+    page.click("[data-test=beat-back]:not([aria-disabled])");
     page.wait_text(".telling h2", &title);
     page.wait_text("#key-w", "5");
 }

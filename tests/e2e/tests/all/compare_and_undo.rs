@@ -138,8 +138,8 @@ fn many_runs_are_measured_without_the_story_and_say_so() {
 #[track_caller]
 fn wait_undo_redo(page: &Page, (undo, redo): (bool, bool)) {
     for (name, is_enabled) in [("settings-undo", undo), ("redo", redo)] {
-        let state = if is_enabled { "enabled" } else { "disabled" };
-        page.wait_count(&format!("[data-test={name}]:{state}"), 1);
+        let state = if is_enabled { ":not([aria-disabled])" } else { "[aria-disabled]" };
+        page.wait_count(&format!("[data-test={name}]{state}"), 1);
     }
 }
 

@@ -114,10 +114,10 @@ fn a_task_has_a_hint_and_stays_completed() {
 const CONTROLS: [&str; 6] = [
     ".live-action[aria-disabled=false]",
     ".live-action[aria-disabled=false], .live-switches input",
-    ".key-settings button:enabled",
+    ".key-settings button:not([aria-disabled])",
     "[data-test=mode-story], [data-test=free-play]:not([aria-current])",
     "[data-test=undo]",
-    ".key-settings button:enabled, [data-test=start-over]",
+    ".key-settings button:not([aria-disabled]), [data-test=start-over]",
 ];
 
 #[test]

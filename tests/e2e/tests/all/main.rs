@@ -29,6 +29,7 @@ mod harness;
 mod history;
 mod hosts;
 mod diagram;
+mod keys;
 mod logs;
 mod ladder;
 mod layout;

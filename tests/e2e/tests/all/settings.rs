@@ -126,7 +126,7 @@ fn settings_explains_its_fields_and_takes_changes_back() {
     let is_on = format!("!{is_off}");
     page.wait_until("the change", is_off);
     for (button, result) in [("settings-undo", &*is_on), ("redo", is_off), ("reset", &*is_on)] {
-        page.click(&format!("[data-test={button}]:enabled"));
+        page.click(&format!("[data-test={button}]:not([aria-disabled])"));
         page.wait_until(button, result);
     }
     assert_eq!(page.axe(), [""; 0]);

@@ -33,7 +33,7 @@ fn next_skips_no_part_and_shows_each() {
     page.wait_for("[data-test=stage] .node");
     let (mut now, total) = part(&page);
     assert!(total > 10, "{total} parts are a long story");
-    let is_at_end = "document.querySelector('[data-test=forward]').disabled";
+    let is_at_end = "document.querySelector('.forward[aria-disabled]') != null";
     for _ in 0..60 {
         if page.exec(&format!("return {is_at_end}")) == true {
             assert_eq!(now, total, "the story ends before its last part");

@@ -277,6 +277,8 @@ fn items_are_reordered_by_keyboard_without_losing_the_focus() {
     page.wait_text(&item(2, "bdi"), &first);
     page.press(Key::Enter);
     page.wait_text(&item(3, "bdi"), &first);
+    page.type_keys(&item(2, &by_test_id("move-up")), " ");
+    page.wait_for(&item(1, ".move-up[aria-disabled]:focus"));
 }
 
 /// Clicks the field, and sends each key to whichever element has the focus at that moment.

@@ -15,6 +15,7 @@ use super::stage::{Props, Stage, mechanism_class};
 use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
+use super::widgets::scroll::scroll_to_top;
 use crate::chunks::{LATER, Wait};
 use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_new_drawer};
 use crate::lazy::{Lazy, LazyView, lazy};
@@ -66,6 +67,7 @@ pub fn Page(props: &Props) -> Html {
     let top = use_callback(modes, |panel: Panel, modes| header(&panel, modes));
     let top = html! { <Deferred panel={panel.clone()} region={Region::Code} view={top} /> };
     use_answer_keys(session, &panel);
+    use_effect_with(view_of(session), |_| scroll_to_top());
     // A session that is opened anew has yet to learn that it is presented.
     let news = (session.is_presented() != *presenting).then(|| (props.send.clone(), *presenting));
     use_effect(move || news.iter().for_each(|(send, it)| send.emit(Action::Present(*it))));
@@ -113,6 +115,13 @@ pub fn Page(props: &Props) -> Html {
             <ContextProvider<Browse> context={Browse(browse)}>{ page }</ContextProvider<Browse>>
         </ContextProvider<Drawer>>
     }
+}
+
+/// Returns a value that changes when another view replaces the page.
+fn view_of(session: &Session) -> (String, Option<String>, [bool; 3]) {
+    let exercise = session.exercise.as_ref().map(|it| it.id.clone());
+    let mode = [session.is_closed(), session.showing().is_some(), session.live.is_some()];
+    (session.link.pattern.clone(), exercise, mode)
 }
 
 /// Returns the content that replaces the left column's own, if there is any.

@@ -15,7 +15,7 @@ use crate::present::{fit_text, leave_button};
 use crate::presenter::Remote;
 use crate::replay::{Replay, adopt_player_styles};
 use crate::text::raw;
-use crate::widgets::scroll::scroll_into_view;
+use crate::widgets::scroll::{scroll_into_view, scroll_to_top};
 use crate::widgets::size::use_size;
 use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::{Part, TextLesson, markup};
@@ -48,6 +48,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
     adopt_styles(include_str!("style.css"));
     let lesson = *lesson;
     let reader = use_reader(lesson, *number.as_ref().unwrap_or(&1));
+    use_effect_with(reader.part().is_some(), |_| scroll_to_top());
     let presenting = use_state(|| false);
     let present = use_callback(presenting.setter(), |is_on, presenting| presenting.set(is_on));
     use_effect_with((), |()| set_title(&format!("{} · patternscope", lesson.title)));

@@ -1,6 +1,11 @@
-//! Scrolls an element into view within its scroll container.
+//! Scrolls an element into view within its scroll container, or the page to its top.
 
-use crate::browser::find;
+use crate::browser::{find, window};
+
+/// Scrolls the page to its top. In a tiny window, a new view would keep the last one's position.
+pub fn scroll_to_top() {
+    window().scroll_to_with_x_and_y(0.0, 0.0);
+}
 
 /// Scrolls the first element that matches `selector` into view, with margins in pixels above and
 /// below.
@@ -15,6 +20,13 @@ pub fn scroll_into_view(selector: &str, (above, below): (f64, f64)) {
     }
     let Some(container) = container else { return };
     let (inner, outer) = (element.get_bounding_client_rect(), container.get_bounding_client_rect());
+    if container.parent_element().is_none() {
+        // The whole page scrolls, as at 400% zoom. Scrolling down would take the scene out of view.
+        if inner.top() < 0.0 {
+            container.set_scroll_top(container.scroll_top() + (inner.top() - above) as i32);
+        }
+        return;
+    }
     let room_above = inner.top() - above - outer.top();
     let hidden_below = inner.bottom() + below - outer.bottom();
     // When scrolling down, stop before the element's top would leave the view.

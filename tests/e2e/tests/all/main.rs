@@ -56,6 +56,7 @@ mod physical_clocks;
 mod workers;
 mod worksheet_students;
 mod worksheets;
+mod zoom_and_contrast;
 
 /// JavaScript condition that holds while a run is playing.
 const PLAYING: &str = "document.querySelector('[data-test=play]').title == 'Pause'";

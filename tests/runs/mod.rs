@@ -32,6 +32,7 @@ mod presenting;
 mod questions;
 mod released;
 mod run_end;
+mod screen_reader;
 mod sentences;
 #[cfg(unix)]
 mod serve;

@@ -61,6 +61,8 @@ pub use teaching::{draft, notes};
 pub use {settings::showing, teaching::code_grading};
 
 #[doc(hidden)]
+pub use acting::announcements::Announcements;
+#[doc(hidden)]
 pub use acting::branch::CRAWL;
 pub use acting::crash_points::CrashPoint;
 pub use acting::free_play::LiveClock;

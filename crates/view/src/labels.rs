@@ -2,8 +2,8 @@
 //! message's label says when it was sent, and whether it arrived, is held or was lost, and why.
 
 use super::ring::log_strip;
+use crate::lesson::Card;
 use crate::lesson::inspect::has_groups;
-use crate::lesson::{Card, Cell};
 use crate::run::trace::{Ending, Message, StretchKind, Trace};
 use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Time};
@@ -94,22 +94,68 @@ pub fn loss(loss: Loss) -> &'static str {
     }
 }
 
-/// Returns a node's label, such as "Clinic A, v2: Allergy: penicillin". For a crashed or paused
-/// node, it includes `since`, the time at which the node stopped.
+/// Returns the label of every node in a scene of event `at`. A node's label is the first sentence
+/// of the scene's `summary` that starts with its name, or else the line on its card.
+pub fn nodes(trace: &Trace, at: u32, summary: &str) -> Vec<String> {
+    let mut sentences = vec![None; trace.cast.len()];
+    for sentence in summary.strip_suffix('.').unwrap_or(summary).split(". ") {
+        if let Some(index) = subject(trace, sentence) {
+            sentences[index].get_or_insert(sentence);
+        }
+    }
+    let cards = trace.stage().glances(at);
+    let label = |(node, status): (NodeId, Status)| {
+        let name = trace.name(node);
+        let phrase = match sentences[node.index()] {
+            Some(sentence) => sentence.to_string(),
+            None => card_phrase(name, &cards[node.index()]),
+        };
+        with_status(name, phrase, status, stopped_at(trace, node, at).unwrap_or_default())
+    };
+    (0..).map(NodeId).zip(trace.stage().statuses(at)).map(label).collect()
+}
+
+/// Returns the index of the node with whose name `sentence` starts. The longest name wins, because
+/// "Feed A replica" also starts with "Feed A".
+fn subject(trace: &Trace, sentence: &str) -> Option<usize> {
+    let sentence = sentence.strip_prefix("The ").unwrap_or(sentence).as_bytes();
+    let name = |index: &usize| trace.cast[*index].name.as_bytes();
+    let is_subject = |index: &usize| {
+        sentence.split_at_checked(name(index).len()).is_some_and(|(start, rest)| {
+            start.eq_ignore_ascii_case(name(index))
+                && !rest.first().is_some_and(u8::is_ascii_alphanumeric)
+        })
+    };
+    (0..trace.cast.len()).filter(is_subject).max_by_key(|index| name(index).len())
+}
+
+fn card_phrase(name: &str, card: &Card) -> String {
+    if card.line.is_empty() { name.to_string() } else { format!("{name}, {}", card.line) }
+}
+
+fn with_status(name: &str, phrase: String, status: Status, since: Time) -> String {
+    match status {
+        Status::Up => phrase,
+        Status::Paused if phrase.contains("paused") => {
+            phrase.replacen("paused", &format!("paused at {since}"), 1)
+        }
+        Status::Paused => format!("{phrase}, paused at {since}"),
+        Status::Down => format!("{name}, crashed at {since}"),
+    }
+}
+
+/// Returns the label of a node on the ring, such as "Clinic A, Allergy: penicillin (v2)". For a
+/// crashed or paused node, it includes `since`, the time at which the node stopped.
 pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Time) -> String {
     let name = trace.name(node);
-    let summary = match status {
-        Status::Down => return format!("{name}, crashed at {since}"),
-        Status::Paused => format!("{name}, paused at {since}, {}: {}", card.badge, card.line),
-        Status::Up if card.badge.is_empty() => format!("{name}: {}", card.line),
-        Status::Up => format!("{name}, {}: {}", card.badge, card.line),
-    };
-    if !card.marks.is_empty() || has_groups(&card.cells) {
-        return summary + &log_strip::accessible_label(&card.cells, &card.marks);
+    let mut phrase = card_phrase(name, card);
+    if !card.line.contains(&card.badge) {
+        phrase += &format!(" ({})", card.badge);
     }
-    let cell = |cell: &Cell| format!("; {} {}", cell.label, cell.value);
-    let cells: String = card.cells.iter().map(cell).collect();
-    summary + &cells
+    if !card.marks.is_empty() || has_groups(&card.cells) {
+        phrase += &log_strip::accessible_label(&card.cells, &card.marks);
+    }
+    with_status(name, phrase, status, since)
 }
 
 /// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.

@@ -1,5 +1,5 @@
 //! The left column: the way to the experiments, the tasks, the feed with its newest entry on top,
-//! and the card. A screen reader is told only the outcomes of the learner's latest action.
+//! and the card.
 
 use super::icons::{glyph, tone};
 use super::scoreboard::scoreboard;
@@ -26,14 +26,6 @@ pub fn column(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
     let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
-    let own = items.iter().find(|item| item.is_own());
-    let announced = own.and_then(|item| {
-        let told = item.outcomes.iter().filter_map(|outcome| match outcome {
-            Outcome::Told(text) => Some(text),
-            Outcome::Pending(..) => None,
-        });
-        [&item.title].into_iter().chain(told).next_back().cloned()
-    });
     let is_fresh = items.len() <= 1;
     let now = if items.iter().any(is_pending) { now } else { Time(0) };
     html! {
@@ -50,7 +42,6 @@ pub fn column(panel: &Panel, ticks: &[bool]) -> Html {
                 }
                 // A phone has no room for the scores below the scene.
                 { scoreboard(session, "column-scores") }
-                <p class="hidden" role="status">{ announced.as_deref() }</p>
             </div>
             <div class="live-card">{ change_card(panel) }{ risk_line(panel) }</div>
         </div>

@@ -2,6 +2,7 @@
 //! and the action bar and the scoreboard below the stage.
 
 mod action_bar;
+mod announcer;
 mod clock;
 mod exercise_bar;
 mod feed;

@@ -1,6 +1,7 @@
 //! The stage of free play. It shares its clicks and its menu with the stage of the stories. A run
 //! without a scene gets that stage itself, with its ring of cards.
 
+use super::announcer::Announcer;
 use super::clock::Clock;
 use super::motion::Motion;
 use super::slide::use_slide;
@@ -160,6 +161,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
                     { draw_line(line, (frame.width, frame.height)) }
                 }
             </section>
+            <Announcer ..panel.clone() />
             if let Some(cut_line) = cut_line.filter(|line| line.done) {
                 { cut_menu(&panel, effect, cut_line, Side::Top, line.setter()) }
             } else if let Some(menu) = &menu {

@@ -43,7 +43,7 @@ pub fn scene(trace: &Trace, (event, now): (u32, Time), room: Room) -> Option<Sce
         Some(_) => trace.live_scene(event, now, room).map(|mut scene| {
             // Nothing can be clicked here.
             scene.items.retain(|item| !item.key.starts_with("repair-node-"));
-            scene
+            stage::with_faults(scene, trace, event)
         }),
         None => stage::scene(trace, event, room, &Direction::default()),
     }
@@ -69,7 +69,8 @@ pub(super) fn SideView(Props { playback, index, is_alone, moment, duration_ms }:
     let on_ring_loaded = use_callback((), move |(), ()| redraw.force_update());
     let is_measured = width > 0.0 && height > 0.0;
     let found = rooms.iter().filter(|_| is_measured).find_map(|room| scene(trace, *moment, *room));
-    let label = found.as_ref().map_or(&trace.record(event).text, |scene| &scene.summary).clone();
+    let mut label =
+        found.as_ref().map_or(&trace.record(event).text, |scene| &scene.summary).clone();
     let drawing = match found {
         Some(scene) => {
             let Fitted { scene, frame, .. } = Fitted::new(Rc::new(scene), size, LARGE_TEXT_PX);
@@ -89,7 +90,9 @@ pub(super) fn SideView(Props { playback, index, is_alone, moment, duration_ms }:
             Some(ring) => {
                 let compact = width < 460.0 || height < 230.0;
                 let options = TopologyOptions { width, height, compact, ..Default::default() };
-                picture(&(ring.topology)(trace, event, &options))
+                let cards = (ring.topology)(trace, event, &options);
+                label.clone_from(&cards.label);
+                picture(&cards)
             }
             None => html! { <Lazy view={LazyView::Ring(on_ring_loaded)} /> },
         },

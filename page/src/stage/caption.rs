@@ -62,7 +62,9 @@ fn notes(session: &Session) -> &[Announcement] {
 /// that runs.
 pub(super) fn spoken_event(session: &Session) -> String {
     let record = session.trace.record(session.cursor);
-    let mut all = format!("{}: {}", text::time(record.time), record.text);
+    // Screen readers skip the bar between the sides of a partition.
+    let event = record.text.replace(" | ", ", apart from ");
+    let mut all = format!("{}: {event}", text::time(record.time));
     for note in notes(session) {
         all.push_str(&format!(" {}", sentence(&note.text)));
     }

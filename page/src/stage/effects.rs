@@ -191,12 +191,16 @@ fn without_role(session: &Session, act: &Act) -> Act {
 fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, Click)]) -> Rc<[Handle]> {
     let selectable = handles(session, scene);
     let acting = clicks.iter().map(|(key, click)| {
-        let label = click.label(&session.trace).to_string();
         let own = match scene.item(key).and_then(|item| item.subject) {
             Some(Subject::Node(node)) => {
                 selectable.iter().find(|it| it.of == Handled::Target(Target::Node(node)))
             }
             _ => None,
+        };
+        let label = match (own, click.label(&session.trace)) {
+            (Some(own), _) if matches!(click, Click::Menu(_)) => own.label.clone(),
+            (Some(own), action) => format!("{action}. {}", own.label),
+            (None, action) => action.to_string(),
         };
         let class = own.map_or_else(|| "acts".to_string(), |own| format!("{} acts", own.class));
         let of = match key.strip_prefix('/').and_then(|it| it.strip_suffix('/')?.split_once('/')) {

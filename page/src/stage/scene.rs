@@ -135,15 +135,15 @@ pub fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
         };
         Handle { of: Handled::Target(target), class: format!("{kind}{mark}"), label }
     };
-    let states = trace.stage().glances(cursor).into_iter().zip(trace.stage().statuses(cursor));
-    let nodes = (0..).map(NodeId).zip(states).map(|(node, (card, status))| {
+    let names = labels::nodes(trace, cursor, &scene.summary);
+    let states = names.into_iter().zip(trace.stage().statuses(cursor));
+    let nodes = (0..).map(NodeId).zip(states).map(|(node, (name, status))| {
         let kind = match status {
             Status::Up => "node",
             Status::Paused => "node paused",
             Status::Down => "node down",
         };
-        let since = labels::stopped_at(trace, node, cursor).unwrap_or_default();
-        handle(Target::Node(node), kind, labels::node(trace, node, &card, status, since))
+        handle(Target::Node(node), kind, name)
     });
     let messages = scene.visible_capsules().map(|capsule| {
         let (transit, now) = (capsule.flight, trace.record(cursor).time);

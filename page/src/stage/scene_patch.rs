@@ -1,6 +1,6 @@
 //! Presents a scene to the DOM patcher in `page/src/widgets/patch.rs`. Nodes and messages get a
 //! selection outline, the halo. Both can be reached with Tab. An item that is fading out takes no
-//! input.
+//! input. Drawn text is hidden from screen readers, which get the scene's summary instead.
 
 use crate::widgets::patch::{Drawn, Markup, Node, sync};
 use patternscope::draw::{Capsule, Geometry, Item, Rect, Scene, Shape, Subject};
@@ -177,7 +177,7 @@ impl<'s> Drawn for Part<'s> {
                 let halo = Element::new("rect").with("class", Value::Word("halo"));
                 Markup::leaf(halo.with_lengths(&lengths))
             }
-            Part::Shape(shape) => Markup::leaf(element(shape)),
+            Part::Shape(shape) => Markup::unspoken(element(shape)),
         }
     }
 }

@@ -88,7 +88,7 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
     };
     let (name, label) = match *target {
         Target::Letter(id) => describe_message(session, id),
-        Target::Node(node) => (title.to_string(), describe_node(session, node)),
+        Target::Node(node) => (title.to_string(), describe_node(session, node, place.as_ref())),
         Target::Event(_) => Default::default(),
     };
     let inspect = inspect.reform(move |_: MouseEvent| is_inspected.set(true));
@@ -116,19 +116,12 @@ fn Menu(Props { panel, target, effect, place, side, inspect }: &Props) -> Html {
 }
 
 /// Returns the node's name with its current state.
-fn describe_node(session: &Session, node: NodeId) -> String {
-    let (trace, cursor) = (&session.trace, session.cursor);
-    let card = &trace.stage().glances(cursor)[node.index()];
-    let status = trace.stage().statuses(cursor)[node.index()];
-    let since = labels::stopped_at(trace, node, cursor).unwrap_or_default();
-    let label = labels::node(trace, node, card, status, since);
-    label.strip_suffix(": ").map_or_else(
-        || label.clone(),
-        |it| match status {
-            Status::Up => format!("{it}, running"),
-            Status::Paused | Status::Down => it.to_string(),
-        },
-    )
+fn describe_node(session: &Session, node: NodeId, place: Option<&Place>) -> String {
+    let summary = match place {
+        Some(Place::Beside(fitted, _)) => fitted.scene.summary.as_str(),
+        _ => "",
+    };
+    labels::nodes(&session.trace, session.cursor, summary).swap_remove(node.index())
 }
 
 /// Returns the name of the message with index `id`, without and with its current state.

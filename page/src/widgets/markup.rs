@@ -33,6 +33,7 @@ impl Drawn for Shape {
                 title: group.label.as_deref(),
                 children: group.shapes.as_slice().into(),
             },
+            _ if input_mode == InputMode::PointerAndKeyboard => Markup::unspoken(element),
             _ => Markup::leaf(element),
         }
     }

@@ -36,6 +36,14 @@ impl<'s, T: Clone> Markup<'s, T> {
     pub fn leaf(element: svg::Element<'s>) -> Self {
         Markup { element, title: None, children: Cow::Borrowed(&[]) }
     }
+
+    /// Creates a leaf that screen readers skip. Without its position, drawn text means little.
+    pub fn unspoken(mut element: svg::Element<'s>) -> Self {
+        if element.text.is_some() {
+            element = element.with("aria-hidden", Value::Word("true"));
+        }
+        Markup::leaf(element)
+    }
 }
 
 /// The DOM elements of one part: its own, its `<title>`, and those of its children.

@@ -247,9 +247,9 @@ impl<'s> SceneContext<'s> {
     }
 
     fn summary(&self) -> String {
-        let is_split = !self.shot.world.cuts().is_empty();
-        let sentences = self.challenge.servers().map(|id| self.status(id));
-        let sentences = sentences.chain(is_split.then(|| "The network is split.".to_string()));
+        let nodes = self.challenge.servers().chain(self.challenge.store());
+        let running = nodes.filter(|id| self.shot.status(*id) == Status::Up);
+        let sentences = running.map(|id| self.status(id));
         let clients = self.challenge.clients().filter_map(|id| client::summary(self, id));
         sentences.chain(clients).collect::<Vec<_>>().join(" ")
     }

@@ -3,6 +3,7 @@
 //! `interventions.rs` writes them into the link. Acting on a story starts a live run (`branch.rs`),
 //! whose clock is in `free_play.rs`.
 
+pub(crate) mod announcements;
 pub(crate) mod branch;
 pub(crate) mod consequence;
 pub(crate) mod crash_points;

@@ -10,7 +10,10 @@ impl Session {
     /// Returns the scene at this moment, or `None` if the pattern draws none.
     pub fn scene(&self, room: Room) -> Option<Scene> {
         match self.live {
-            Some(clock) => self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue),
+            Some(clock) => {
+                let scene = self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue)?;
+                Some(stage::with_faults(scene, &self.trace, self.cursor))
+            }
             None => stage::scene(&self.trace, self.cursor, room, &self.direction()),
         }
     }

@@ -341,6 +341,7 @@ impl Tag<'_> {
 pub fn accessible_label(cells: &[Cell], marks: &[Mark]) -> String {
     let last = cells
         .last()
+        .filter(|cell| !cell.value.is_empty())
         .map_or(String::new(), |cell| format!(", the last {} {}", cell.label, cell.value));
     let one = |mark: &Mark| format!("; {} {}", mark.title(), mark.value);
     let marks: String = marks.iter().map(one).collect();

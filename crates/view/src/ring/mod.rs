@@ -29,6 +29,7 @@ use crate::shapes::{Point, Scene, Shape, Target};
 use crate::sim::fault::MessageName;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
+use crate::stage::description::faults;
 use cards::Row;
 use layout::{Form, Ring, ring};
 use links::links;
@@ -165,16 +166,20 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
         let card = (&cards[node.index()], &before[node.index()]);
         large_cluster::focused_card(&stage, node, card, statuses[node.index()])
     });
-    let (mut down, mut nodes) = (0, Vec::with_capacity(cards.len()));
+    let mut nodes = Vec::with_capacity(cards.len());
+    let mut states = String::new();
     let ids = (0..).map(NodeId);
     for (((id, card), old), status) in ids.zip(&cards).zip(before).zip(&statuses) {
-        down += usize::from(*status == Status::Down);
         if !stage.shows_node(id) {
             // An empty placeholder keeps the indexes of the other elements stable.
             nodes.push(large_cluster::layer(Vec::new()));
             continue;
         }
-        nodes.push(Shape::Group(node(&stage, id, (card, old), *status)));
+        let group = node(&stage, id, (card, old), *status);
+        if let Some(label) = group.label.as_ref().filter(|_| *status != Status::Down) {
+            states.extend([" ", label, "."]);
+        }
+        nodes.push(Shape::Group(group));
     }
     let mut names = large_cluster::name_labels(&stage, &mut placer);
     links.insert(0, large_cluster::layer(outlines.areas));
@@ -189,7 +194,8 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
         width: options.width,
         height: options.height,
         label: format!(
-            "Stage at {}: {} nodes, {down} down, {in_flight} messages on their way.{}",
+            "{}Stage at {}: {} nodes, {in_flight} messages on their way.{}{states}",
+            faults(trace, cursor),
             stage.now(),
             trace.cast.len(),
             outlines.description,

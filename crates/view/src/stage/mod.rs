@@ -5,6 +5,7 @@
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, signs, animation and SVG output.
 
+pub(crate) mod description;
 mod fate;
 mod markup;
 mod motion;
@@ -20,6 +21,8 @@ use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
+#[doc(hidden)]
+pub use description::with_faults;
 #[doc(hidden)]
 pub use fate::Fate;
 pub use markup::to_svg;
@@ -54,7 +57,7 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
     if let Some(item) = actor.and_then(|node| scene.node(node)) {
         scene.highlight(&item.key.clone());
     }
-    Some(scene)
+    Some(with_faults(scene, trace, event))
 }
 
 /// Returns the pattern's [poster](crate::lesson::Lesson::poster), which is empty if it has none.

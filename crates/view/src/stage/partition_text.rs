@@ -8,7 +8,6 @@ use crate::sim::NodeId;
 /// passes in either direction, and "A → C" where only that direction is cut.
 #[doc(hidden)]
 pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
-    let cuts = trace.stage().cuts(event);
     let codes = |nodes: &[NodeId]| {
         nodes
             .iter()
@@ -16,29 +15,46 @@ pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
             .collect::<Vec<_>>()
             .join(", ")
     };
-    let mut phrases = Vec::new();
-    for (is_mutual, separator) in [(true, '|'), (false, '→')] {
-        // Group the senders by the set of receivers that they cannot reach.
-        let mut groups: Vec<(Vec<NodeId>, Vec<NodeId>)> = Vec::new();
-        for from in (0..).map(NodeId).take(trace.cast.len()) {
-            let outgoing =
-                cuts.iter().filter(|(a, b)| *a == from && cuts.contains(&(*b, from)) == is_mutual);
-            let receivers: Vec<NodeId> = outgoing.map(|(_, to)| *to).collect();
-            match groups.iter_mut().find(|(_, known)| *known == receivers) {
-                Some((senders, _)) => senders.push(from),
+    let phrase = |group: &CutGroup| {
+        let separator = if group.is_mutual { '|' } else { '→' };
+        format!("{} {separator} {}", codes(&group.senders), codes(&group.receivers))
+    };
+    cut_groups(trace, event).iter().map(phrase).collect()
+}
+
+/// Nodes that cannot reach the same receivers.
+pub(super) struct CutGroup {
+    pub senders: Vec<NodeId>,
+    pub receivers: Vec<NodeId>,
+    /// Whether the opposite direction is cut too.
+    pub is_mutual: bool,
+}
+
+/// Returns the cut connections after `event` in groups, the mutual ones first.
+pub(super) fn cut_groups(trace: &Trace, event: u32) -> Vec<CutGroup> {
+    let cuts = trace.stage().cuts(event);
+    let mut all: Vec<CutGroup> = Vec::new();
+    for is_mutual in [true, false] {
+        let mut groups: Vec<CutGroup> = Vec::new();
+        for outgoing in cuts.as_slice().chunk_by(|a, b| a.0 == b.0) {
+            let from = outgoing[0].0;
+            let mut receivers: Vec<NodeId> = outgoing.iter().map(|(_, to)| *to).collect();
+            receivers.retain(|to| cuts.contains(&(*to, from)) == is_mutual);
+            match groups.iter_mut().find(|group| group.receivers == receivers) {
+                Some(group) => group.senders.push(from),
                 None if receivers.is_empty() => {}
-                None => groups.push((vec![from], receivers)),
+                None => groups.push(CutGroup { senders: vec![from], receivers, is_mutual }),
             }
         }
-        for (index, (senders, receivers)) in groups.iter().enumerate() {
+        for group in groups {
             // A two-way cut gives both "A | B" and "B | A". Keep only the first.
-            let is_mirror = |(a, b): &(Vec<NodeId>, Vec<NodeId>)| a == receivers && b == senders;
-            if !groups[..index].iter().any(is_mirror) {
-                phrases.push(format!("{} {separator} {}", codes(senders), codes(receivers)));
+            if !all.iter().any(|it| it.senders == group.receivers && it.receivers == group.senders)
+            {
+                all.push(group);
             }
         }
     }
-    phrases
+    all
 }
 
 #[cfg(test)]

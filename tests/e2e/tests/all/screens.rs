@@ -210,7 +210,7 @@ fn an_exercise_and_free_play_are_completed_with_the_keyboard_alone() {
     let page = Page::open(EXERCISE);
     page.wait_for("h2[aria-describedby=exercise-task]:focus ~ #exercise-task");
     page.press('n');
-    page.wait_for("[data-test=selected][aria-label^='Clinic A, ']:focus");
+    page.wait_for("[data-test=selected][aria-label^='Clinic A: ']:focus");
     page.press(Key::Escape);
     tab_to(&page, "[data-test=skip]");
     enter(&page);
@@ -230,6 +230,9 @@ fn an_exercise_and_free_play_are_completed_with_the_keyboard_alone() {
     tab_to(&page, "[data-test=selected] [aria-label='Crash Node A']");
     enter(&page);
     page.wait_text("[data-test=feed]", "You crashed Node A");
+    page.wait_text("[data-test=live-news]", "You crashed Node A. ");
+    page.wait_for(".scene[aria-label^='Crashed: Node A.']");
+    assert_eq!(page.count(".scene text:not([aria-hidden])"), 0);
     tab_to(&page, "[data-test=press-repair]");
     enter(&page);
     page.wait_text("[data-test=feed]", "You repaired everything");

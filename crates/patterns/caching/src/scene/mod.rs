@@ -15,7 +15,7 @@ use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, databa
 use crate::lesson::{Shot, pluralize};
 use crate::sim::{Span, Status};
 use layout::Layout;
-use pieces::scene::{Connection, outages};
+use pieces::scene::Connection;
 
 pub const ANA_COLOR: Color = Color::Id(3);
 pub const BEN_COLOR: Color = Color::Id(1);
@@ -115,7 +115,6 @@ impl View<'_> {
         };
         let price = database(world).price;
         let counts = counts(world.history().tally.0);
-        let stopped = outages(self.shot, world.nodes().map(|(id, _)| id));
-        format!("The database has ${price}. {copy} So far: {counts}.{stopped}")
+        format!("The database has ${price}. {copy} So far: {counts}.")
     }
 }

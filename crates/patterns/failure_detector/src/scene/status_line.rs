@@ -9,9 +9,9 @@ use super::labels::seconds;
 use super::monitor;
 use super::row::{Row, monitor_status};
 use crate::Action;
-use crate::draw::{Color, things};
+use crate::draw::Color;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
+use crate::engine::message::{MONITOR, Site, name};
 
 impl Fleet<'_> {
     pub(super) fn verdict(&self, subject: &Row<'_>) -> (String, Color) {
@@ -33,11 +33,9 @@ impl Fleet<'_> {
 
     pub(super) fn summary(&self, subject: &Row<'_>) -> String {
         let mut sentences = Vec::new();
-        for id in [MONITOR, GATEWAY, ORCHESTRATOR, STANDBY] {
-            let status =
-                if id == MONITOR { monitor_status(self.shot) } else { self.shot.status(id) };
-            let outage = things::outage(status);
-            sentences.extend(outage.map(|it| format!("{}: {}.", self.shot.trace.name(id), it.0)));
+        // The trace does not count a garbage collection as a pause.
+        if monitor_status(self.shot) != self.shot.status(MONITOR) {
+            sentences.push("The monitor is paused.".to_string());
         }
         for row in &self.rows {
             let is_unusual = row.outage.is_some() || row.alarm().is_some();

@@ -3,7 +3,7 @@
 
 use super::result::ShownResult;
 use super::{SceneContext, adapters, format, price_chart};
-use crate::draw::{Color, things};
+use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::ENGINE;
 use crate::text::short_duration;
@@ -41,7 +41,8 @@ impl<'s> SceneContext<'s> {
     pub(super) fn summary(&self, shown: Option<&ShownResult<'s>>, verdict: &str) -> String {
         let mut sentences = vec![format!("{verdict}.")];
         if let Some(total) = shown.and_then(|it| it.answer.total) {
-            sentences.push(format!("The manager sees a total of {}.", format::price(total)));
+            sentences
+                .push(format!("The portfolio manager sees a total of {}.", format::price(total)));
         }
         if let Some(timeline) = self.timeline.as_ref().filter(|it| it.answer.is_none()) {
             let done = timeline.sub_queries.iter().filter(|it| it.is_closed()).count();
@@ -50,9 +51,7 @@ impl<'s> SceneContext<'s> {
         }
         for (node, _) in self.shot.world.nodes() {
             let name = self.shot.trace.name(node);
-            if let Some((word, ..)) = things::outage(self.shot.status(node)) {
-                sentences.push(format!("{name}: {word}."));
-            } else if node > ENGINE && self.has_missed_update(node) {
+            if node > ENGINE && self.has_missed_update(node) {
                 sentences.push(format!("{name} has missed an update."));
             }
         }

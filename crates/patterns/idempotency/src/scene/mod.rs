@@ -21,13 +21,12 @@ use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{ChargeId, Message, Note};
 use crate::engine::phone::{Phase, Purchase};
-use crate::engine::protocol::{self, ANA, SERVICE, WAREHOUSE};
+use crate::engine::protocol::{self, ANA, SERVICE};
 use crate::engine::service::Service;
 use crate::lesson::{Shot, pluralize};
 use crate::sim::{NodeId, Span, Status, Time};
 use exchanges::Exchange;
 use layout::Layout;
-use pieces::scene::outages;
 
 pub(super) use warehouse::PARCELS_MAX;
 
@@ -170,21 +169,22 @@ impl<'s> View<'s> {
     fn summary(&self) -> String {
         let attempts = self.purchase.map_or(0, |purchase| purchase.request.attempt);
         let mut summary = format!(
-            "Ana says: {} Her phone has sent {} for this purchase. The service has made {}, and \
-             the warehouse has shipped {}.",
-            customer::speech(self).0.replace('\n', " "),
+            "Ana's phone has sent {} for this purchase. The payment service has made {}. The \
+             warehouse has shipped {}.",
             pluralize(attempts, "request"),
             pluralize(self.service.charges.len() as u64, "charge"),
             pluralize(self.shipped(), "parcel"),
         );
+        if let keys @ 1.. = self.service.replies.len() {
+            summary += &format!(" The service has stored {}.", pluralize(keys as u64, "key"));
+        }
         if let copies @ 1.. = self.exchanges.iter().filter(|it| it.is_copy).count() {
             summary +=
                 &format!(" The network has added {}.", pluralize(copies as u64, "duplicate"));
         }
-        summary += &outages(self.shot, [ANA, SERVICE, WAREHOUSE]);
         if self.settings.has_crowd() {
             summary += &format!(" Other customers: {}.", customer::crowd_progress(self));
         }
-        summary
+        format!("{summary} Ana says: {}", customer::speech(self).0.replace('\n', " "))
     }
 }

@@ -1,17 +1,12 @@
 //! Writes the scene's summary for screen readers.
 
 use super::{SceneContext, coordinator};
-use crate::draw::things;
-use crate::sim::{NodeId, Status};
+use crate::sim::Status;
 use crate::text::{node, price, role};
 
 pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
     let (lease, trace) = (ctx.lease, ctx.shot.trace);
     let mut sentences = Vec::new();
-    for id in (0..=lease.trader_id(2).0).map(NodeId) {
-        let outage = things::outage(ctx.shot.status(id));
-        sentences.extend(outage.map(|(word, ..)| format!("{} has {word}.", trace.name(id))));
-    }
     for id in lease.clients().filter(|id| ctx.shot.status(*id) != Status::Down) {
         let client = ctx.client(id);
         if let Some(held) = client.holding.filter(|_| ctx.holders.contains(&id)) {

@@ -16,7 +16,7 @@ use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::lesson::{Shot, pluralize};
 use crate::story::outcomes::lost;
 use layout::Layout;
-use pieces::scene::{Connection, Icon, Tile, outages};
+use pieces::scene::{Connection, Icon, Tile};
 
 /// Cue: work out the partition of the latest order, in place of the lag.
 pub const KEY: &str = "key";
@@ -160,5 +160,5 @@ fn summary(view: &View<'_>) -> String {
     if !view.lost.is_empty() {
         summary += &format!(" Lost: {}.", pluralize(view.lost.len() as u64, "order"));
     }
-    summary + &outages(view.shot, world.nodes().map(|(node, _)| node))
+    summary
 }

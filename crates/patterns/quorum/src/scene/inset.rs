@@ -24,7 +24,7 @@ const READS_FIRST: &str = "Reads first";
 /// One quorum's row in the inset.
 pub(super) struct Row<'s> {
     key: &'static str,
-    title: &'static str,
+    pub(super) title: &'static str,
     pub(super) color: Color,
     pub(super) request: Option<&'s Request>,
 }
@@ -50,12 +50,12 @@ pub(super) fn written_back<'s>(ctx: &'s SceneContext<'_>) -> Option<&'s Request>
     (has_begun && ctx.shot.has_cue(WRITE_BACK)).then_some(first)
 }
 
-fn is_write_back(ctx: &SceneContext<'_>, row: &Row<'_>) -> bool {
+pub(super) fn is_write_back(ctx: &SceneContext<'_>, row: &Row<'_>) -> bool {
     row.color == WRITE && written_back(ctx).is_some()
 }
 
 /// Returns whether clinic `id` is in the quorum of `row`.
-fn is_member(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> bool {
+pub(super) fn is_member(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> bool {
     row.request.is_some_and(|request| {
         if is_write_back(ctx, row) {
             request.written_back.iter().take(ctx.lesson.w.into()).any(|it| *it == id)
@@ -107,7 +107,7 @@ fn gap_labels(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> Vec<String> 
     }
 }
 
-fn rows<'s>(ctx: &'s SceneContext<'_>) -> Vec<Row<'s>> {
+pub(super) fn rows<'s>(ctx: &'s SceneContext<'_>) -> Vec<Row<'s>> {
     let (write, read) = (ctx.requests.write.as_ref(), ctx.requests.read.as_ref());
     if let Some(first) = written_back(ctx) {
         let next = Row { key: "read-row", title: "Next read", color: READ, request: read };
@@ -235,18 +235,24 @@ fn reply_labels(copy: Option<&Copy>, owners: &SortedSet<NodeId>) -> Vec<String> 
     vec![format!("replied {version}"), format!("read {version}"), version, "R".into()]
 }
 
-/// Returns a frame around each clinic that both acknowledged the write and replied to the read. If
-/// two reads are shown, the frames refer to the read in the row directly below the write.
-fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+/// Returns the clinics that both acknowledged the write and replied to the read, or `None` if the
+/// scene does not compare the quorums. Of two reads, the one directly below the write counts.
+pub(super) fn in_both(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Option<Vec<NodeId>> {
     let at = usize::from(written_back(ctx).is_some());
-    let Some(pair) = rows.get(at..at + 2) else { return Vec::new() };
+    let pair = rows.get(at..at + 2)?;
     let is_answered = pair[1].request.is_some_and(|read| read.answer().is_some());
     // If the read is older than the write, their overlap means nothing.
     let is_later = ctx.requests.active() == OpKind::Read;
-    let has_written = !pair[0].request.is_some_and(Request::reads_first);
+    let has_written = !pair[0].request?.reads_first();
     if !(is_answered && is_later && has_written) || ctx.shot.has_cue(NO_OVERLAP) {
-        return Vec::new();
+        return None;
     }
+    Some(ctx.nodes().filter(|id| pair.iter().all(|row| is_member(ctx, row, *id))).collect())
+}
+
+/// Returns a frame around each clinic that is in both quorums.
+fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+    let at = usize::from(written_back(ctx).is_some());
     let frame = |id: NodeId| {
         let top = if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, at) };
         let margin = if ctx.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
@@ -254,8 +260,7 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
         Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
     };
-    let in_both = |id: &NodeId| pair.iter().all(|row| is_member(ctx, row, *id));
-    ctx.nodes().filter(in_both).map(frame).collect()
+    in_both(ctx, rows).unwrap_or_default().into_iter().map(frame).collect()
 }
 
 /// Returns a frame around each group of neighboring clinics in one quorum, in that quorum's color,

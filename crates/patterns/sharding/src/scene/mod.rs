@@ -173,9 +173,14 @@ impl View<'_> {
             let carts = pluralize(shard.carts.len() as u64, "cart");
             sentences.push(format!("{}: {carts}{state}.", name(id)));
         }
-        if app(self.shot.world).map != self.map {
-            sentences.push("The app server has an old map.".to_string());
-        }
+        let map = if app(self.shot.world).map == self.map { "the current" } else { "an old" };
+        let cart = self.shopper_request.as_ref().map_or(self.ana_cart, |it| it.request.key);
+        sentences.push(format!(
+            "The coordinator has version {} of the map. The app server has {map} map. Cart {cart} \
+             belongs to {}.",
+            self.map.version,
+            name(self.store.hashing.owner(self.map.nodes, cart)),
+        ));
         format!("{} {conclusion}.", sentences.join(" "))
     }
 }

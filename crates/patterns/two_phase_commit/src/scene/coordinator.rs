@@ -11,7 +11,7 @@ use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign, text};
 use crate::engine::coordinator::{Phase, Transaction};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::{COORDINATOR, Node};
-use crate::engine::record::{Decision, account, money, node};
+use crate::engine::record::{Decision, Record, account, money, node};
 use crate::sim::{NodeId, Status};
 use crate::text::Names;
 
@@ -49,6 +49,34 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
         }
     };
     item.children(children).node(COORDINATOR)
+}
+
+/// Returns sentences about the coordinator's decision and the answers that it has collected, each
+/// followed by a space.
+pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
+    let state = ctx.shot.world.node(COORDINATOR);
+    let is_down = ctx.shot.status(COORDINATOR) == Status::Down;
+    let open = state.coordinator().filter(|_| !is_down).and_then(|it| it.deals.iter().next());
+    let latest = ctx.shot.world.history().transactions().last().map(|(tx, _)| tx);
+    let shown = open.map(|(tx, _)| *tx).or(latest);
+    let mut on_disk = state.wal().durable().filter(|record| Some(record.tx()) == shown);
+    let status = match on_disk.find_map(Record::decision) {
+        Some(Decision::Commit) => "has COMMIT on disk",
+        Some(Decision::Abort) => "has ABORT on disk",
+        None if open.is_some() || is_down => "has no decision on disk",
+        None => "has no open transfer",
+    };
+    let mut summary = format!("The coordinator {status}. ");
+    if let Some((title, answers)) = open.map(|(_, transaction)| answers(transaction)) {
+        let phrase = |(id, answer): (NodeId, Option<bool>)| match answer {
+            Some(true) => node(id) + " yes",
+            Some(false) => node(id) + " no",
+            None => node(id) + " not yet",
+        };
+        let phrases: Vec<String> = answers.into_iter().map(phrase).collect();
+        summary += &format!("{title}: {}. ", phrases.join(", "));
+    }
+    summary
 }
 
 /// With `protocol=none`, if money is missing: returns the first node that has not received its

@@ -17,7 +17,7 @@ mod total;
 use super::{TwoPhaseCommit, Variant};
 use crate::checks::balances::{bank_state, initial_total};
 use crate::checks::transit;
-use crate::draw::{Color, Progress, Room, Scene, things};
+use crate::draw::{Color, Progress, Room, Scene};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Task, Tx, account, money, node};
@@ -138,9 +138,9 @@ impl SceneContext<'_> {
             format!("{name}: account {account} has {balance}{lock}{}.", state.unwrap_or_default())
         };
         let banks: Vec<String> = self.lesson.banks().map(state).collect();
-        let status = things::outage(self.shot.status(COORDINATOR)).map_or("running", |it| it.0);
+        let coordinator = coordinator::summary(self);
         let total = total::total_text(self);
         let audit = audit::Audit::of(self).map_or(String::new(), |it| format!(" {}.", it.text()));
-        format!("Coordinator: {status}. {} All money in the bank: {total}.{audit}", banks.join(" "))
+        format!("{coordinator}{} All money in the bank: {total}.{audit}", banks.join(" "))
     }
 }

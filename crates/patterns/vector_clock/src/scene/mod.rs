@@ -28,7 +28,7 @@ mod last_write_panel;
 
 use super::{Merge, Topology, VectorClocks};
 use crate::checks::history::expected_likes;
-use crate::draw::{Color, Item, Room, Scene, things};
+use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::feed::Post;
 use crate::engine::likes::Likes;
 use crate::engine::message::Note;
@@ -264,7 +264,6 @@ impl<'s> SceneContext<'s> {
     fn summary(&self) -> String {
         let describe = |id: NodeId| {
             let mut facts = Vec::new();
-            facts.extend(things::outage(self.shot.status(id)).map(|(word, ..)| word.to_string()));
             if self.has_lost_disk(id) {
                 facts.push("disk lost".to_string());
             } else if self.is_about_comments {

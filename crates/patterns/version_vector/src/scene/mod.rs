@@ -28,7 +28,7 @@ pub(super) use poster::poster;
 
 use super::VersionVectors;
 use crate::checks::guarantees::has_seen_all;
-use crate::draw::{Color, Room, Scene, things};
+use crate::draw::{Color, Room, Scene};
 use crate::engine::message::{Note, ShownStock, StoredWrite, WriteKind};
 use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Writer, number, warehouse};
@@ -240,7 +240,6 @@ impl<'s> SceneContext<'s> {
     fn summary(&self) -> String {
         let describe = |id: NodeId| {
             let (stock, mut facts) = (self.stock(id), Vec::new());
-            facts.extend(things::outage(self.shot.status(id)).map(|(word, ..)| word.to_string()));
             let suffix = if stock.accuracy == Accuracy::Wrong { " (wrong)" } else { "" };
             facts.extend(stock.shown.map(|shown| format!("stock {}{suffix}", number(shown))));
             facts.extend(stock.record.record_tag().map(|tag| match tag {
@@ -254,9 +253,6 @@ impl<'s> SceneContext<'s> {
         };
         let mut sentences: Vec<String> = self.lesson.ids().map(describe).collect();
         sentences.push(format!("The true stock is {}.", number(self.true_stock)));
-        if !self.shot.world.cuts().is_empty() {
-            sentences.push("The network is partitioned.".to_string());
-        }
         sentences.join(" ")
     }
 }

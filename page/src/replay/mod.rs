@@ -39,6 +39,8 @@ pub struct Props {
     /// is the page's subject, and takes the keys of playback.
     #[prop_or_default]
     pub on_phase: Option<Callback<Phase>>,
+    #[prop_or_default]
+    pub view: Option<scene::View>,
 }
 
 /// Plays the run of `link` in a box of its own.
@@ -56,9 +58,10 @@ pub fn Replay(props: &Props) -> Html {
     adopt_player_styles();
     let speed = use_state(|| 100);
     match load::use_playback(&props.context, &props.excerpts) {
-        Ok(playback) => {
-            html! { <Loaded {playback} {speed} phase={props.phase} on_phase={&props.on_phase} /> }
-        }
+        Ok(playback) => html! {
+            <Loaded {playback} {speed} phase={props.phase} on_phase={&props.on_phase}
+                view={props.view.clone()} />
+        },
         Err(placeholder) => placeholder,
     }
 }
@@ -69,10 +72,11 @@ struct LoadedProps {
     speed: UseStateHandle<u16>,
     phase: Phase,
     on_phase: Option<Callback<Phase>>,
+    view: Option<scene::View>,
 }
 
 #[component]
-fn Loaded(LoadedProps { playback, speed, phase, on_phase }: &LoadedProps) -> Html {
+fn Loaded(LoadedProps { playback, speed, phase, on_phase, view }: &LoadedProps) -> Html {
     let opening = match phase {
         Phase::Waiting => Opening::Start,
         Phase::Playing => Opening::Playing,
@@ -98,7 +102,8 @@ fn Loaded(LoadedProps { playback, speed, phase, on_phase }: &LoadedProps) -> Htm
         });
         move || drop(keys)
     });
-    html! { <><Sides clock={clock.clone()} />{ transport::transport(&clock, speed.setter()) }</> }
+    let transport = transport::transport(&clock, speed.setter());
+    html! { <><Sides {clock} view={view.clone()} />{ transport }</> }
 }
 
 /// Translates the shortcut of a story's playback.

@@ -20,8 +20,11 @@ use yew::prelude::*;
 /// A scene is enlarged as for a projector, if there is room.
 const LARGE_TEXT_PX: f64 = 20.0;
 
-#[derive(Properties)]
-pub(super) struct Props {
+/// A replacement for `SideView`. It is passed in, so that its code stays in its own chunk.
+pub type View = Callback<Props, Html>;
+
+#[derive(Properties, Clone)]
+pub struct Props {
     pub playback: Shared,
     pub index: usize,
     /// Whether it has the whole width.
@@ -56,7 +59,7 @@ pub(super) fn needs_width(side: &Side) -> bool {
 }
 
 #[component]
-pub(super) fn SideView(Props { playback, index, is_alone, moment, duration_ms }: &Props) -> Html {
+pub fn SideView(Props { playback, index, is_alone, moment, duration_ms }: &Props) -> Html {
     let container = use_node_ref();
     let size @ (width, height) = use_size(&container);
     let (trace, event) = (&playback.0.shown.sides[*index].trace, moment.0);

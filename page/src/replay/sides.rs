@@ -2,7 +2,7 @@
 //! one side with a switch, and so does a run that needs the whole width.
 
 use super::clock::Clock;
-use super::scene::{SideView, needs_width};
+use super::scene::{self, SideView, needs_width};
 use super::transport::event_text;
 use crate::browser::href;
 use crate::widgets::icon::icon;
@@ -16,10 +16,12 @@ const STEP_MS: f64 = 700.0;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub clock: Clock,
+    #[prop_or_default]
+    pub view: Option<scene::View>,
 }
 
 #[component]
-pub fn Sides(Props { clock }: &Props) -> Html {
+pub fn Sides(Props { clock, view }: &Props) -> Html {
     let (playback, position) = (&*clock.playback.0, clock.position);
     let sides = || playback.shown.sides.iter().enumerate();
     let (has_outcomes, is_pair) = (position >= playback.stop, sides().len() > 1);
@@ -41,6 +43,13 @@ pub fn Sides(Props { clock }: &Props) -> Html {
         let rest = playback.rest(index, position).filter(|_| clock.is_playing);
         let rest = rest.map_or(STEP_MS, |ms| ms.min(PLAYING_MS));
         let moment = playback.moment(index, position);
+        let duration_ms = rest * 100.0 / f64::from(clock.speed);
+        let props =
+            scene::Props { playback: clock.playback.clone(), index, is_alone, moment, duration_ms };
+        let picture = match view {
+            Some(view) => view.emit(props),
+            None => html! { <SideView ..props /> },
+        };
         let class = classes!(
             "show-side",
             (is_change && index == 1).then_some("now"),
@@ -60,8 +69,7 @@ pub fn Sides(Props { clock }: &Props) -> Html {
                 } else if !side.label.is_empty() {
                     <h3><b>{ &side.label }</b>{ open_link(side, moment.0) }</h3>
                 }
-                <SideView playback={clock.playback.clone()} {index} {is_alone} {moment}
-                    duration_ms={rest * 100.0 / f64::from(clock.speed)} />
+                { picture }
                 if is_pair && !is_change && !has_outcomes {
                     <p class="show-event">{ event_text(side.trace.record(moment.0)) }</p>
                 } else if !side.outcome.text.is_empty() {

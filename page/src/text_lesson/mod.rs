@@ -2,10 +2,11 @@
 //! with the player of `page/src/replay`.
 //!
 //! The address names the part. `reader.rs` has the rest of the state and its moves, `column.rs` the
-//! text, and `header.rs` the top bar.
+//! text, `pictures.rs` the runs, and `header.rs` the top bar.
 
 mod column;
 mod header;
+mod pictures;
 mod reader;
 
 use crate::browser::{adopt_styles, href, set_title};
@@ -64,7 +65,10 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
         let reader = reader.clone();
         let phase = reader.phase();
         let on_phase = Callback::from(move |phase| reader.change(|it| it.advanced(part, phase)));
-        html! { <Replay context={context.clone()} excerpts={part.excerpts()} {phase} {on_phase} /> }
+        html! {
+            <Replay context={context.clone()} excerpts={part.excerpts()} {phase} {on_phase}
+                view={Some(pictures::of(part))} />
+        }
     };
     if *presenting {
         let (player, leave) = (reader.part().map(player), present.reform(|()| false));

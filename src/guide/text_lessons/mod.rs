@@ -2,8 +2,10 @@
 //! CONTRIBUTING.md describes the format.
 //!
 //! `reading.rs` has the reader's state, and `markup.rs` the closing page and the card's picture.
+//! `pictures/` draws the runs.
 
 pub mod markup;
+pub mod pictures;
 pub mod reading;
 
 use super::read::{ExampleRun, Item, Section, sections};
@@ -49,6 +51,8 @@ pub struct Part {
     pub detail: &'static str,
     /// The words for which the search and the glossary lead here.
     pub teaches: Vec<&'static str>,
+    /// The details that its pictures add, separated by commas.
+    show: &'static str,
     pub sides: Vec<(Excerpt, ExampleRun<'static>)>,
 }
 
@@ -199,8 +203,13 @@ impl Part {
             text: field(section, "text"),
             detail: field(section, "detail"),
             teaches: field(section, "teaches").split(", ").filter(|it| !it.is_empty()).collect(),
+            show: field(section, "show"),
             sides: lines(section, "side").filter_map(side).collect(),
         }
+    }
+
+    fn shows(&self, detail: &str) -> bool {
+        self.show.split(", ").any(|it| it == detail)
     }
 
     pub fn excerpts(&self) -> Vec<Excerpt> {

@@ -13,12 +13,13 @@ fn consistency() -> &'static TextLesson {
 
 #[test]
 fn every_line_of_a_lesson_is_understood() {
-    let keys = ["setup", "predict", "option", "text", "detail", "teaches", "side"];
+    let keys = ["setup", "predict", "option", "text", "detail", "teaches", "show", "side"];
     for lesson in all() {
         assert!(lesson.card("minutes").parse::<u32>().is_ok(), "{}", lesson.name);
         assert!((0..lesson.chapters.len()).all(|it| lesson.chapter(it).count() > 0));
         for (part, section) in lesson.parts.iter().zip(lesson.of_kind("part")) {
             assert!(section.items.iter().all(|it| keys.contains(&it.part(0))), "{}", part.title);
+            assert!(part.show.split(", ").all(|it| ["", "durations", "positions"].contains(&it)));
             assert_eq!(part.sides.len(), lines(section, "side").count(), "{}", part.title);
             assert!((1..=2).contains(&part.sides.len()) && !part.text.is_empty(), "{part:?}");
         }

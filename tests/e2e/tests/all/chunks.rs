@@ -170,7 +170,7 @@ fn a_text_lesson_loads_the_pattern_of_its_part_and_retries() {
     site.page.wait_text("[data-test=replay-failed]", "did not arrive");
     fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.click("[data-test=replay-failed] button");
-    site.page.wait_count(".show-side .scene", 2);
+    site.page.wait_count(".plain-scene .scene", 2);
 }
 
 #[test]
@@ -194,7 +194,7 @@ fn a_text_lesson_retries_when_the_connection_returns() {
     site.page.wait_for("[data-test=replay-failed]");
     fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.exec("dispatchEvent(new Event('online'))");
-    site.page.wait_count(".show-side .scene", 2);
+    site.page.wait_count(".plain-scene .scene", 2);
 }
 
 #[test]

@@ -18,6 +18,7 @@ fn a_prediction_precedes_the_runs_and_outlasts_a_visit_to_their_pattern() {
     page.click(NEXT);
     page.wait_text(TEXT, "CAP theorem");
     page.wait_count(".show-side.ended", 2);
+    page.wait_for(".operations[aria-label*='misses penicillin'] [data-key=pair]");
     page.click("[data-test=show-side-1] [data-test=open-run]");
     page.wait_event(12);
     page.back();

@@ -11,7 +11,7 @@ pub struct Position {
     /// The epoch of the leader that the log came from.
     pub(crate) epoch: u32,
     /// Number of entries.
-    pub(crate) length: u32,
+    pub length: u32,
 }
 
 impl Position {

@@ -11,7 +11,7 @@ pub(crate) const ELM: Color = Color::Id(0);
 /// The height of the tallest building at scale 1.
 pub(super) const BUILDING_HEIGHT: f64 = 43.0;
 
-pub(super) fn color(address: &Address) -> Color {
+pub fn color(address: &Address) -> Color {
     match address {
         Address::Oak => OAK,
         Address::Elm => ELM,
@@ -27,7 +27,7 @@ pub(super) fn label(address: &Address, max_width: f64) -> String {
 }
 
 /// Returns a building that stands on `ground`: a tower for Elm St, and otherwise a house.
-pub(super) fn building(address: &Address, ground: Point, scale: f64) -> [Shape; 4] {
+pub fn building(address: &Address, ground: Point, scale: f64) -> [Shape; 4] {
     let (walls, roof, windows) = match address {
         Address::Elm => (
             "M-14 0v-38h28V0z",
@@ -52,7 +52,7 @@ pub(super) fn coin_width(number: u32) -> f64 {
 }
 
 /// Returns a gold coin whose left edge is at `left`.
-pub(super) fn coin(left: Point, number: u32) -> [Shape; 3] {
+pub fn coin(left: Point, number: u32) -> [Shape; 3] {
     let frame = Rect::new(left.x, left.y - 11.0, coin_width(number), 22.0);
     [
         Shape::rect(frame, 11.0).fill(Color::GOLD).stroke(Color::Ink, 1.2),

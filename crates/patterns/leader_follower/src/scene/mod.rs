@@ -5,7 +5,7 @@
 //! loss of a change, or replace the inset with an explanation.
 
 mod explanation;
-mod icons;
+pub(crate) mod icons;
 mod inset;
 mod layout;
 mod messages;

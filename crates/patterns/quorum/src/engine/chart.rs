@@ -69,7 +69,7 @@ pub(crate) fn is_whole(value: &str) -> bool {
 }
 
 /// Whether a write of the serialized `value` reads the chart first.
-pub(crate) fn is_add(value: &str) -> bool {
+pub fn is_add(value: &str) -> bool {
     is_chart(value) && !is_whole(value)
 }
 

@@ -1,7 +1,11 @@
 //! This pattern's entry in the catalog and the guide: its name and aliases in URLs, its position in
-//! the learning order, and its guide texts.
+//! the learning order, and its guide texts. It also reads charts for the pictures of text lessons.
 
+use crate::engine::chart;
+use crate::engine::record::Copy;
 use crate::registry::{Profile, entry_point};
+
+pub use crate::engine::chart::is_add;
 
 entry_point!(super::Quorum, crate::activities::free_play::FreePlay);
 
@@ -22,3 +26,13 @@ pub const PROFILE: Profile = Profile {
     recap: include_str!("recap.txt"),
     closing: include_str!("closing.txt"),
 };
+
+/// Returns the texts of the entries in a serialized value.
+pub fn entries_of(value: &str) -> Vec<String> {
+    chart::entries(value).map(|entry| entry.text.to_string()).collect()
+}
+
+/// Returns the texts of the entries in all siblings of `copy`.
+pub fn entries_in(copy: &Copy) -> Vec<String> {
+    chart::union(copy).iter().map(|entry| entry.text.to_string()).collect()
+}

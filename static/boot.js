@@ -118,6 +118,7 @@
     // The engine reports a failure if its own request fails too.
     const there = Promise.all([bring(pattern), warmChallenge()]).catch(() => {});
     const [module, { default: init }] = await Promise.all([engine(), program()]);
+    window.allowTranslation?.(module);
     run(await init({ module_or_path: module }));
     await there;
     // What a visit does not begin with (page/src/lazy.rs) comes while nobody waits for anything.

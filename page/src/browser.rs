@@ -74,10 +74,13 @@ impl Drop for Watcher {
     }
 }
 
-/// Sets the title of the browser tab.
+/// Sets the title of the browser tab. Setting the same title again keeps its translation.
 pub fn set_title(title: &str) {
-    let document = window().document();
-    if let Some(document) = document.filter(|document| document.title() != title) {
+    thread_local! {
+        static TITLE: RefCell<String> = const { RefCell::new(String::new()) };
+    }
+    let is_new = TITLE.replace(title.to_string()) != title;
+    if let Some(document) = window().document().filter(|_| is_new) {
         document.set_title(title);
     }
 }

@@ -87,7 +87,7 @@ pub fn groups() -> impl Iterator<Item = (&'static str, &'static [Card])> {
 pub fn snippet() -> Markup {
     html! {
         span.snippet aria-hidden="true" {
-            code {
+            code translate="no" {
                 b { "on" } "(" i { "\"pay\"" } ", (msg) => {\n  "
                 b { "disk" } ".total += msg.amount;\n  "
                 b { "reply" } "(msg, { receipt: 1 });\n});"

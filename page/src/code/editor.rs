@@ -167,7 +167,8 @@ impl Component for Editor {
             <div class="code-text">
                 <div class="code-field" {onfocusin} onclick={enter.reform(|_| ())}
                     oninput={enter.reform(|_| ())}>
-                    <div class="code-editor" ref={&self.host} data-test="editor"></div>
+                    <div class="code-editor" ref={&self.host} data-test="editor"
+                        translate="no"></div>
                     if self.rich.is_none() {
                         <textarea ref={&self.area} aria-label="Your code" data-test="plain-editor"
                             spellcheck="false" autocapitalize="off" autocomplete="off"

@@ -151,7 +151,8 @@ fn student(ctx: &Context<Identity>, label: &str, work: &Submission) -> Html {
     html! {
         <>
             <div class="identity">
-                <p class="labeled">{ label }<bdi data-test="own-id">{ &work.student }</bdi></p>
+                <p class="labeled">{ label }
+                    <bdi data-test="own-id" translate="no">{ &work.student }</bdi></p>
                 { text_field("Name", "student-name", &work.name, &ctx.props().set_name) }
             </div>
             <p class="actions">

@@ -44,9 +44,9 @@ pub fn Review(Props { submission }: &Props) -> Html {
             <h1>{ "Hand-in" }
                 if let Some(sheet) = &sheet { { ": " }<bdi>{ &sheet.title }</bdi> }
             </h1>
-            <p class="lead"><bdi>{ &submission.name }</bdi>
+            <p class="lead"><bdi translate="no">{ &submission.name }</bdi>
                 { if submission.name.is_empty() { "Student ID " } else { ", student ID " } }
-                <bdi>{ &submission.student }</bdi></p>
+                <bdi translate="no">{ &submission.student }</bdi></p>
             <p class="notice" hidden={is_for_student}><span>
                 if sheet.is_none() {
                     { "A hand-in holds only the answers. To see the questions too, open the \
@@ -76,9 +76,9 @@ fn show(answer: &Answer, item: Option<&Item>, student: &str) -> Html {
         },
         (Answer::Choice(at), _) => html! { <p>{ format!("Option {}", at + 1) }</p> },
         (Answer::Text(text), Some(Kind::Text { key })) if !key.is_empty() => html! {
-            <>{ user_text(text) }<p class="hint written">{ "Model answer: " }{ key }</p></>
+            <>{ own_words(text) }<p class="hint written">{ "Model answer: " }{ key }</p></>
         },
-        (Answer::Text(text), _) => user_text(text),
+        (Answer::Text(text), _) => own_words(text),
         (Answer::Solution(link), _) => html! {
             <>
                 if item.is_some_and(|item| !item.is_attempted_by(link, student)) {
@@ -92,4 +92,9 @@ fn show(answer: &Answer, item: Option<&Item>, student: &str) -> Html {
             </>
         },
     }
+}
+
+/// A student's written answer, which a browser's translation must leave as it is.
+fn own_words(text: &str) -> Html {
+    html! { if !text.is_empty() { <p class="written" dir="auto" translate="no">{ text }</p> } }
 }

@@ -38,8 +38,8 @@ impl Grading {
         let student = &marked.book.students[at];
         html! {
             <li key={at}>
-                <b>{ student.label() }</b>
-                <blockquote>{ &student.grades[index].answer }</blockquote>
+                <b translate="no">{ student.label() }</b>
+                <blockquote translate="no">{ &student.grades[index].answer }</blockquote>
                 { self.fields(link, marked, at, index) }
             </li>
         }

@@ -57,7 +57,8 @@ impl Grading {
                     <section ref={self.details.clone()} tabindex="-1"
                         aria-label={format!("Hand-in of {}", student.label())}>
                         <header class="row">
-                            <h3>{ student.label() }<span class="soft">{ total }</span>
+                            <h3><bdi translate="no">{ student.label() }</bdi>
+                                <span class="soft">{ total }</span>
                                 if is_one_hand_in { { for lines().next().map(origin) } }
                             </h3>
                             { self.steps(link, marked, at) }
@@ -161,12 +162,12 @@ fn work(grade: &Grade) -> Html {
     html! {
         if let Some(source) = code::source(&Link::parse(&grade.link)) {
             <div class="program" tabindex="0" role="group" aria-label="Code" data-test="mark-code">
-                <pre>
+                <pre translate="no">
                     for line in source.lines() { <span>{ format!("{line}\n") }</span> }
                 </pre>
             </div>
         } else if !grade.answer.is_empty() {
-            <blockquote>{ &grade.answer }</blockquote>
+            <blockquote translate="no">{ &grade.answer }</blockquote>
         }
     }
 }

@@ -287,10 +287,10 @@ impl Grading {
         html! {
             <tr data-test="mark-row">
                 <th scope="row">
-                    <button class="plain" aria-expanded={is_open.to_string()} {onclick}>
-                        { student.label() }</button>
+                    <button class="plain" aria-expanded={is_open.to_string()} {onclick}
+                        translate="no">{ student.label() }</button>
                     if !student.name.is_empty() && student.id != student.name.to_lowercase() {
-                        <small>{ &student.id }</small>
+                        <small translate="no">{ &student.id }</small>
                     }
                 </th>
                 { for student.grades.iter().zip(&book.items).map(cell) }

@@ -52,6 +52,7 @@ mod show_me;
 mod story;
 mod sweeps;
 mod text_lesson;
+mod translation;
 mod physical_clocks;
 mod workers;
 mod worksheet_students;

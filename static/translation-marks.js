@@ -1,0 +1,138 @@
+// Prepares the engine's text for a translator. It marks code and symbols with `translate="no"`,
+// offers a changed paragraph as a whole, and keeps cloned controls working.
+// static/translation.js loads this file once a translator has changed the page. Names and answers
+// are marked where they are rendered, so that a translator skips them from the start.
+
+/**
+ * @typedef {object} Page The functions of static/translation.js.
+ * @property {(node: Node) => Node[] | string} originalOf
+ * @property {(change: () => unknown) => unknown} asEngine
+ * @property {(node: Node) => void} restoreParagraph
+ * @property {(node: Node) => void} restoreIfMoved
+ */
+
+const VERBATIM = 'code, pre, kbd, .listing .code, .write-drawer dt, .on-paper.mono, .brand';
+const CONTROLS = 'a, button';
+// A symbol or a formula such as R + W > N, or a text that is one letter, such as a node's name.
+const SYMBOLS = /(\b[NRW]\b(?:\s[-+−=<>≤≥]\s(?:[NRW]|\d+)\b)*|[φσ]|^[A-Z]$)/;
+const WORD = /\p{L}{2}/u;
+// Inserting these again would interrupt the reader or a screen reader.
+const BUSY = ':focus-within, :active, [role], [aria-live]';
+// A browser drops a click whose target is removed while the button is down.
+const STYLE = `font { pointer-events: none }
+  font :is(a, button, input, select) { pointer-events: auto }
+  font var { font: inherit }`;
+
+/** @type {Page} */
+let page;
+/** @type {MutationRecord[]} */
+let pending = [];
+let controlCount = 0;
+
+/**
+ * @param {Page} functions
+ * @returns {(records: MutationRecord[]) => void} the listener for the engine's changes
+ */
+export function start(functions) {
+  page = functions;
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(STYLE);
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  addEventListener('click', forwardClick, { capture: true });
+  page.asEngine(() => [...walk(document.body)].forEach(restoreUnmarked));
+  [...walk(document.body)].forEach(mark);
+  return (records) => {
+    if (pending.length === 0 && records.length > 0) queueMicrotask(prepareChanges);
+    pending.push(...records);
+  };
+}
+
+/** @type {(node: Node) => Generator<Node>} Yields the engine's nodes, wherever they are now. */
+function* walk(node) {
+  yield node;
+  if (node instanceof Element) for (const child of page.originalOf(node)) yield* walk(child);
+}
+
+/** @param {Node} node A node that the translator may have reached before this file did. */
+function restoreUnmarked(node) {
+  if (node instanceof Text && SYMBOLS.test(page.originalOf(node))) page.restoreParagraph(node);
+  if (node.matches?.(VERBATIM)) {
+    const texts = [...walk(node)].filter((it) => it instanceof Text);
+    texts.forEach(page.restoreParagraph);
+    texts.forEach(insertAgain);
+  }
+  if (node.matches?.(CONTROLS)) page.restoreIfMoved(node);
+}
+
+function prepareChanges() {
+  const changed = pending.flatMap((it) => (it.oldValue === null ? [...it.addedNodes] : it.target));
+  const nodes = [...new Set(changed)].filter((node) => node.isConnected);
+  const units = new Set(nodes.filter((node) => node instanceof Text).map(unitOf));
+  page.asEngine(() => units.forEach(insertAgain));
+  pending = [];
+  new Set(nodes.flatMap((node) => [...walk(node)])).forEach(mark);
+}
+
+/** @type {(text: Text) => ChildNode} Returns the node to offer when this text has changed. */
+function unitOf(text) {
+  const paragraph = text.parentElement.closest('p');
+  if (!paragraph || paragraph.matches(BUSY)) return text;
+  const isOriginal = (node) => !(node instanceof Text) || isUntouched(node);
+  const isStill = getComputedStyle(paragraph).animationName === 'none';
+  return isStill && [...walk(paragraph)].every(isOriginal) ? paragraph : text;
+}
+
+/**
+ * Firefox translates each inserted node by itself. It also cancels the pending translation of a
+ * paragraph when a node is inserted there, but not when only a text changes.
+ * @param {ChildNode} node
+ */
+function insertAgain(node) {
+  if (node.nextSibling) node.nextSibling.before(node);
+  else node.parentNode.append(node);
+}
+
+/** @type {(text: Text) => boolean} */
+const isUntouched = (text) => text.isConnected && page.originalOf(text) === text.data;
+
+/** @param {Node} node */
+function mark(node) {
+  if (node instanceof Text && isUntouched(node)) markSymbols(node);
+  if (node.matches?.(VERBATIM)) node.translate = false;
+  if (node.matches?.(CONTROLS)) node.dataset.original ??= controlCount += 1;
+}
+
+/**
+ * Replaces a text as a translator would, so it is restored in the same way.
+ * @param {Text} text
+ */
+function markSymbols(text) {
+  const parent = text.parentElement;
+  if (parent instanceof SVGElement) {
+    if (WORD.test(parent.textContent)) parent.removeAttribute('translate');
+    else parent.setAttribute('translate', 'no');
+    return;
+  }
+  if (!SYMBOLS.test(text.data) || !parent.translate || parent.matches('option, textarea')) return;
+  // One wrapper keeps the text a single item of a flex or grid container.
+  const wrapper = document.createElement('font');
+  const symbol = (textContent) =>
+    Object.assign(document.createElement('var'), { textContent, translate: false });
+  const pieces = text.data.split(SYMBOLS).map((piece, at) => (at % 2 ? symbol(piece) : piece));
+  wrapper.append(...pieces.filter(Boolean));
+  text.replaceWith(wrapper);
+}
+
+/** @param {MouseEvent} event A click, perhaps on a clone, which has none of Yew's listeners. */
+function forwardClick(event) {
+  const clicked = event.target.closest?.('[data-original]');
+  if (!clicked) return;
+  const isOriginal = (node) => node.dataset?.original === clicked.dataset.original;
+  const original = [...walk(document.body)].find(isOriginal);
+  if (!original || original === clicked) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  page.asEngine(() => page.restoreParagraph(original));
+  original.focus();
+  original.dispatchEvent(new MouseEvent('click', event));
+}

@@ -1,11 +1,14 @@
 //! The questions of the interview page, their order and follow-ups, and the page's address.
 
 use super::home::entries;
-use super::read::{Item, Section};
+use super::read::{Item, Section, sections};
 use super::{Page, closing, designs, text_lessons};
 use crate::lesson::Catalog;
 use crate::link::Link;
 use session::progress::{Point, Progress};
+
+/// The reworded sentences of each answer. A line has a sentence's first words, and its original.
+pub const REWORDED: &str = include_str!("texts/reworded.txt");
 
 /// A question with its model answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,9 +31,16 @@ impl Question {
         format!("{}.{}", self.topic, self.section.id)
     }
 
-    /// Returns the key of each sentence of the answer.
+    /// Returns the key of each sentence of the answer. A [reworded](REWORDED) sentence keeps the
+    /// key of its original, and with it the saved ticks.
     pub fn points(&self) -> Vec<Point> {
-        let point = |it: &Item<'_>| Point::new(it.part(0), it.shown.first().map(|run| run.link));
+        let id = self.id();
+        let reworded = sections(REWORDED).into_iter().find(|it| it.id == id).unwrap_or_default();
+        let point = |item: &Item<'static>| {
+            let entry = reworded.items.iter().find(|it| item.part(0).starts_with(it.part(0)));
+            let original = entry.map_or(item.part(0), |it| it.part(1));
+            Point::new(original, item.shown.first().map(|run| run.link))
+        };
         self.section.items.iter().map(point).collect()
     }
 

@@ -4,6 +4,7 @@ pub(crate) mod facts;
 mod interview;
 mod previews;
 mod text_lessons;
+mod ticks;
 mod worksheets;
 
 use patternscope::guide;

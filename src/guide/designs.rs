@@ -2,10 +2,10 @@
 //!
 //! These questions do not name a pattern. Each answer combines several patterns.
 
-use super::read::{Section, sections};
+use super::read::{Item, Section, sections};
 
 /// The text of the questions, in the same format as the `ask` sections in a pattern's
-/// `closing.txt`.
+/// `closing.txt`. Lines that start with `+` draw the [whiteboard](super::whiteboard).
 pub const TEXT: &str = include_str!("texts/designs.txt");
 /// The topic of these questions in links and in saved progress, in place of a pattern's name.
 pub const TOPIC: &str = "designs";
@@ -14,7 +14,16 @@ pub const TITLE: &str = "Whole systems";
 
 /// Returns the questions with their answers.
 pub fn questions() -> Vec<Section<'static>> {
-    sections(TEXT)
+    let mut all = sections(TEXT);
+    for question in &mut all {
+        question.items.retain(|item| diagram_line(item).is_none());
+    }
+    all
+}
+
+/// Returns the first field of a whiteboard's line without its `+`, or `None` for a sentence.
+pub(super) fn diagram_line<'t>(item: &Item<'t>) -> Option<&'t str> {
+    item.part(0).strip_prefix("+ ")
 }
 
 /// Returns the names of the patterns whose runs an answer links to, in order of first use.

@@ -2,10 +2,12 @@
 
 use super::home::entries;
 use super::read::{Item, Section, sections};
-use super::{Page, closing, designs, text_lessons};
+use super::whiteboard::Whiteboard;
+use super::{Page, closing, designs, plan, text_lessons};
 use crate::lesson::Catalog;
 use crate::link::Link;
 use session::progress::{Point, Progress};
+use sim::sorted::sort_by_key;
 
 /// The reworded sentences of each answer. A line has a sentence's first words, and its original.
 pub const REWORDED: &str = include_str!("texts/reworded.txt");
@@ -42,6 +44,15 @@ impl Question {
             Point::new(original, item.shown.first().map(|run| run.link))
         };
         self.section.items.iter().map(point).collect()
+    }
+
+    fn is_design(&self) -> bool {
+        self.topic == designs::TOPIC
+    }
+
+    /// Returns a design question's diagram at the sentence with index `point`, or the finished one.
+    pub fn whiteboard(&self, point: Option<usize>) -> Option<Whiteboard> {
+        if self.is_design() { Whiteboard::of(self.section.id, point) } else { None }
     }
 
     /// Returns the senior questions of the patterns in the answer. An answer that combines patterns
@@ -82,9 +93,13 @@ pub fn questions_of(topic: &'static str, kind: &str) -> Vec<Question> {
     all.map(|section| Question { topic, section }).collect()
 }
 
-/// Returns the questions to practice for `topic`. Without one, interleaves those of all topics.
+/// Returns the questions to practice for `topic`. Without one, interleaves those of all topics,
+/// in the order of the seven-day plan.
 pub fn questions(topic: &str) -> Vec<Question> {
-    let chosen = topics().into_iter().filter(|it| topic.is_empty() || *it == topic);
+    let order = plan::order();
+    let mut all = topics();
+    sort_by_key(&mut all, |it| order.iter().position(|name| name == it).unwrap_or(order.len()));
+    let chosen = all.into_iter().filter(|it| topic.is_empty() || *it == topic);
     let lists: Vec<_> = chosen.map(|topic| questions_of(topic, "ask")).collect();
     let rounds = lists.iter().map(Vec::len).max().unwrap_or(0);
     let round = |at: usize| lists.iter().filter_map(move |list| list.get(at).cloned());
@@ -113,9 +128,21 @@ pub struct Place {
     pub question: Option<Question>,
     /// The question that this one follows up on.
     pub after: Option<Question>,
-    /// The indices of the sentence that plays and of its run. `None` hides the model answer.
-    pub playing: Option<(usize, usize)>,
+    /// `None` hides the model answer.
+    pub shown: Option<Shown>,
 }
+
+/// The picture that accompanies the model answer.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Shown {
+    /// The finished whiteboard of a design question.
+    Design,
+    /// A run, by the index of its sentence and its index among that sentence's runs.
+    Run(usize, usize),
+}
+
+/// The value of `point` for [`Shown::Design`].
+const ALL_POINTS: &str = "all";
 
 impl Place {
     /// Reads an address. Also returns the parts that name nothing, which are ignored.
@@ -123,25 +150,26 @@ impl Place {
         let topic = link.param("topic").filter(|topic| topics().contains(topic));
         let question = link.param("question").and_then(Question::named);
         let after = link.param("after").and_then(Question::named);
-        let playing = link.param("point").and_then(|text| read_point(text, question.as_ref()?));
+        let shown = link.param("point").and_then(|text| read_point(text, question.as_ref()?));
         let found = [
             ("topic", topic.is_some()),
             ("question", question.is_some()),
             ("after", after.is_some()),
-            ("point", playing.is_some()),
+            ("point", shown.is_some()),
         ];
         let unknown = found.into_iter().filter_map(|(name, is_found)| {
             let value = link.param(name).filter(|value| !is_found && !value.is_empty())?;
             Some(format!("{name}={value}"))
         });
         let topic = topic.unwrap_or_default().to_string();
-        (Place { topic, question, after, playing }, unknown.collect())
+        (Place { topic, question, after, shown }, unknown.collect())
     }
 
     pub fn link(&self) -> Link {
-        let point = self.playing.map(|(point, run)| match run {
-            0 => (point + 1).to_string(),
-            _ => format!("{}.{}", point + 1, run + 1),
+        let point = self.shown.map(|shown| match shown {
+            Shown::Design => ALL_POINTS.to_string(),
+            Shown::Run(point, 0) => (point + 1).to_string(),
+            Shown::Run(point, run) => format!("{}.{}", point + 1, run + 1),
         });
         Link::of(Page::Interview.name())
             .with_param("topic", Some(&*self.topic).filter(|topic| !topic.is_empty()))
@@ -155,17 +183,29 @@ impl Place {
         Place { topic: self.topic.clone(), question: Some(question.clone()), ..Place::default() }
     }
 
+    /// Returns the place that reveals the model answer.
+    pub fn comparing(&self) -> Place {
+        if self.question.as_ref().is_some_and(Question::is_design) {
+            Place { shown: Some(Shown::Design), ..self.clone() }
+        } else {
+            self.watching(0, 0)
+        }
+    }
+
     /// Returns the place that plays a run of a sentence.
     pub fn watching(&self, point: usize, run: usize) -> Place {
-        Place { playing: Some((point, run)), ..self.clone() }
+        Place { shown: Some(Shown::Run(point, run)), ..self.clone() }
     }
 }
 
-/// Parses `POINT` or `POINT.RUN`, which count from 1.
-fn read_point(text: &str, question: &Question) -> Option<(usize, usize)> {
+/// Parses [`ALL_POINTS`], or `POINT` or `POINT.RUN`, which count from 1.
+fn read_point(text: &str, question: &Question) -> Option<Shown> {
+    if text == ALL_POINTS {
+        return question.is_design().then_some(Shown::Design);
+    }
     let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
     let (point, run) = text.split_once('.').unwrap_or((text, "1"));
     let (point, run) = (index(point)?, index(run)?);
     question.section.items.get(point)?.shown.get(run)?;
-    Some((point, run))
+    Some(Shown::Run(point, run))
 }

@@ -39,6 +39,8 @@ pub mod terms;
 #[doc(hidden)]
 pub mod text_lessons;
 pub(crate) mod urls;
+#[doc(hidden)]
+pub mod whiteboard;
 pub mod write;
 
 pub use citations::document;

@@ -45,6 +45,11 @@ pub fn days(catalog: &Catalog, progress: &Progress) -> Vec<(&'static str, Vec<Ta
     days.map(|day| (day.title, day.items.iter().flat_map(tasks).flatten().collect())).collect()
 }
 
+/// Returns the names of the plan's lessons, pages and topics, from day 1 on.
+pub(super) fn order() -> Vec<&'static str> {
+    sections(TEXT).iter().flat_map(|day| &day.items).map(|line| line.part(1)).collect()
+}
+
 fn story(catalog: &Catalog, progress: &Progress, name: &str) -> Option<Task> {
     let is_done = progress.story(name).is_some_and(|story| story.done);
     let entry = entries().into_iter().find(|entry| entry.pattern == name);

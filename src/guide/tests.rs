@@ -90,7 +90,8 @@ fn every_section_of_a_closing_is_well_formed() {
 fn answers_take_a_minute() {
     for (name, text) in texts() {
         for section in sections(text).iter().filter(|section| section.kind == "ask") {
-            let words = section.items.iter().map(|item| item.parts[0].split_whitespace().count());
+            let spoken = section.items.iter().filter(|it| designs::diagram_line(it).is_none());
+            let words = spoken.map(|item| item.parts[0].split_whitespace().count());
             let words: usize = words.sum();
             assert!((25..=170).contains(&words), "{name}: {} takes {words} words", section.id);
         }

@@ -1,13 +1,16 @@
 //! Checks the interview's questions, its addresses and the seven-day plan.
 
+use patternscope::draw::{Item, Room};
 use patternscope::guide::interview::{
-    Place, Question, questions, questions_of, questions_to_ask, topics,
+    Place, Question, Shown, questions, questions_of, questions_to_ask, topics,
 };
 use patternscope::guide::plan::{self, Task};
 use patternscope::guide::read::sections;
+use patternscope::lesson::Direction;
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::progress::Progress;
+use patternscope::view::stage;
 use test_catalog::is_complete;
 
 #[test]
@@ -66,11 +69,60 @@ fn a_follow_up_that_went_badly_is_asked_again_with_its_topics() {
 #[test]
 fn a_wrong_part_of_an_address_is_reported_and_ignored() {
     let known = Link::parse("interview?question=quorum.choose");
-    for part in ["topic=x", "after=quorum", "point=0", "point=6", "point=1.2", "point=x"] {
+    for part in
+        ["topic=x", "after=quorum", "point=0", "point=6", "point=1.2", "point=x", "point=all"]
+    {
         let (place, unknown) = Place::read(&Link::parse(&format!("{known}&{part}")));
         assert_eq!((place.link(), unknown), (known.clone(), vec![part.to_string()]));
     }
     assert_eq!(Place::read(&Link::parse("interview?question=quorum.x")).1, ["question=quorum.x"]);
+}
+
+#[test]
+fn a_newcomers_first_questions_are_those_of_day_1() {
+    let progress = Progress::default();
+    let all = questions_to_ask("", &progress);
+    let ids: Vec<String> = all.iter().map(Question::id).collect();
+    assert_eq!(progress.next_after(&ids, "", &mut Vec::new()), 0);
+    for (line, question) in sections(plan::TEXT)[0].items.iter().zip(&all) {
+        assert_eq!(question.topic, line.part(1));
+    }
+}
+
+#[test]
+fn comparing_reveals_the_finished_whiteboard_or_else_plays_point_1() {
+    for question in questions("") {
+        let is_design = question.topic == "designs";
+        assert_eq!(question.whiteboard(None).is_some(), is_design, "{}", question.id());
+        let place = Place::default().asking(&question).comparing();
+        assert_eq!(place.shown, Some(if is_design { Shown::Design } else { Shown::Run(0, 0) }));
+        assert_eq!(Place::read(&Link::parse(&place.link().address())), (place, vec![]));
+    }
+}
+
+/// Returns the texts of the scene at which `link` opens, with a space around each word.
+fn scene_words(link: &Link) -> String {
+    let trace = catalog_with_exercises().run(link).expect("a run");
+    let event = super::opening_event(&trace, link);
+    let scene = stage::scene(&trace, event, Room::Wide, &Direction::default()).expect("a scene");
+    let texts = scene.items.iter().flat_map(Item::texts).map(|text| text.content.as_str());
+    format!(" {} ", texts.collect::<Vec<_>>().join(" ")).replace([':', ',', '\u{a0}'], " ")
+}
+
+#[test]
+fn the_aliases_of_a_whiteboard_are_in_the_scene_below_it() {
+    for question in questions("designs") {
+        for (point, item) in question.section.items.iter().enumerate() {
+            let aliases = question.whiteboard(Some(point)).expect("a whiteboard").aliases();
+            for run in item.shown.iter().filter(|_| !aliases.is_empty()) {
+                let words = scene_words(&Link::parse(run.link));
+                let names = aliases.iter().flat_map(|(alias, _)| alias.split(" and "));
+                for name in names.flat_map(|it| it.split(" to ")) {
+                    assert!(words.contains(&format!(" {name} ")), "{}: {name}", run.link);
+                }
+            }
+        }
+    }
 }
 
 fn tasks(progress: &Progress) -> Vec<Task> {

@@ -1,4 +1,4 @@
-//! The model answer: its points to tick, the run of the chosen point, and the follow-ups.
+//! The model answer: its points to tick, its whiteboard, the chosen point's run, and follow-ups.
 
 use super::reply::ReplyHandle;
 use crate::app::reopen;
@@ -6,10 +6,12 @@ use crate::browser::href;
 use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
 use crate::owner::tab;
-use crate::text::prose;
+use crate::text::{prose, raw};
 use crate::widgets::icon::icon;
-use patternscope::guide::interview::{Place, Question, title};
+use patternscope::draw::Room;
+use patternscope::guide::interview::{Place, Question, Shown, title};
 use patternscope::guide::read::Item;
+use patternscope::guide::whiteboard::Whiteboard;
 use patternscope::guide::write::strip_citations;
 use patternscope::link::Link;
 use yew::prelude::*;
@@ -20,8 +22,9 @@ pub(super) struct Answer<'a> {
     pub place: &'a Place,
     pub question: &'a Question,
     pub reply: &'a ReplyHandle,
-    /// The indices of the sentence that plays and of its run.
-    pub playing: (usize, usize),
+    pub shown: Shown,
+    /// The layout of the whiteboard.
+    pub room: Room,
     /// Counts the presses that play a run, so that the same run can start again.
     pub presses: &'a UseStateHandle<u32>,
 }
@@ -29,7 +32,8 @@ pub(super) struct Answer<'a> {
 impl Answer<'_> {
     fn play(&self, point: usize, run: usize) -> Callback<MouseEvent> {
         let address = href(&self.place.watching(point, run).link());
-        let (presses, is_playing) = (self.presses.clone(), self.playing == (point, run));
+        let presses = self.presses.clone();
+        let is_playing = self.shown == Shown::Run(point, run);
         Callback::from(
             move |_| {
                 if is_playing { presses.set(*presses + 1) } else { reopen(&address) }
@@ -37,8 +41,8 @@ impl Answer<'_> {
         )
     }
 
-    /// Renders the points. `below` goes under the one that plays.
-    pub(super) fn points(&self, below: Option<Html>) -> Html {
+    /// Renders the points. `picture` goes under the one that plays, or else above them all.
+    pub(super) fn points(&self, picture: Option<Html>) -> Html {
         let (reply, points) = (self.reply.get(), self.question.points());
         let point = |(at, item): (usize, &Item<'static>)| {
             let (handle, keys, id) = (self.reply.clone(), points.clone(), self.question.id());
@@ -48,7 +52,7 @@ impl Answer<'_> {
                     tab().change_progress(|it| it.answered(&id, reply.went_well(&keys)));
                 });
             };
-            let is_playing = at == self.playing.0;
+            let is_playing = matches!(self.shown, Shown::Run(point, _) if point == at);
             let (sentence, label) = (prose(&strip_citations(item.part(0))), format!("point-{at}"));
             html! {
                 <li class={is_playing.then_some("playing")}>
@@ -63,7 +67,7 @@ impl Answer<'_> {
                             data-test={format!("point-{}", at + 1)} onclick={self.play(at, 0)}>
                             <span>{ sentence }</span>{ icon("forward") }</button>
                     }
-                    if is_playing { { below.clone().unwrap_or_default() } }
+                    if is_playing { { picture.clone().unwrap_or_default() } }
                 </li>
             }
         };
@@ -75,15 +79,38 @@ impl Answer<'_> {
                         { format!("Tick the points you made: {ticked} of {count}") }</h2>
                     <span>{ "Press a sentence to watch it" }</span>
                 </div>
+                if self.shown == Shown::Design { { picture.clone().unwrap_or_default() } }
                 <ul class="answer-points" data-test="one-minute">
                     { for self.question.section.items.iter().enumerate().map(point) }</ul>
             </>
         }
     }
 
-    /// Renders the run of the chosen point.
-    pub(super) fn run(&self) -> Html {
-        let (point, run) = self.playing;
+    /// Renders the finished whiteboard, or the chosen point's run.
+    pub(super) fn picture(&self) -> Html {
+        match self.shown {
+            Shown::Design => self.finished_design(),
+            Shown::Run(point, run) => self.run(point, run),
+        }
+    }
+
+    fn finished_design(&self) -> Html {
+        let room = if self.room == Room::Narrow { Room::Narrow } else { Room::Wide };
+        html! {
+            if let Some(board) = self.question.whiteboard(None) {
+                <section class="finished-design" data-test="finished-design">
+                    <h2>{ "The finished diagram" }</h2>
+                    <p>{ board.summary }</p>
+                    { raw(board.markup(room).into_string()) }
+                </section>
+            }
+        }
+    }
+
+    /// Renders a run, below the whiteboard as it is at that point.
+    fn run(&self, point: usize, run: usize) -> Html {
+        let board = self.question.whiteboard(Some(point));
+        let aliases = board.as_ref().map(Whiteboard::aliases).unwrap_or_default();
         let runs = &self.question.section.items[point].shown;
         let link = Link::parse(runs[run].link);
         let choice = |at: usize| {
@@ -95,10 +122,17 @@ impl Answer<'_> {
         };
         let view = LazyView::Replay(self.context.clone(), link.clone());
         html! {
-            <section class="point-run" data-test="point-run">
+            <section class={classes!("point-run", board.is_some().then_some("with-board"))}
+                data-test="point-run">
+                if let Some(board) = &board { { raw(board.markup(self.room).into_string()) } }
                 <div class="practice-line">
                     <h2><b>{ format!("Point {}", point + 1) }</b>
-                        { " · Example from " }{ title(&self.context.catalog, &link.pattern) }</h2>
+                        if aliases.is_empty() {
+                            { " · Example from " }{ title(&self.context.catalog, &link.pattern) }
+                        } else {
+                            { " · In this example," }{ for aliases.iter().map(alias) }
+                        }
+                    </h2>
                     if runs.len() > 1 { <p>{ for (0..runs.len()).map(choice) }</p> }
                     <a class="quiet" href={href(&link)} data-test="open-lesson">
                         { "Open the lesson" }{ icon("right") }</a>
@@ -129,4 +163,9 @@ impl Answer<'_> {
             }
         }
     }
+}
+
+/// Renders a name in the run, with the whiteboard's box that it stands for.
+fn alias(&(in_run, on_board): &(&'static str, &'static str)) -> Html {
+    html! { <>{ " " }<span class="alias">{ format!("{in_run} = ") }<b>{ on_board }</b></span></> }
 }

@@ -14,7 +14,8 @@ use crate::owner::tab;
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
 use answer::Answer;
-use patternscope::guide::interview::{Place, Question, questions_to_ask};
+use patternscope::draw::Room;
+use patternscope::guide::interview::{Place, Question, Shown, questions_to_ask};
 use patternscope::link::Link;
 use reply::{ReplyHandle, use_reply};
 use std::cell::RefCell;
@@ -54,14 +55,14 @@ pub fn Practice(Props { context, link }: &Props) -> Html {
     let presses = &use_state(|| 0);
     // A resize may move the run between the columns.
     let root = use_node_ref();
-    use_size(&root);
-    use_attention(question.id(), place.playing);
+    let room = whiteboard_room(use_size(&root));
+    use_attention(question.id(), place.shown);
     let answer =
-        place.playing.map(|playing| Answer { context, place, question, reply, playing, presses });
+        place.shown.map(|shown| Answer { context, place, question, reply, shown, room, presses });
     let progress = tab().progress();
     let way_back = |after: &Question| {
         html! {
-            <a class="quiet way-back" href={href(&place.asking(after).watching(0, 0).link())}
+            <a class="quiet way-back" href={href(&place.asking(after).comparing().link())}
                 data-test="way-back">
                 { icon("previous") }{ format!("Back to “{}”", after.section.title) }</a>
         }
@@ -83,7 +84,7 @@ pub fn Practice(Props { context, link }: &Props) -> Html {
                         { format!("“{}”", question.section.title) }</h1>
                     { reply.field() }
                     if let Some(answer) = &answer {
-                        { answer.points(is_narrow().then(|| answer.run())) }
+                        { answer.points(is_narrow().then(|| answer.picture())) }
                         if is_narrow() { { answer.follow_ups() } }
                     }
                 </div>
@@ -91,7 +92,7 @@ pub fn Practice(Props { context, link }: &Props) -> Html {
             </div>
             <div class="practice-side">
                 if let Some(answer) = &answer {
-                    if !is_narrow() { { answer.run() }{ answer.follow_ups() } }
+                    if !is_narrow() { { answer.picture() }{ answer.follow_ups() } }
                 } else {
                     <plan::Plan {progress} />
                 }
@@ -100,19 +101,30 @@ pub fn Practice(Props { context, link }: &Props) -> Html {
     }
 }
 
+/// Chooses the whiteboard's layout for a page of this size. A low one must leave room for the run.
+fn whiteboard_room((width, height): (f64, f64)) -> Room {
+    if is_narrow() {
+        if width < 700.0 { Room::Narrow } else { Room::Wide }
+    } else if height < 700.0 {
+        Room::Presenting
+    } else {
+        Room::Wide
+    }
+}
+
 /// Moves the focus to a new question or a newly shown answer, and scrolls to the chosen point.
 #[hook]
-fn use_attention(question: String, playing: Option<(usize, usize)>) {
-    let before = use_mut_ref(|| (question.clone(), playing.is_some()));
-    use_effect_with((question, playing), move |(question, playing)| {
-        let (last_question, was_shown) = before.replace((question.clone(), playing.is_some()));
+fn use_attention(question: String, shown: Option<Shown>) {
+    let before = use_mut_ref(|| (question.clone(), shown.is_some()));
+    use_effect_with((question, shown), move |(question, shown)| {
+        let (last_question, was_shown) = before.replace((question.clone(), shown.is_some()));
         let is_choosing_topic = find(".question-list select:focus").is_some();
         if last_question != *question && !is_choosing_topic {
             focus("[data-test=asked]");
-        } else if playing.is_some() && !was_shown {
+        } else if shown.is_some() && !was_shown {
             focus("[data-test=ticked]");
         }
-        if let Some(point) = find(".answer-points > .playing") {
+        if let Some(point) = find(".answer-points > .playing, .finished-design") {
             let options = ScrollIntoViewOptions::new();
             options.set_block(ScrollLogicalPosition::Nearest);
             point.scroll_into_view_with_scroll_into_view_options(&options);
@@ -135,10 +147,10 @@ fn buttons(place: &Place, question: &Question, reply: &ReplyHandle) -> Html {
             navigate(&place.asking(&due_question(&place.topic, &id)).link());
         }
     };
-    let compared = href(&place.watching(0, 0).link());
+    let compared = href(&place.comparing().link());
     html! {
         <div class="practice-buttons">
-            if place.playing.is_some() {
+            if place.shown.is_some() {
                 <button class="button" data-test="went-badly" onclick={leave(Some(false))}>
                     { "Ask me again later" }</button>
                 <button class="button primary" data-test="next-question"

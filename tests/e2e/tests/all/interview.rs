@@ -50,6 +50,7 @@ fn back_from_a_run_keeps_the_topic_and_the_follow_up() {
     page.wait_text("[data-test=all-questions]", "Leases");
     let question = page.text("[data-test=asked]");
     page.click("[data-test=compare]");
+    page.wait_text("[data-test=point-run] h2", "Point 1 · Example from Leases");
     page.click("[data-test=follow-ups] a");
     page.click("[data-test=compare]");
     page.click("[data-test=open-lesson]");
@@ -69,11 +70,13 @@ fn a_design_question_names_its_patterns_only_in_the_answer_whose_sentences_play(
     for (width, height, place) in [(1440, 790, ".practice-side"), (390, 750, "li.playing")] {
         let page = Page::open_sized("#/interview?question=designs.failover", width, height);
         page.wait_for("[data-test=plan]");
-        assert_eq!(page.count("[data-test=point-run], [data-test=follow-ups]"), 0);
+        assert_eq!(page.count(".whiteboard, [data-test=point-run], [data-test=follow-ups]"), 0);
         assert_eq!(page.axe(), Vec::<String>::new());
         page.click("[data-test=compare]");
-        page.wait_text("[data-test=point-run] h2", "Point 1 · Example from Failure detectors");
+        page.wait_for("[data-test=finished-design] [data-test=whiteboard] svg");
         page.click("[data-test=point-4]");
+        page.wait_text("[data-test=point-run] h2", "A = Old leader");
+        page.wait_for(&format!("{place} [data-test=whiteboard] svg"));
         page.wait_for(&format!("{place} .show-scene[data-event='14']"));
         page.wait_for("[data-test=point-4]:focus");
         page.click("[data-test=run-2]");
@@ -89,13 +92,14 @@ fn questions_are_listed_and_can_be_skipped_or_picked() {
     let page = Page::open("#/interview");
     page.click("[data-test=all-questions]");
     page.wait_text("[data-test=questions] h2", "Whole systems");
-    page.wait_for("[data-question='designs.checkout'][aria-current]");
+    page.wait_for("[data-question^='leader-follower.'][aria-current]");
+    let skipped = page.text("[data-test=asked]");
     page.click("[data-test=skip-question]");
     page.wait_for("[data-test=asked]:focus");
     answer_well(&page);
     page.wait_count("[data-mark=check]", 1);
-    page.wait_text("[data-test=plan]", "1 of 3 questions");
-    assert!(!page.text("[data-test=asked]").contains("checkout"), "a skipped question waits");
+    page.wait_text("[data-test=plan]", "1 of 4 questions");
+    assert_ne!(page.text("[data-test=asked]"), skipped, "a skipped question waits");
     assert_eq!(page.axe(), Vec::<String>::new());
     page.click("[data-question='quorum.choose']");
     page.wait_text("[data-test=asked]", "How do you choose R and W?");

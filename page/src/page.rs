@@ -66,7 +66,7 @@ pub fn Page(props: &Props) -> Html {
     let modes = Modes { browsing, browse: browse.clone(), present, open_editor };
     let top = use_callback(modes, |panel: Panel, modes| header(&panel, modes));
     let top = html! { <Deferred panel={panel.clone()} region={Region::Code} view={top} /> };
-    use_answer_keys(session, &panel);
+    use_answer_keys(&panel);
     use_effect_with(view_of(session), |_| scroll_to_top());
     // A session that is opened anew has yet to learn that it is presented.
     let news = (session.is_presented() != *presenting).then(|| (props.send.clone(), *presenting));

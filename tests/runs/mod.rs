@@ -1,6 +1,7 @@
 //! Tests every pattern through the public API: random links, fuzzed links, model checks and sweeps.
 //! The tests share one binary, so that no core sits idle while one file's longest test finishes.
 
+mod answering;
 mod bad_links;
 mod changed_settings;
 mod checker;

@@ -42,7 +42,6 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
             <>
                 <h2>{ part.title }</h2>
                 <Paragraph text={part.text.clone()} panel={panel.clone()} />
-                { for panel.session.part().map(|part| extras(panel, part)) }
             </>
         }
     };
@@ -62,6 +61,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
             }
             { for parts.map(part) }
             { for page.judged.iter().map(|one| question::graded_answer(panel, one)) }
+            { for panel.session.part().map(|part| extras(panel, part)) }
             if let Some(result) = result {
                 <p class="experiment-result" data-test="experiment-result">
                     <b>{ "Result: " }</b>{ result }</p>

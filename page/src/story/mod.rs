@@ -13,6 +13,7 @@ mod open_answers;
 pub mod paragraph;
 mod progress_bar;
 pub mod question;
+mod scrolling;
 mod step_buttons;
 mod try_it_yourself;
 
@@ -22,7 +23,7 @@ use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::scroll::scroll_into_view;
-use crate::widgets::size::use_size;
+use scrolling::{on_scroll, on_show_question, use_scrolling};
 use step_buttons::StepButtons;
 use try_it_yourself::ways_on;
 use yew::prelude::*;
@@ -32,12 +33,6 @@ pub use notes::{announcement, notes};
 pub use progress_bar::progress;
 pub use step_buttons::next_button;
 pub use try_it_yourself::end;
-
-/// Height of the story's progress bars on a phone, in pixels. They are above the current part's
-/// text.
-const PROGRESS_HEIGHT: f64 = 64.0;
-/// The largest padding at the top of the column, in pixels.
-const COLUMN_PADDING: f64 = 20.0;
 
 /// The story column.
 #[component]
@@ -50,28 +45,10 @@ pub fn Column(panel: &Panel) -> Html {
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    // In a chapter, do not scroll to the graded answers. That could hide the explanation above
-    // them.
-    let graded_count = if session.part().is_some() { 0 } else { page.judged.len() };
-    // An open question stays in view when the window is resized or turned.
     let column = use_node_ref();
-    let size = use_size(&column);
-    let shown = (page.number, graded_count, page.question.is_some().then_some(size));
-    use_effect_with(shown, move |&(part, graded_count, question)| {
-        let has_question = question.is_some();
-        // Scroll the story text and the graded answer into view, since a short screen can hide
-        // them.
-        if part > 1 || has_question {
-            scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
-        }
-        scroll_into_view(".progress", (COLUMN_PADDING, 0.0));
-        if has_question {
-            scroll_into_view(".column .predict", (0.0, 4.0));
-        }
-        if graded_count > 0 {
-            scroll_into_view(".verdict", (0.0, 12.0));
-        }
-    });
+    let is_question_below = use_scrolling(session, &page, &column);
+    let onscroll = is_question_below.then(|| on_scroll(is_question_below.setter()));
+    let show_question = is_question_below.then(|| on_show_question(is_question_below.setter()));
     let note = session.notes_now().first().map(|note| note.at);
     use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
@@ -82,7 +59,7 @@ fn Story(panel: &Panel) -> Html {
     html! {
         <>
             <div class={classes!("column", is_experiment.then_some("with-fold"))} data-test="story"
-                ref={column}
+                ref={column} {onscroll}
                 data-task={session.exercise.is_some().then_some("")}>
                 if is_experiment {
                     <experiments::ExperimentsFold count={session.declared.presets.len()} />
@@ -113,7 +90,7 @@ fn Story(panel: &Panel) -> Html {
                 { change_card(panel) }
             </div>
             if session.exercise.is_none() {
-                <StepButtons ..panel.clone() />
+                <StepButtons panel={panel.clone()} {show_question} />
             }
         </>
     }

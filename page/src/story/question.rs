@@ -1,5 +1,5 @@
-//! The story's prediction questions, answered by click or digit key. An answer is graded once the
-//! run reveals the outcome. A wrong answer can link to a run in which it would be right.
+//! The story's prediction questions, answered by click or digit key. An answer plays on, and is
+//! graded once the run reveals the outcome. A wrong one can link to a run in which it is right.
 
 use crate::browser::href;
 use crate::panel::{Panel, event_button};
@@ -8,17 +8,26 @@ use crate::widgets::icon::icon;
 use patternscope::guide::offered_links;
 use patternscope::session::predictions::Question;
 use patternscope::session::tour::GradedAnswer;
-use patternscope::session::{Action, Guess, Session};
+use patternscope::session::Guess;
 use yew::prelude::*;
 
 /// The open question. It shows the options or, once the reader has chosen one, that choice until
 /// the run reveals the right answer.
 pub fn question(panel: &Panel, question: &Question) -> Html {
-    let (name, puzzle) = (question.told.name, question.puzzle);
-    let option = |at: usize| (puzzle.options[at], panel.on(Action::Guess(name, Guess::Chose(at))));
+    let puzzle = question.puzzle;
+    let option = |at: usize| {
+        let panel = panel.clone();
+        (puzzle.options[at], Callback::from(move |_| answer(&panel, at)))
+    };
     let options = panel.session.option_order(puzzle).into_iter().map(option);
     let said = chosen(question.guess).map(|at| puzzle.options[at]);
     prediction(puzzle.question, said, options.collect())
+}
+
+fn answer(panel: &Panel, option: usize) {
+    for action in panel.session.answer_actions(option) {
+        panel.send.emit(action);
+    }
 }
 
 fn chosen(guess: Option<Guess>) -> Option<usize> {
@@ -48,7 +57,7 @@ pub fn prediction(
             <h3>{ question }</h3>
             if let Some(said) = said {
                 <p data-test="said">{ "You said: " }<b>{ said }</b>
-                    { ". Play on, and the run will show it." }</p>
+                    { ". The run will show whether that is right." }</p>
             } else {
                 <div {class}>{ for options.into_iter().enumerate().map(option) }</div>
             }
@@ -106,17 +115,17 @@ pub fn verdict(question: &str, right: &str, chosen: Option<&str>, reason: Html) 
 
 /// Lets the digit keys answer the open question.
 #[hook]
-pub fn use_answer_keys(session: &Session, panel: &Panel) {
-    let open_question = session.question().map(|(part, it)| (part.name, session.option_order(it)));
-    let handler =
-        use_callback((open_question, panel.send.clone()), |key: String, (open_question, send)| {
-            let Some((name, order)) = open_question else { return false };
-            let chosen =
-                key.parse::<usize>().ok().and_then(|digit| order.get(digit.checked_sub(1)?));
-            if let Some(option) = chosen {
-                send.emit(Action::Guess(name, Guess::Chose(*option)));
-            }
-            chosen.is_some()
-        });
+pub fn use_answer_keys(panel: &Panel) {
+    let asking = panel.session.question().map(|_| panel.clone());
+    let handler = use_callback(asking, |key: String, asking| {
+        asking.as_ref().and_then(|panel| answer_by_key(panel, &key)).is_some()
+    });
     use_keys(handler);
+}
+
+fn answer_by_key(panel: &Panel, key: &str) -> Option<()> {
+    let (_, question) = panel.session.question()?;
+    let index = key.parse::<usize>().ok()?.checked_sub(1)?;
+    answer(panel, *panel.session.option_order(question).get(index)?);
+    Some(())
 }

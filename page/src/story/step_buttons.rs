@@ -9,10 +9,17 @@ use crate::widgets::icon::icon;
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub panel: Panel,
+    /// Scrolls to a question that waits out of view, which Next must not skip.
+    pub show_question: Option<Callback<MouseEvent>>,
+}
+
 /// The Back and Next buttons, which always stay in the same place. They bring back a scene or a
 /// text that the drawer covers.
 #[component]
-pub fn StepButtons(panel: &Panel) -> Html {
+pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     let (session, drawer) = (&panel.session, use_drawer());
     // A worksheet's item is one chapter.
     let previous = session.before_chapter().filter(|_| tab().is_last_item().is_none());
@@ -22,11 +29,18 @@ pub fn StepButtons(panel: &Panel) -> Html {
         None => panel.on(Action::Beat(-1)),
     };
     let onclick = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
+    let next = match show_question {
+        Some(onclick) => html! {
+            <button class="button next primary" data-test="beat-next" {onclick}>
+                { "Next question" }</button>
+        },
+        None => next_button(panel, "beat-next"),
+    };
     html! {
         <div class="steps" {onclick}>
             <button class="button" data-test="beat-back" aria-disabled={is_first.then_some("true")}
                 onclick={(!is_first).then_some(back)}>{ "Back" }</button>
-            { next_button(panel, "beat-next") }
+            { next }
         </div>
     }
 }

@@ -12,7 +12,7 @@
 use crate::reducer::stale_ids::is_answer_to;
 use crate::run::trace::{self, NarratedPart};
 use crate::sim::sorted::sort_by_key;
-use crate::{Guess, Session};
+use crate::{Action, Guess, Session};
 
 /// A question that the story has reached.
 #[derive(Copy, Clone, Debug)]
@@ -59,6 +59,20 @@ impl Session {
     /// Whether a question is open and the run has events left to answer it.
     pub fn has_open_question(&self) -> bool {
         self.cursor < self.trace.last() && self.question().is_some()
+    }
+
+    /// Returns the actions that answer the open question with `option` and play on. Playback waits
+    /// if another question is open at this event, because it would skip that one.
+    #[doc(hidden)]
+    pub fn answer_actions(&self, option: usize) -> Vec<Action> {
+        let Some((part, _)) = self.question() else { return Vec::new() };
+        let mut actions = vec![Action::Guess(part.name, Guess::Chose(option))];
+        let mut answered = self.clone();
+        answered.guesses.insert(part.name, Guess::Chose(option));
+        if self.has_open_question() && !self.playing && answered.question().is_none() {
+            actions.push(Action::Onward);
+        }
+        actions
     }
 
     /// Returns the questions and answers to display at the current event.
@@ -137,7 +151,6 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Action;
     use crate::link::Link;
     use crate::patterns::catalog;
     use course::catalog::Catalog;

@@ -106,14 +106,12 @@ fn playing_moves_messages_and_stops_at_a_question() {
     page.click("[data-test=play]");
     page.wait_for("[data-test=predict]");
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
-    page.click("[data-test=option]");
-    page.wait_text("[data-test=predict]", "You said");
     // Message 3 is the slow write, which rests beside its doctor.
     let message_y = "document.querySelector('[data-test=stage]')
         .querySelector('.letter:not([data-target=l3]) > rect')?.getAttribute('y')";
     let before = page.exec(&format!("return {message_y}"));
     let moved = format!("{message_y} != {before}");
-    page.wait_during("a message move", &moved, || page.click("[data-test=beat-next]"));
+    page.wait_during("a message move", &moved, || page.click("[data-test=option]"));
     page.wait_for("[data-test=answer]");
     page.assert_no_console_errors();
 }

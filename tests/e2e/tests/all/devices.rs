@@ -280,18 +280,16 @@ fn every_answer_is_judged_whatever_comes_next() {
     let answer = || {
         page.wait_for("[data-test=option]");
         page.click("[data-test=option]");
-        page.wait_gone("[data-test=option]");
     };
     answer();
-    page.press(Key::Right);
-    answer();
-    page.press(Key::Right);
+    page.wait_event(4);
     page.wait_text("[data-test=answer]", "your answer");
-    // Jump to the end, past the events that reveal the next answers.
-    page.press(Key::End);
+    answer();
     page.wait_text("[data-test=answer]", "How many likes");
     page.visit("#/two-phase-commit?seed=1&at=4");
     answer();
+    // Jump over the event that reveals the answer, however far playback has come.
+    page.press('0');
     page.press(Key::End);
     page.wait_text("[data-test=answer]", "your answer");
     page.wait_until(

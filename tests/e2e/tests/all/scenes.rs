@@ -54,8 +54,7 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
         assert_eq!(out_of_sight(&page, ".option, [data-test=beat-next]"), json!([]));
         if page.count("[data-test=option]") > 0 {
             page.press('1');
-        }
-        if page.text("[data-test=beat-next]") == "Next part" {
+        } else if page.text("[data-test=beat-next]") == "Next part" {
             page.press_with(Key::Shift, Key::Right);
             key_presses += 1;
         } else {
@@ -136,7 +135,6 @@ fn a_chapter_is_presented_with_large_text_and_the_diagram_on_request() {
     page.press('d');
     page.wait_for("[data-test=lecture] [data-test=diagram] .event");
     page.press('2');
-    page.press(' ');
     page.wait_text("[data-test=lecture] [data-test=answer]", "your answer");
     page.assert_no_console_errors();
 }

@@ -33,7 +33,7 @@ const LISTEN: &str = "
     }).observe(document.body, { subtree: true, childList: true, characterData: true })";
 
 /// Returns the selectors that match nothing, or something that is covered or needs scrolling.
-fn out_of_view(page: &Page, selectors: &[&str]) -> Value {
+pub fn out_of_view(page: &Page, selectors: &[&str]) -> Value {
     page.exec(&format!(
         "const isInView = (one) => {{
              const {{ left, right, top, bottom }} = one.getBoundingClientRect();
@@ -194,8 +194,9 @@ fn a_story_is_completed_with_the_keyboard_alone() {
             enter(&page);
             page.wait_for("button.next:focus");
             answers += 1;
+        } else {
+            enter(&page);
         }
-        enter(&page);
         page.wait_until(
             "a stop",
             &format!("!document.querySelector('.transport') || !({})", crate::PLAYING),

@@ -6,6 +6,7 @@
 
 use e2e::{Key, Page};
 
+use crate::screens::out_of_view;
 use crate::{PLAYING, panels};
 
 /// A script that returns the number of part titles and whether the current part is visible.
@@ -83,21 +84,29 @@ fn the_menu_of_a_node_opens_its_state() {
 /// The verdict on an answer is shown even if the next question is asked at the same event.
 #[test]
 fn the_verdict_on_an_answer_outlives_its_question() {
-    let page = Page::open("#/vector-clock?seed=1");
-    page.wait_for("[data-test=stage] .node");
-    for event in 0..11 {
-        if page.count("[data-test=option]") > 0 {
-            page.press('1');
-            page.wait_gone("[data-test=option]");
-        }
-        if page.count("[data-test=answer]") > 0 {
-            page.wait_text("[data-test=answer]", "your answer");
-            return;
-        }
-        page.press(Key::Right);
-        page.wait_event(event + 1);
-    }
-    panic!("no answer is ever judged");
+    let page = Page::open("#/vector-clock?seed=1&at=3");
+    let question = page.text(".predict h3");
+    page.press('1');
+    page.wait_event(4);
+    page.wait_for("[data-test=option]");
+    page.wait_text("[data-test=answer]", &question);
+    page.wait_text("[data-test=answer]", "your answer");
+}
+
+#[test]
+fn a_phone_shows_the_explanation_and_its_verdict_before_the_next_question() {
+    let page = Page::open_sized("#/caching", 390, 750);
+    page.click("[data-test=chapter-3]");
+    page.wait_for("[data-test=chapter-3][aria-current]");
+    page.click("[data-test=beat]:nth-child(3)");
+    let question = page.text(".predict h3");
+    page.click("[data-test=option]");
+    page.wait_text("[data-test=answer]", &question);
+    page.wait_text("[data-test=beat-next]", "Next question");
+    assert_eq!(out_of_view(&page, &[".telling h2", ".was-right"]), serde_json::json!([]));
+    page.click("[data-test=beat-next]");
+    page.wait_text("[data-test=beat-next]", "Skip question");
+    assert_eq!(out_of_view(&page, &[".predict h3", ".option"]), serde_json::json!([]));
 }
 
 /// A wrong answer gets an explanation, and a link to a run in which it is right.
@@ -109,8 +118,6 @@ fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
         "[...document.querySelectorAll('[data-test=option]')]
             .find((option) => option.textContent.includes('Possibly an old version')).click()",
     );
-    page.wait_for("[data-test=said]");
-    page.click("[data-test=beat-next]");
     page.wait_text("[data-test=answer]", "Possibly an old version (your answer)");
     page.wait_text("[data-test=answer]", "make up a read quorum");
     page.click("[data-test=elsewhere]");
@@ -119,8 +126,7 @@ fn a_wrong_answer_leads_to_a_run_where_it_is_right() {
     page.assert_no_console_errors();
 }
 
-/// The projector view is large and shows the question. Digits choose an answer, and the space bar
-/// goes to the next stop.
+/// The projector view is large and shows the question. A digit answers it and plays on.
 #[test]
 fn a_lecture_has_large_text_and_keyboard_control() {
     let page = Page::open("#/quorum?seed=1&at=12");
@@ -147,8 +153,6 @@ fn a_lecture_has_large_text_and_keyboard_control() {
     }
     page.press('f');
     page.press('1');
-    page.wait_for("[data-test=lecture] [data-test=said]");
-    page.press(' ');
     page.wait_text("[data-test=lecture] [data-test=answer]", "your answer");
     page.click("[data-test=lecture] [data-test=stage] .node[data-target=n1]");
     page.wait_for("[data-test=lecture] .node.selected[data-target=n1]");
@@ -164,13 +168,9 @@ fn long_text_keeps_the_lecture_button_visible() {
     page.wait_for("[data-test=stage] .node");
     page.press('f');
     page.click("[data-test=lecture] [data-test=option]:nth-child(2)");
-    page.wait_for("[data-test=lecture] [data-test=said]");
-    page.press(Key::Right);
+    page.wait_until("the next question", "location.hash.endsWith('at=12')");
     page.click("[data-test=lecture] [data-test=option]:nth-child(2)");
-    page.wait_gone("[data-test=lecture] [data-test=option]");
-    for _ in 12..20 {
-        page.press(Key::Right);
-    }
+    page.wait_until("its answer", "location.hash.endsWith('at=20')");
     page.wait_text("[data-test=lecture] [data-test=answer]", "your answer");
     for (width, height) in [(1440, 900), (1280, 720), (1920, 1080)] {
         page.set_viewport(width, height);
@@ -218,7 +218,6 @@ fn the_closing_page_starts_the_story_over_at_its_first_chapter() {
 fn the_bars_and_back_return_to_a_part_with_its_answer() {
     let page = Page::open("#/quorum?at=12");
     page.click("[data-test=option]");
-    page.press_with(Key::Shift, Key::Right);
     page.wait_for("[data-test=answer]");
     let title = page.text(".telling h2");
     page.press_with(Key::Shift, Key::Right);

@@ -3,6 +3,7 @@
 mod assignments;
 pub mod class;
 mod lists;
+mod outcomes;
 mod progress;
 mod proofs;
 

@@ -108,19 +108,18 @@ pub fn Assign(AssignProps { pattern, exercises, id }: &AssignProps) -> Html {
         NO_VARIANTS
     };
     html! {
-        <section class="assign" aria-label="For a course">
-            <h3>{ "For a course" }</h3>
+        <>
             <p class="hint" data-test="assignment-hint">{ hint }</p>
             if let Some(why) = practice_reason(exercises, id) {
                 <p class="notice warn" data-test="practice-only">
                     <span><b>{ "Practice only. " }</b>{ why }
                         { " Students can copy it from each other." }</span></p>
             }
-            <button class="button small" data-test="copy-assignment" onclick={&copy_state.onclick}>
+            <button class="button" data-test="copy-assignment" onclick={&copy_state.onclick}>
                 { "Copy assignment link" }</button>
             <p class="copied" role="status" data-test="assignment-copied">
                 { copy_state.status("Copied. Send this link to your students.", "Assignment link") }
             </p>
-        </section>
+        </>
     }
 }

@@ -1,10 +1,9 @@
 //! Explains a solved exercise: why a guarantee broke, and whether a shorter solution is known.
-//! Offers "See where it breaks", "Can it be done with N?" and "Next". Tells the learner that a
+//! Offers "See where it breaks" and "Can it be done with N?". Tells the learner that a
 //! solution that came with the link does not count as progress.
 
 use super::hints::par;
-use super::{exercises_source, siblings};
-use crate::browser::href;
+use super::exercises_source;
 use crate::exercise::another_variant::AnotherVariant;
 use crate::exercise::minimality::MinimalityCheck;
 use crate::owner::tab;
@@ -13,7 +12,6 @@ use crate::text::{capitalize, prose};
 use patternscope::exercise;
 use patternscope::exercise::assignment::base_name;
 use patternscope::exercise::{Exercise, Par};
-use patternscope::guide::offered_links;
 use patternscope::link::Link;
 use patternscope::session::Action;
 use yew::prelude::*;
@@ -86,16 +84,4 @@ fn violations(panel: &Panel) -> Html {
         }
     };
     html! { <>{ for found.map(item) }</> }
-}
-
-/// The link to the exercise after `solved`, if there is one.
-pub(super) fn next_link(pattern: &'static str, solved: &Exercise) -> Option<Html> {
-    let all = siblings(pattern);
-    let next = all.iter().skip_while(|it| it.id != base_name(&solved.id)).nth(1)?;
-    let link = offered_links::exercise(pattern, &next.id);
-    let label = format!("Next: {}", next.title);
-    Some(html! {
-        <a class="button to-next" data-test="next-exercise" href={href(&link)}
-            title={label.clone()} aria-label={label}>{ "Next" }</a>
-    })
 }

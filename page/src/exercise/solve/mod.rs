@@ -1,34 +1,36 @@
-//! The column that replaces the story during an exercise, with its heading ("Exercise 2 of 5"),
-//! task and "Start again". It warns if the learner's last change was refused, if a hand-in altered
+//! The column that replaces the story during an exercise, with its heading ("Exercise 2 of 5")
+//! and task. It warns if the learner's last change was refused, if a hand-in altered
 //! the exercise, or if the exercise cannot be judged. It records a solution in the saved progress.
 //!
-//! The submodules add the verdict, the budget, the learner's interventions, the hints and the
-//! explanation.
+//! The submodules add the verdict, the budget, the learner's interventions, the hints, the
+//! outcomes of a failed attempt, the explanation and the buttons.
 
 mod budget;
+mod buttons;
 mod explanation;
 mod hints;
+mod outcomes;
 mod own_interventions;
 mod verdict;
 
-use super::copy_links::{Assign, HandIn};
 use super::student_id::{AskForId, identity};
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::text::{capitalize, time};
-use crate::worksheet::next_button;
 use budget::{budget, settings};
-use explanation::{explanation, next_link};
+use buttons::Buttons;
+use explanation::explanation;
 use hints::{Hints, par_hint};
+use outcomes::use_outcomes;
 use own_interventions::{item, own_intervention};
 use patternscope::exercise;
-use patternscope::exercise::assignment::{base_name, is_assignment, student_of};
+use patternscope::exercise::assignment::{base_name, is_assignment};
 use patternscope::exercise::{Attempt, Exercise};
 use patternscope::link::Link;
 use patternscope::run::trace::PlannedIntervention;
 use patternscope::session::{Action, Session, Time};
 use std::rc::Rc;
-use verdict::verdict;
+use verdict::{has_failed, verdict};
 use yew::prelude::*;
 
 pub(super) use verdict::{failure_label, play_prompt, waiting};
@@ -40,6 +42,8 @@ pub fn Solve(panel: &Panel) -> Html {
     let attempt = use_memo(attempt_key(session), |_| session.attempt());
     let solved =
         attempt.as_ref().as_ref().is_some_and(Attempt::is_solved) && !session.awaits_result();
+    let failed = attempt.as_ref().as_ref().filter(|attempt| has_failed(session, attempt));
+    let outcomes = use_outcomes(session, failed);
     use_solved(session);
     crate::focus::use_advance(solved);
     // A frame must not take the focus from the page around it.
@@ -56,11 +60,10 @@ pub fn Solve(panel: &Panel) -> Html {
             </div>
         };
     }
-    let pattern = session.trace.pattern;
     let own: Vec<(u32, &PlannedIntervention)> =
         session.trace.acts.iter().filter_map(own_intervention).collect();
-    // The explanation goes below the settings. Above them, it would appear out of view while the
-    // learner drags a slider.
+    // The explanation and the outcomes go below the settings. Above them, they would appear out of
+    // view while the learner drags a slider.
     let has_settings = exercise.allows("set");
     let is_assessed = tab().is_assessed();
     let explains = solved && !is_assessed;
@@ -73,12 +76,13 @@ pub fn Solve(panel: &Panel) -> Html {
                             altered the exercise's {parts}. It is shown and judged with the \
                             original exercise.") }</span></p>
                     }
-                    { verdict(panel, attempt, &own) }
+                    { verdict(panel, attempt) }
                     if let Some(why) = &session.refused {
                         <p class="notice warn" role="alert" data-test="refused">
                             <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>
                     }
                 </div>
+                if !has_settings { { outcomes.clone() } }
                 { heading(panel, exercise) }
                 if explains && !has_settings {
                     { explanation(panel, exercise, attempt.spent.count) }
@@ -91,6 +95,7 @@ pub fn Solve(panel: &Panel) -> Html {
                     </ul>
                 }
                 { settings(panel, exercise) }
+                if has_settings { { outcomes } }
                 if explains && has_settings {
                     { explanation(panel, exercise, attempt.spent.count) }
                 }
@@ -99,19 +104,7 @@ pub fn Solve(panel: &Panel) -> Html {
                     <Hints key={exercise.id.clone()} hints={exercise.hints.clone()} />
                 }
             </div>
-            <div class={classes!("steps", solved.then_some("solved"))}>
-                <button class="button" data-test="start-again" onclick={panel.on(Action::Reset)}>
-                    { "Start again" }</button>
-                <HandIn panel={panel.clone()} {solved} />
-                // This row is sticky, so Next is in view however long the explanation is.
-                if solved {
-                    { next_button("button to-next", "next-exercise")
-                        .or_else(|| next_link(pattern, exercise)) }
-                }
-            </div>
-            if !exercise.is_custom() && student_of(&exercise.id).is_none() && !is_assessed {
-                <Assign {pattern} exercises={exercises_source(pattern)} id={exercise.id.clone()} />
-            }
+            <Buttons panel={panel.clone()} {solved} />
         </>
     }
 }

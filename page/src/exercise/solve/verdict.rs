@@ -5,19 +5,16 @@
 //! After an intervention, there is no verdict until the run has shown its result.
 
 use super::interventions;
+use super::own_interventions::own_intervention;
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use patternscope::exercise::Attempt;
-use patternscope::run::trace::PlannedIntervention;
 use patternscope::session::{Action, Session};
+use patternscope::sim::simulation::End;
 use yew::prelude::*;
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.
-pub(super) fn verdict(
-    panel: &Panel,
-    attempt: &Attempt,
-    own: &[(u32, &PlannedIntervention)],
-) -> Html {
+pub(super) fn verdict(panel: &Panel, attempt: &Attempt) -> Html {
     let (session, used) = (&panel.session, attempt.spent.count);
     match &attempt.missing {
         _ if session.awaits_result() => html! {
@@ -28,7 +25,7 @@ pub(super) fn verdict(
                 <b>{ format!("Solved with {}", interventions(used)) }</b>
                     { play_prompt(session) }</p>
         },
-        Some(_) if own.is_empty() && used == 0 => html! {},
+        Some(_) if !has_failed(session, attempt) => html! {},
         Some(why) => html! {
             <p class="pinned open" data-test="unsolved">
                 <b>{ failure_label(session) }</b>
@@ -37,9 +34,16 @@ pub(super) fn verdict(
     }
 }
 
+/// Whether the learner has tried something, and has seen that it does not solve the exercise.
+pub(super) fn has_failed(session: &Session, attempt: &Attempt) -> bool {
+    let has_acted = session.trace.acts.iter().any(|act| own_intervention(act).is_some());
+    (has_acted || attempt.spent.count > 0) && !attempt.is_solved() && !session.awaits_result()
+}
+
 /// Returns the start of the verdict on an attempt that does not solve the exercise.
 pub(in crate::exercise) fn failure_label(session: &Session) -> &'static str {
-    if session.is_budget_spent() { "Not solved. " } else { "Not finished. " }
+    let can_resume = session.trace.end == End::Waiting && session.offers("resume");
+    if session.is_budget_spent() && !can_resume { "Not solved. " } else { "Not finished. " }
 }
 
 /// The text that stands in for the verdict until the run has shown the result.

@@ -41,6 +41,7 @@ fn set(page: &Page, name: &str, value: u32) {
 #[test]
 fn a_student_solves_an_assignment_and_hands_it_in_with_the_id() {
     let page = Page::open_sized("#/quorum?exercise=choose-quorum", 1440, 900);
+    page.click("[data-test=course-buttons]");
     let assignment = copied_by(&page, "[data-test=copy-assignment]");
     assert!(assignment.ends_with("#/quorum?exercise=choose-quorum.assigned"), "{assignment}");
     assert_eq!(page.count("[data-test=practice-only]"), 0);
@@ -94,6 +95,7 @@ fn the_id_is_checked_remembered_and_changed() {
 #[test]
 fn an_exercise_that_can_be_copied_is_marked_in_the_list_and_at_its_assignment_link() {
     let page = Page::open_sized("#/vector-clock?exercise=count-once", 1440, 900);
+    page.click("[data-test=course-buttons]");
     page.wait_text(".assign [data-test=practice-only]", "Practice only");
     page.click("[data-test=mode-exercises]");
     page.wait_count("[data-test=practice-tag]", 1);
@@ -137,6 +139,7 @@ fn the_id_can_be_entered_in_a_frame_that_allows_only_scripts() {
 #[test]
 fn an_exercise_without_variants_is_the_same_task_for_everyone() {
     let page = Page::open_sized("#/caching?exercise=slow-fill.assigned", 1440, 900);
+    page.click("[data-test=course-buttons]");
     let link = copied_by(&page, "[data-test=copy-assignment]");
     assert!(link.ends_with("#/caching?exercise=slow-fill"), "{link}");
     page.wait_text("[data-test=assignment-hint]", "same task");

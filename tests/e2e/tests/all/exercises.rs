@@ -41,8 +41,9 @@ fn an_exercise_is_found_and_a_hand_in_shows_its_verdict() {
     page.wait_for("[data-test=hint]");
     page.visit("#/quorum?exercise=stale-read&do=40ms.read.A");
     page.wait_text("[data-test=unsolved]", "No doctor has seen an outdated chart yet");
+    page.wait_text("[data-test=outcomes]", "penicillin");
     page.click("[data-test=take-back]");
-    page.wait_gone("[data-test=unsolved]");
+    page.wait_gone("[data-test=unsolved], [data-test=outcomes]");
     page.visit(SOLUTION);
     page.wait_text("[data-test=solved]", "Solved with 1 intervention");
     page.wait_text("[data-test=explanation]", "stale read");
@@ -289,7 +290,8 @@ fn next_is_in_view_once_an_exercise_is_solved() {
     for (width, height) in [(1366, 650), (390, 750)] {
         for link in [SOLUTION, "#/quorum?exercise=choose-quorum&r=3&w=3"] {
             let page = Page::open_sized(link, width, height);
-            page.wait_for("[data-test=next-exercise]");
+            page.wait_for(".primary[data-test=next-exercise]");
+            page.wait_for("details:not([open]) [data-test=hand-in]");
             let (_, top, _, size) = page.rect("[data-test=next-exercise]");
             let (_, column_top, _, column_size) = page.rect("[data-test=story]");
             assert!(column_top <= top && top + size <= column_top + column_size, "{link}, {width}");

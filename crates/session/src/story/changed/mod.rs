@@ -6,7 +6,7 @@
 
 mod edits;
 mod ending;
-mod outcomes;
+pub(crate) mod outcomes;
 
 use super::scripts::Place;
 use super::tour::ELSEWHERE;

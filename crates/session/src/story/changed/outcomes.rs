@@ -6,7 +6,7 @@ use crate::sim::sorted::sort_by_key;
 
 /// Returns the outcomes of `ours` that `theirs` lacks. A result that both have counts once for
 /// each time that it occurs.
-pub(super) fn missing_from<'o>(ours: &'o [Outcome], theirs: &[Outcome]) -> Vec<&'o Outcome> {
+pub(crate) fn missing_from<'o>(ours: &'o [Outcome], theirs: &[Outcome]) -> Vec<&'o Outcome> {
     let mut unmatched: Vec<&str> = theirs.iter().map(|outcome| outcome.result.as_str()).collect();
     let mut missing = Vec::new();
     for outcome in ours {

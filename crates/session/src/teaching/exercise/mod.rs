@@ -3,6 +3,7 @@
 //! away. Grading is in `crates/course/src/exercise/`.
 
 pub(crate) mod budget;
+mod outcomes;
 pub(crate) mod progress;
 pub(crate) mod setup;
 

@@ -1,0 +1,46 @@
+//! Selects what to tell about an attempt's run: what the people in the scene got.
+
+use crate::Session;
+use crate::lesson::telling::Outcome;
+use crate::run::Trace;
+use crate::sim::sorted::sort_by_key;
+use crate::story::changed::outcomes::missing_from;
+
+/// Maximum number of outcomes that are told.
+const TOLD_MAX: usize = 3;
+
+impl Session {
+    /// Simulates the exercise without the learner's changes, and returns its outcomes.
+    #[doc(hidden)]
+    pub fn starting_outcomes(&self) -> Vec<Outcome> {
+        let start = self.lesson.zip(self.starting_link());
+        start.map(|(lesson, link)| self.outcomes_of(&lesson.run(&link))).unwrap_or_default()
+    }
+
+    /// Returns a few outcomes of this run, in order. It prefers those that the `starting` run
+    /// lacks, and then the latest. A cause is given only once.
+    #[doc(hidden)]
+    pub fn attempt_outcomes(&self, starting: &[Outcome]) -> Vec<Outcome> {
+        let all = self.outcomes_of(&self.trace);
+        let mut chosen: Vec<&Outcome> = Vec::new();
+        for outcome in missing_from(&all, starting).into_iter().rev().chain(all.iter().rev()) {
+            if chosen.len() < TOLD_MAX && chosen.iter().all(|it| it.result != outcome.result) {
+                chosen.insert(0, outcome);
+            }
+        }
+        sort_by_key(&mut chosen, |outcome| outcome.event);
+        let mut told: Vec<Outcome> = Vec::new();
+        for mut outcome in chosen.into_iter().cloned() {
+            if told.iter().any(|it| it.cause == outcome.cause) {
+                outcome.cause.clear();
+            }
+            told.push(outcome);
+        }
+        told
+    }
+
+    fn outcomes_of(&self, trace: &Trace) -> Vec<Outcome> {
+        let story = self.lesson.and_then(|lesson| lesson.story());
+        story.map(|story| story.outcomes(trace)).unwrap_or_default()
+    }
+}

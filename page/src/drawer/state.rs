@@ -90,13 +90,23 @@ enum Opener {
     Run,
 }
 
+/// The size of a drawer whose place can share the page with the scene.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
+enum Size {
+    #[default]
+    Divided,
+    /// Enlarged for the listing of Algorithm, until the user leaves that tab or moves on.
+    Reading,
+    /// The user has pressed Enlarge.
+    Enlarged,
+}
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct State {
     /// The open place, or the one that the drawer's button would open.
     place: Place,
     opener: Option<Opener>,
-    /// Whether the user has pressed Enlarge.
-    has_enlarged: bool,
+    size: Size,
 }
 
 /// A change of the drawer.
@@ -120,7 +130,7 @@ impl State {
         let Some(place) = Place::parse(&read_preference(STORAGE_KEY)) else {
             return State::default();
         };
-        State { place, opener: (!is_phone()).then_some(Opener::User), has_enlarged: false }
+        State { place, opener: (!is_phone()).then_some(Opener::User), size: Size::Divided }
     }
 
     /// Returns the open place.
@@ -140,35 +150,47 @@ impl State {
 
     /// Whether the drawer covers the scene.
     pub fn is_enlarged(&self) -> bool {
-        self.open().is_some_and(|place| self.has_enlarged || place.covers_scene())
+        self.open().is_some_and(|place| self.size != Size::Divided || place.covers_scene())
     }
 
     fn showing(&self, place: Place, opener: Opener) -> State {
-        State { place, opener: Some(opener), ..*self }
+        let stops_reading = self.size == Size::Reading && place.tab != Tab::Algorithm;
+        let size = if stops_reading { Size::Divided } else { self.size };
+        State { place, opener: Some(opener), size }
+    }
+
+    /// Shows a place that the user has asked for. Below the scene, a listing has only a few lines.
+    fn opened(&self, place: Place) -> State {
+        let starts_reading = place == Place::from(Tab::Algorithm) && self.tab() != Some(place.tab);
+        let mut next = self.showing(place, Opener::User);
+        if starts_reading && next.size == Size::Divided {
+            next.size = Size::Reading;
+        }
+        next
     }
 
     fn closed(&self) -> State {
         let place = if self.place.covers_scene() { Place::default() } else { self.place.clone() };
-        State { place, opener: None, has_enlarged: false }
+        State { place, opener: None, size: Size::Divided }
     }
 
     fn changed(&self, change: Change) -> State {
         let is_users = self.opener == Some(Opener::User);
         match change {
-            Change::Show(place) => self.showing(place, Opener::User),
-            Change::Toggle if self.opener.is_none() => {
-                self.showing(self.place.clone(), Opener::User)
-            }
+            Change::Show(place) => self.opened(place),
+            Change::Toggle if self.opener.is_none() => self.opened(self.place.clone()),
             Change::Toggle | Change::Close => self.closed(),
-            Change::Enlarge(has_enlarged) => State { has_enlarged, ..self.clone() },
+            Change::Enlarge(true) => State { size: Size::Enlarged, ..self.clone() },
+            Change::Enlarge(false) => State { size: Size::Divided, ..self.clone() },
             Change::Keep => State { opener: self.opener.and(Some(Opener::User)), ..self.clone() },
             Change::Need(Some(place)) if is_users => self.showing(place, Opener::User),
             Change::Need(Some(place)) => self.showing(place, Opener::Run),
             Change::Need(None) if !is_users => self.closed(),
             Change::MoveOn if is_phone() || self.place.tab == Tab::Measure => self.closed(),
             Change::MoveOn if self.place.covers_scene() => {
-                State { place: self.place.tab.into(), has_enlarged: false, ..*self }
+                State { place: self.place.tab.into(), size: Size::Divided, ..*self }
             }
+            Change::MoveOn if self.size == Size::Reading => self.changed(Change::Enlarge(false)),
             Change::Need(None) | Change::MoveOn => self.clone(),
         }
     }

@@ -31,6 +31,18 @@ fn the_lines_that_run_are_highlighted() {
 }
 
 #[test]
+fn the_listing_opens_large_until_the_reader_turns_to_something_else() {
+    let page = open("#/quorum");
+    for way_out in ["tab-state", "drawer-size", "beat-next"] {
+        panels::close(&page);
+        panels::open(&page, "algorithm");
+        page.wait_until("20 lines", "document.querySelector('.listing')?.clientHeight > 440");
+        page.click(&format!("[data-test={way_out}]"));
+        page.wait_for(".lab.divided");
+    }
+}
+
+#[test]
 fn a_rule_is_switched_off_and_on_again() {
     let page = open("#/quorum?n=3");
     page.click("[data-test=switch-read-repair]");

@@ -24,22 +24,25 @@ pub fn use_scrolling(session: &Session, page: &Page<'_>, column: &NodeRef) -> Us
     // A question stays in view when the window is resized or turned.
     let size = use_size(column);
     let question = page.question.map(|it| (it.guess.is_none(), size));
-    use_effect_with((page.number, page.judged.len(), question), move |&(part, verdicts, question)| {
-        // Of the elements that do not fit together, the last one stays in view.
-        if part > 1 || question.is_some() {
-            scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
-        }
-        scroll_into_view(".progress", (COLUMN_PADDING, 0.0));
-        show_question();
-        if verdicts > 0 {
-            scroll_into_view(".column .verdict", (0.0, 4.0));
-            if is_chapter {
-                scroll_into_view(".column .telling > h2", (6.0, 0.0));
+    use_effect_with(
+        (page.number, page.judged.len(), question),
+        move |&(part, verdicts, question)| {
+            // Of the elements that do not fit together, the last one stays in view.
+            if part > 1 || question.is_some() {
+                scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
             }
-        }
-        let is_open = question.is_some_and(|(is_open, _)| is_open);
-        setter.set(is_open && verdicts > 0 && is_question_cut_off());
-    });
+            scroll_into_view(".progress", (COLUMN_PADDING, 0.0));
+            show_question();
+            if verdicts > 0 {
+                scroll_into_view(".column .verdict", (0.0, 4.0));
+                if is_chapter {
+                    scroll_into_view(".column .telling > h2", (6.0, 0.0));
+                }
+            }
+            let is_open = question.is_some_and(|(is_open, _)| is_open);
+            setter.set(is_open && verdicts > 0 && is_question_cut_off());
+        },
+    );
     is_question_below
 }
 

@@ -2,8 +2,8 @@
 //! Offers "See where it breaks" and "Can it be done with N?". Tells the learner that a
 //! solution that came with the link does not count as progress.
 
-use super::hints::par;
 use super::exercises_source;
+use super::hints::par;
 use crate::exercise::another_variant::AnotherVariant;
 use crate::exercise::minimality::MinimalityCheck;
 use crate::owner::tab;

@@ -84,6 +84,16 @@ fn the_next_thing_to_press_is_in_view_and_the_scene_fills_every_window() {
 }
 
 #[test]
+fn a_phone_shows_the_links_of_the_home_page_and_a_counter_in_one_line() {
+    let page = Page::open_sized("#/", 390, 750);
+    page.wait_for(".live .frames");
+    assert_eq!(out_of_view(&page, &[".top nav a", ".live summary"]), json!([]));
+    page.visit("#/caching?exercise=slow-fill");
+    page.wait_for("[data-test=task]");
+    assert!(page.rect("[data-test=live-verdict]").3 < 24.0);
+}
+
+#[test]
 fn a_4_by_3_projector_shows_terms_and_large_questions_and_menus() {
     let page = Page::open_sized("#/raft?at=106", 1024, 768);
     page.click("[data-test=present]");

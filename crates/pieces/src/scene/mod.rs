@@ -3,10 +3,13 @@
 
 mod connection;
 mod grid;
+mod parcel;
 mod tile;
 
 pub use connection::{Connection, merge};
 pub use grid::Grid;
+#[doc(hidden)]
+pub use parcel::{missing_parcel, parcel};
 pub use tile::{Icon, Tile};
 
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, things};

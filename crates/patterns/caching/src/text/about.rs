@@ -10,7 +10,7 @@ pub const ABOUT: About = About {
     scenario: "Product prices",
     idea: "A cache answers repeated reads from a copy, so the database works less. The copy can be \
            stale, and when it disappears, the load returns at once.",
-    omitted: "There is one key, and so no LRU eviction. Write-back, CDNs, several caches and \
+    omitted: "There is one key, and so no LRU eviction. Write-behind, CDNs, several caches and \
               lagging replicas are left out. Real hits are far faster. Facebook issues one token \
               per key every 10\u{a0}s; here, a token expires after 1\u{a0}s, and a Delete frees \
               the lease at once.",

@@ -1,4 +1,4 @@
-//! The experiments, such as the zombie that moves the bookmark back. Each shows one claim of
+//! The experiments, such as the zombie that moves the flag back. Each shows one claim of
 //! `text/about.rs` or a broken rule.
 
 use pieces::{Experiment, Experiments, experiments};
@@ -8,7 +8,7 @@ pub const EXPERIMENTS: Experiments = experiments![
         1,
         "commit-first",
         "Committing first loses an order",
-        "Watch the bookmark at 250 ms: it passes Ana's order before any packing. Packer 1 then \
+        "Watch the flag at 250 ms: it passes Ana's order before any packing. Packer 1 then \
          crashes, so no parcel ships, although the lag is 0. Set Commit to after, and the order \
          ships.",
         "commit=before&skip=all&do=100ms.order.S.Ana~600ms.crash.P1",
@@ -16,7 +16,7 @@ pub const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "commit-last",
         "Committing last repeats an order",
-        "Watch the dock. Packer 1 crashes after it ships and before it commits, so the bookmark \
+        "Watch the dock. Packer 1 crashes after it ships and before it commits, so the flag \
          stays, and Packer 2 ships Ana's order again. A dock that remembers its parcels would \
          skip the repeat.",
         "off=dedup&skip=all&do=100ms.order.S.Ana~975ms.crash.P1",
@@ -38,7 +38,7 @@ pub const EXPERIMENTS: Experiments = experiments![
     ),
     Experiment::mistake(
         "zombie",
-        "A zombie moves the bookmark back",
+        "A zombie moves the flag back",
         "Watch partition 0 after 5 s. The broker accepts Packer 1's old commit, so offset 2 \
          becomes 1. Finished work is handed out again, and the dock has to skip it.",
         "off=fence&skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1",

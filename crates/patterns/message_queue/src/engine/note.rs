@@ -75,7 +75,7 @@ pub const FACTS: &[Phrase] = &[
     phrase("shipped", "A parcel ships", ""),
     phrase("shipped-again", "The dock gets a repeat", ""),
     phrase("repeat", "The dock gets a repeat", "Shipping is idempotent, so no harm is done."),
-    phrase("committed", "The bookmark moves", "Any owner of the partition continues from there."),
+    phrase("committed", "The flag moves", "Any owner of the partition continues from there."),
     phrase("rejected", "A commit comes too late", ""),
     phrase("dead-lettered", "A dead letter", "It no longer blocks its partition."),
     phrase("rebalanced", "The group rebalances", ""),

@@ -1,92 +1,115 @@
-//! Draws the inset, which works out the lag, or else the latest rebalance or rejected commit.
+//! Draws the inset: the title and the line of an explanation, with its small picture except in the
+//! narrow layout.
 
-use super::{KEY, View};
+use super::View;
+use super::explanation::{Explanation, Picture};
+use super::icons::{self, Stamp};
+use super::repeat::Repeat;
 use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Color, Item, Shape};
+use crate::draw::things::{self, Mood};
+use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
 use crate::engine::broker::Broker;
-use crate::engine::note::{Cause, Note};
-use crate::engine::protocol::{BROKER, Cluster};
-use crate::kit::words::listed;
-use pieces::scene::panel;
+use crate::engine::message::Order;
+use crate::engine::packer::TRIES;
+use crate::engine::protocol::Cluster;
+use pieces::scene::{missing_parcel, parcel};
 
-/// A title, the full and the short wording of the line below it, and their color.
-type Sum = (String, [String; 2], Color);
+/// The lag has a picture for up to this many orders.
+const SLIPS_MAX: usize = 7;
 
-pub fn item(view: &View<'_>) -> Item {
-    let (title, wordings, color) =
-        view.shot.world.broker().map_or_else(|| missing(view), |it| sum(view, it));
-    let border = if color == Color::Ink { Color::Edge } else { color };
+pub fn item(view: &View<'_>, explanation: &Explanation<'_>) -> Item {
+    let Explanation { title, line, color, .. } = explanation;
     let frame = view.layout.inset;
-    let (item, body) = panel("inset", frame, view.layout.room, &title, border);
-    let line = first_fitting(&wordings, MIN_SIZE, body.width);
+    let title = first_fitting(title, MIN_SIZE, frame.width - 16.0);
+    let border = if *color == Color::Ink { Color::Edge } else { *color };
+    let left = frame.at(12.0, frame.height / 2.0 + 12.0);
+    let picture = picture(view, &explanation.picture, left);
+    let x = picture.as_ref().map_or(left.x, |it| it.bounds.right() + 14.0);
+    let width = frame.right() - 6.0 - x;
     let size = if view.layout.is_narrow() { 15.0 } else { 21.0 };
-    let line = Shape::text(frame.at(12.0, frame.height * 0.82), line, size).bold().fill(color);
-    item.shape(line.fit(body.width))
+    let line = first_fitting(line, MIN_SIZE, width);
+    let line = Shape::text(Point::new(x, left.y + size / 3.0), line, size).bold().fill(*color);
+    // The line fades with its picture, and so never slides across another one.
+    let key = format!("line-{}", picture.as_ref().map_or("", |it| &it.key));
+    let line = Item::of_text(key, line.fit(width));
+    things::inset("inset", frame, title, border).children(picture).child(line)
 }
 
-/// Returns a subtraction, with and without the names of its terms.
-fn difference((a, first): (u32, &str), (b, second): (u32, &str)) -> [String; 2] {
-    [format!("{a} {first} − {b} {second} = {}", a - b), format!("{a} − {b} = {}", a - b)]
-}
-
-fn missing(view: &View<'_>) -> Sum {
-    let world = view.shot.world;
-    let (ordered, shipped) = (world.shop().orders.len(), world.history().shipped.len());
-    let (title, color) = match view.lost.len() {
-        0 => ("Open orders".to_string(), Color::Ink),
-        lost if lost == ordered - shipped => ("Missing".to_string(), Color::Bad),
-        lost => (format!("Not shipped ({lost} lost)"), Color::Bad),
-    };
-    (title, difference((ordered as u32, "ordered"), (shipped as u32, "shipped")), color)
-}
-
-fn sum(view: &View<'_>, broker: &Broker) -> Sum {
-    match view.shot.latest_note(|node, note| (node == BROKER).then_some(*note)) {
-        Some(Note::Appended(order, partition)) if view.shot.has_cue(KEY) => {
-            let (key, count) = (order.customer as u32, broker.partitions.len());
-            let short = format!("{key} mod {count} = partition {partition}");
-            (
-                format!("{} is key {key}", order.customer.name()),
-                [format!("key {short}"), short],
-                Color::Request,
-            )
-        }
-        Some(Note::Rebalanced { packer, cause, .. }) => {
-            let title = match cause {
-                Cause::Silent => format!("{packer} was silent for {}", view.settings.session),
-                Cause::Joined => format!("{packer} has joined"),
-            };
-            (title, moves(broker), Color::Request)
-        }
-        Some(Note::Rejected { packer, generation, since }) => {
-            let full = format!("generation {generation} < generation {since}: rejected");
-            let short = format!("generation {generation} < {since}: rejected");
-            (format!("{packer}’s commit"), [full, short], Color::Bad)
-        }
-        Some(Note::Committed { partition, from, to }) if to < from => {
-            let wordings = [format!("offset {from} moves back to {to}"), format!("back to {to}")];
-            (format!("Partition {partition}"), wordings, Color::Bad)
-        }
-        _ => {
-            let (appended, committed) = (broker.appended(), broker.appended() - broker.lag());
-            ("Lag".into(), difference((appended, "appended"), (committed, "committed")), Color::Ink)
-        }
+/// Draws a picture from `left`, the middle of its left edge.
+fn picture(view: &View<'_>, picture: &Picture<'_>, left: Point) -> Option<Item> {
+    if view.layout.is_narrow() {
+        return None;
     }
+    Some(match *picture {
+        Picture::Blank => return None,
+        Picture::Order(order) => icons::small_slip(order, Stamp::Open, left.offset(12.0, 0.0)),
+        Picture::Lag(broker) => lag(view, broker, left)?,
+        Picture::Silence => strip("silence", left, 136.0).shapes([
+            Sign::Heart.shape(left.offset(12.0, 0.0), Color::Bad, 1.3),
+            Shape::path(left, "M30 2h8l5-16 7 28 5-12h78").stroke(Color::Bad, 2.4),
+        ]),
+        Picture::Failures(count) => failures(count, left),
+        Picture::Repeat(repeat) => two_deliveries(repeat, left),
+        Picture::Loss(order) => strip("loss", left, 102.0)
+            .child(becomes(order, left))
+            .shapes(missing_parcel(left.offset(83.0, 0.0), 1.2)),
+    })
 }
 
-/// Describes the moves of the latest rebalance. With up to 3 partitions, all have one new owner.
-fn moves(broker: &Broker) -> [String; 2] {
-    let all = broker.partitions.iter().enumerate();
-    let moved: Vec<_> = all.filter(|(_, it)| it.since == broker.generation).collect();
-    let numbers: Vec<String> = moved.iter().map(|(index, _)| index.to_string()).collect();
-    let (noun, verb) =
-        if moved.len() == 1 { ("Partition", "moves") } else { ("Partitions", "move") };
-    match moved.first().map(|(_, it)| it.owner) {
-        None => ["No partition moves"; 2].map(String::from),
-        Some(None) => ["No packer is left"; 2].map(String::from),
-        Some(Some(owner)) => [
-            format!("{noun} {} {verb} to {owner}", listed(&numbers)),
-            format!("{owner} takes over"),
-        ],
+fn strip(key: &str, left: Point, width: f64) -> Item {
+    Item::new(key, Rect::new(left.x, left.y - 17.0, width, 34.0))
+}
+
+/// Draws an order with an arrow to its result.
+fn becomes(order: Order, left: Point) -> Item {
+    let arrow = Shape::path(left, "M33 0h22m-6-5l6 5-6 5").stroke(Color::Ink, 2.0);
+    icons::small_slip(order, Stamp::Open, left.offset(12.0, 0.0)).shape(arrow)
+}
+
+/// Draws every appended order, the oldest on the right as on a belt.
+fn lag(view: &View<'_>, broker: &Broker, left: Point) -> Option<Item> {
+    let orders = &view.shot.world.shop().orders[..broker.appended() as usize];
+    if !(1..=SLIPS_MAX).contains(&orders.len()) {
+        return None;
+    }
+    let slip = |(index, order): (usize, &Order)| {
+        let is_open = broker.partitions.iter().any(|it| it.backlog().contains(order));
+        let stamp = if is_open { Stamp::Open } else { Stamp::Committed };
+        icons::small_slip(*order, stamp, left.offset(12.0 + 30.0 * index as f64, 0.0))
+    };
+    let slips = orders.iter().rev().enumerate().map(slip);
+    Some(strip("lag", left, 30.0 * orders.len() as f64).children(slips))
+}
+
+fn failures(count: u32, left: Point) -> Item {
+    let attempt = |index: u32| {
+        let center = left.offset(56.0 + 33.0 * f64::from(index), 0.0);
+        let ring = Shape::circle(center, 13.0);
+        let item = Item::new(format!("try-{index}"), Rect::around(center, 26.0, 26.0));
+        if index < count {
+            item.shapes([ring.tinted(Color::Bad), Sign::Cross.shape(center, Color::Bad, 1.0)])
+        } else {
+            item.shape(ring.tinted(Color::Edge))
+        }
+    };
+    strip("failures", left, 38.0 + 33.0 * f64::from(TRIES))
+        .shape(icons::skull(left.offset(16.0, 0.0), Color::Bad, 1.6))
+        .children((0..TRIES).map(attempt))
+}
+
+/// Draws one order, and each packer with what it has made of it.
+fn two_deliveries(repeat: &Repeat, left: Point) -> Item {
+    let [first, second] = repeat.packers;
+    let item = strip("repeat", left, 214.0)
+        .child(becomes(repeat.order, left))
+        .shapes(icons::worker(left.offset(77.0, 16.0), first, Mood::Plain, 0.6))
+        .shapes(parcel(left.offset(108.0, 4.0), 1.0, Color::Ink))
+        .shape(Sign::Plus.shape(left.offset(139.0, 2.0), Color::Ink, 0.8))
+        .shapes(icons::worker(left.offset(166.0, 16.0), second, Mood::Plain, 0.6));
+    let result = left.offset(197.0, 4.0);
+    if repeat.is_skipped {
+        item.shape(Sign::Cross.shape(result, Color::Answer, 1.3))
+    } else {
+        item.shapes(parcel(result, 1.0, Color::Bad))
     }
 }

@@ -1,22 +1,30 @@
-//! Assembles the scene in four columns: the shop, the broker, the packers and the dock. Also draws
-//! their connections, and writes the status line and the description for screen readers.
+//! Assembles the scene in four columns: the shop, the broker with its belts, the packers and the
+//! dock. Also draws the poster, and writes the status line.
 
+mod belt;
 mod broker;
+mod connections;
+mod customer;
+mod dock;
+mod explanation;
+mod icons;
 mod inset;
 mod layout;
-mod lists;
-mod people;
+mod packer;
+mod repeat;
+mod shop;
+mod summary;
 
 use crate::MessageQueue;
-use crate::draw::{CapsuleContent, Color, Item, Point, Rect, Room, Scene, Sign, Track, things};
+use crate::draw::{Color, Item, Point, Rect, Room, Scene};
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Customer, Message, Order, PackerId};
-use crate::engine::note::Note;
-use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use crate::lesson::{Shot, pluralize};
+use crate::engine::message::{Customer, Order, PackerId};
+use crate::engine::protocol::Cluster;
+use crate::lesson::Shot;
 use crate::story::outcomes::lost;
+use dock::Place;
 use layout::Layout;
-use pieces::scene::{Connection, Icon, Tile};
+use repeat::Repeat;
 
 /// Cue: work out the partition of the latest order, in place of the lag.
 pub const KEY: &str = "key";
@@ -31,40 +39,42 @@ struct View<'s> {
     layout: Layout,
     /// The orders that can no longer ship.
     lost: Vec<Order>,
+    repeat: Option<Repeat>,
 }
 
 impl<'s> View<'s> {
     fn new(settings: &'s MessageQueue, shot: &'s Shot<'s, MessageQueue>, room: Room) -> View<'s> {
-        View { settings, shot, layout: Layout::new(settings, room), lost: lost(shot) }
+        let layout = Layout::new(settings, shot.world.broker(), room);
+        View { settings, shot, layout, lost: lost(shot), repeat: Repeat::find(settings, shot) }
     }
 }
 
 pub fn draw(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>, room: Room) -> Scene {
     let view = View::new(settings, shot, room);
+    let explanation = explanation::choose(&view);
     let mut scene = Scene::new(room);
-    add_connections(&view, &mut scene);
-    scene.add(lists::shop(&view));
-    if let Some(state) = shot.world.broker() {
-        scene.items.extend(broker::ownership_lines(&view, state));
-        scene.add(broker::item(&view, state));
-    }
+    connections::add(&view, &mut scene);
+    scene.add(shop::item(&view));
+    scene.items.extend(shot.world.broker().map(|state| broker::item(&view, state)));
     for packer in settings.packer_ids() {
-        scene.add(people::packer(&view, packer, view.layout.packer(packer)));
+        scene.add(packer::item(&view, packer, view.layout.packer(packer)));
     }
-    scene.items.extend([lists::dock(&view), inset::item(&view)]);
-    scene.items.extend(people::customer(&view, view.layout.feet, view.layout.bubble));
-    scene.summary = summary(&view);
+    scene.items.extend([dock::item(&view), inset::item(&view, &explanation)]);
+    if let Some((feet, bubble)) = view.layout.customer {
+        scene.items.extend(customer::items(&view, feet, bubble));
+    }
+    scene.summary = summary::text(&view, &explanation);
     scene.verdict = settings.queue.then(|| verdict(settings));
     scene
 }
 
 pub fn poster(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>) -> Vec<Item> {
     let view = View::new(settings, shot, Room::Wide);
-    let bubble = Rect::new(62.0, 10.0, 92.0, 52.0);
-    let mut items = people::customer(&view, Some(Point::new(28.0, 74.0)), bubble);
-    let lost = Tile::new(Icon::Sign(Sign::Cross), &["Order"], Color::Bad).dashed();
-    items.push(lost.item("order", Rect::new(70.0, 84.0, 84.0, 28.0)));
-    items.push(people::packer(&view, PackerId(1), Rect::new(162.0, 18.0, 146.0, 100.0)));
+    let bubble = Rect::new(62.0, 10.0, 98.0, 52.0);
+    let mut items = customer::items(&view, Point::new(28.0, 74.0), bubble);
+    let shelf = Rect::new(74.0, 68.0, 76.0, 60.0);
+    items.extend(view.lost.last().map(|order| dock::place(*order, Place::Lost, shelf)));
+    items.push(packer::item(&view, PackerId(1), Rect::new(172.0, 8.0, 134.0, 120.0)));
     items
 }
 
@@ -74,54 +84,6 @@ fn customer_color(customer: Customer) -> Color {
 
 fn packer_color(packer: PackerId) -> Color {
     PACKER_COLORS[usize::from(packer.0 - 1)]
-}
-
-/// Draws an order. A number that is too long for its frame stands without the name.
-fn order_tile(order: Order, color: Color) -> Tile {
-    Tile::text(&[&order.to_string(), &format!("#{}", order.nth)], color)
-}
-
-fn add_connections(view: &View<'_>, scene: &mut Scene) {
-    let (settings, layout) = (view.settings, &view.layout);
-    let mut connect = |ends, track| {
-        Connection::new(ends, track).draw(scene, view.shot, |message| capsule(view, message));
-    };
-    if settings.queue {
-        connect([SHOP, BROKER], layout.order_track());
-    }
-    for packer in settings.packer_ids() {
-        let node = settings.node_of(packer);
-        connect([if settings.queue { BROKER } else { SHOP }, node], layout.supply_track(packer));
-        connect([node, settings.dock()], layout.dock_track(packer));
-    }
-    let rejected = view.shot.note_now(|_, note| match note {
-        Note::Rejected { packer, .. } => Some(layout.supply_track(*packer)),
-        _ => None,
-    });
-    scene.items.extend(rejected.filter(|_| !layout.is_narrow()).as_ref().map(rejection));
-}
-
-fn rejection(track: &Track) -> Item {
-    let center = track.at(0.0).offset(54.0, -34.0);
-    things::chip("rejected", center, "rejected", Color::Bad, Some(Sign::Cross))
-}
-
-fn capsule(view: &View<'_>, message: &Message) -> CapsuleContent {
-    let shot = view.shot;
-    let mut sent_now = shot.trace.record(shot.event).sent.iter();
-    let is_new = sent_now.any(|id| shot.payloads[*id as usize] == *message);
-    let mut content = message.describe().capsule(message);
-    if let Some(order) = message.order() {
-        content.short = order.to_string();
-    }
-    match *message {
-        // The request that has just arrived needs the track for its label.
-        Message::Stored(_) | Message::Ack { .. } | Message::Result { .. } if is_new => {
-            CapsuleContent::default()
-        }
-        Message::Result { is_accepted: false, .. } => content.colored(Color::Bad),
-        _ => content,
-    }
 }
 
 /// Returns the status line, which says what the settings mean for an order.
@@ -140,25 +102,4 @@ fn verdict(settings: &MessageQueue) -> (String, Color) {
         ("No loss, and the dock skips repeats", Color::Answer)
     };
     (text.to_string(), color)
-}
-
-fn summary(view: &View<'_>) -> String {
-    let world = view.shot.world;
-    let mut summary = format!(
-        "The shop has taken {}, and the dock has shipped {}.",
-        pluralize(world.shop().orders.len() as u64, "order"),
-        pluralize(world.dock().parcels.len() as u64, "parcel"),
-    );
-    for (index, it) in world.broker().iter().flat_map(|it| it.partitions.iter().enumerate()) {
-        let owner = it.owner.map_or("no packer".to_string(), |owner| owner.to_string());
-        let records = pluralize(it.log.len() as u64, "record");
-        summary += &format!(
-            " Partition {index} has {records} and offset {}, and belongs to {owner}.",
-            it.offset
-        );
-    }
-    if !view.lost.is_empty() {
-        summary += &format!(" Lost: {}.", pluralize(view.lost.len() as u64, "order"));
-    }
-    summary
 }

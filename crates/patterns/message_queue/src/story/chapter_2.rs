@@ -21,7 +21,10 @@ const BEN_1: Order = Order { number: 2, customer: Customer::Ben, ..ANA_1 };
 const ANA_2: Order = Order { number: 3, nth: 2, ..ANA_1 };
 
 const GROUP: &str = "The packers form a consumer group, in which each partition has one owner.";
-const BOOKMARK: &str = "its offset: a bookmark for where to continue.";
+const OTHER_QUEUES: &str = "This is how Kafka works. RabbitMQ and standard SQS queues acknowledge \
+    single messages instead. Any consumer can then take the next message, so messages can finish \
+    out of order.";
+const FLAG: &str = "its offset: a [[flag]] marking where to continue.";
 
 const WHICH_PARTITION: Question = Question {
     text: "Ana orders again. Which partition gets it?",
@@ -34,7 +37,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         "This time, the [[shop]] sends its orders to a server called a [[broker]]. The shop is \
          the producer. A packer is a consumer, which asks the broker for work (polls).",
     );
-    tell_in_order(run, story, &[log, share, by_key, bookmark, silence, catching_up])
+    tell_in_order(run, story, &[log, share, by_key, flag, silence, catching_up])
 }
 
 fn log(run: &Run, story: &mut Telling) -> Option<()> {
@@ -59,7 +62,7 @@ fn share(run: &Run, story: &mut Telling) -> Option<()> {
     let packer = packer_of(run, at)?;
     let is_first_assignment = broker_at(run, at)?.generation == 1;
     let part = story.part("share", at, "Packers share the work").focus(focus_on(packer, &[]));
-    part.say("The log is split into partitions.").say(GROUP);
+    part.say("The log is split into partitions.").say(GROUP).detail(OTHER_QUEUES);
     part.say(format!("[[{packer}]] takes [[Ben]]’s order."));
     if is_first_assignment && packers > partitions {
         part.say("With only 2 partitions, [[Packer 3]] is an idle spare.");
@@ -73,6 +76,7 @@ fn one_owner(run: &Run, story: &mut Telling) -> Option<()> {
     let (at, partition) = appended(run, BEN_1)?;
     let owner = broker_at(run, at)?.partitions[partition].owner?;
     let part = story.part("share", at, "One packer has all the work").focus(focus_on(owner, &[]));
+    part.detail(OTHER_QUEUES);
     if run.settings.packers == 1 {
         let share = if run.settings.partitions == 1 { "the only one" } else { "them all" };
         part.say(format!(
@@ -121,7 +125,7 @@ fn by_key(run: &Run, story: &mut Telling) -> Option<()> {
     Some(())
 }
 
-fn bookmark(run: &Run, story: &mut Telling) -> Option<()> {
+fn flag(run: &Run, story: &mut Telling) -> Option<()> {
     let (at, text, focus) = match first_finished(run) {
         Some((at, order)) => {
             let packer = packer_of(run, at)?;
@@ -140,9 +144,9 @@ fn bookmark(run: &Run, story: &mut Telling) -> Option<()> {
         }
     };
     let lag = lag(&broker_at(run, at)?);
-    story.part("bookmark", at, "The bookmark").focus(focus).say(text).say(BOOKMARK).say(lag).detail(
+    story.part("bookmark", at, "The flag").focus(focus).say(text).say(FLAG).say(lag).detail(
         "A commit deletes nothing. The record stays in the log, so another consumer group could \
-         read it with a bookmark of its own.",
+         read it with a flag of its own.",
     );
     Some(())
 }
@@ -219,7 +223,7 @@ fn catching_up(run: &Run, story: &mut Telling) -> Option<()> {
         ", and [[Ana]]’s parcels ship"
     };
     let part = story.part("catching-up", at, "Catching up").focus(&["dock"]);
-    part.say(format!("[[{packer}]] continues from the bookmark{result} in order."));
+    part.say(format!("[[{packer}]] continues from the flag{result} in order."));
     if run.settings.commits_before() {
         part.say(
             "No order was lost, but only by luck: [[Packer 1]] held none when it crashed. A crash \

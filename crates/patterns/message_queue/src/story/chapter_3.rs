@@ -116,7 +116,7 @@ fn takes_over(run: &Run, story: &mut Telling, pause: &Pause, removal: Removal) -
     }));
     let (at, text) = if run.settings.commits_before() {
         let text = format!(
-            "{COMMIT_FIRST}, the bookmark had already passed [[Ana]]’s first order. So \
+            "{COMMIT_FIRST}, the flag had already passed [[Ana]]’s first order. So \
              [[{packer}]] packs only her second."
         );
         (meanwhile(Note::Shipped(ANA_2)).or(meanwhile(Note::Took(ANA_2)))?, text)
@@ -130,7 +130,7 @@ fn takes_over(run: &Run, story: &mut Telling, pause: &Pause, removal: Removal) -
     let part = story.part("takes-over", at, label(format!("{packer} takes over")));
     part.focus(focus_on(packer, &[])).say(text);
     if both_done.is_some() {
-        part.say("It ships and commits both of her orders, which moves the bookmark to 2.");
+        part.say("It ships and commits both of her orders, which moves the flag to 2.");
     }
     Some(())
 }
@@ -182,7 +182,7 @@ fn rejected_commit(run: &Run, story: &mut Telling, pause: &Pause) -> Option<u32>
     Some(at)
 }
 
-/// Tells the zombie's commit if that moves the bookmark back, and returns its event.
+/// Tells the zombie's commit if that moves the flag back, and returns its event.
 fn accepted_commit(run: &Run, story: &mut Telling, pause: &Pause) -> Option<u32> {
     let at = event_of(run, pause.to, Note::Committed { partition: 0, from: 2, to: 1 })?;
     let effect = match Repeat::find(run, ANA_2)?.1 {
@@ -191,7 +191,7 @@ fn accepted_commit(run: &Run, story: &mut Telling, pause: &Pause) -> Option<u32>
     };
     story.part("resumes", at, RESUMES).focus(&["packer-1", "inset"]).say(zombie(pause)).say(
         format!(
-            "{}, the [[broker]] accepts its old commit. The bookmark moves back, and {effect}.",
+            "{}, the [[broker]] accepts its old commit. The flag moves back, and {effect}.",
             without("fence")
         ),
     );
@@ -207,7 +207,7 @@ fn repeat(run: &Run, story: &mut Telling, pause: &Pause, commit: u32) -> Option<
     if at > commit {
         let packer = packer_of(run, at)?;
         story.part("packed-again", at, "The same order again").focus(&["dock"]).say(format!(
-            "The bookmark had not moved, so [[{packer}]] has packed {} once more, and {}.",
+            "The flag had not moved, so [[{packer}]] has packed {} once more, and {}.",
             anas(pause.job.order),
             repeat.effect()
         ));

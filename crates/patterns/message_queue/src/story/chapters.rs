@@ -26,6 +26,7 @@ const WORDS: &[Word] = &[
     Word::node("Packer 1", PACKER_COLORS[0], "P1"),
     Word::node("Packer 2", PACKER_COLORS[1], "P2"),
     Word::node("Packer 3", PACKER_COLORS[2], "P3"),
+    Word::new("flag", Color::Warn),
     Word::new("lost", Color::Bad),
     Word::new("at least once", Color::Warn),
     Word::new("at most once", Color::Warn),

@@ -63,7 +63,7 @@ fn idempotent(run: &Run, story: &mut Telling) -> Option<()> {
     };
     let part = story.part(IDEMPOTENT, at, TITLE).focus(&["dock"]);
     if run.settings.is_on(Line::Fence) {
-        part.say("Generations protect only the bookmark.");
+        part.say("Generations protect only the flag.");
     }
     match repeat {
         Repeat::Skipped => part.say(
@@ -106,7 +106,7 @@ fn effect_of_crash(run: &Run) -> Option<(u32, String)> {
     let stage = job_before(run, PACKER_1, crashed).map(|job| job.stage);
     if stage == Some(Stage::Packing) && lost(run.end).contains(&ANA_1) {
         let text = "This time, [[Packer 1]] commits first, and the crash interrupts its packing. \
-                    The bookmark has already passed [[Ana]]’s order, so it is [[lost]].";
+                    The flag has already passed [[Ana]]’s order, so it is [[lost]].";
         return Some((crashed, text.to_string()));
     }
     let first = shipped(run, ANA_1)?;

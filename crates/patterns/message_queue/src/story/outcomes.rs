@@ -100,7 +100,7 @@ fn overtaking(run: &Run) -> Option<Outcome> {
     let cause = if !run.settings.queue {
         "The network swaps them."
     } else if partition(order) == partition(later) {
-        "The bookmark moves on before the work is done."
+        "The flag moves on before the work is done."
     } else {
         "The two are in different partitions."
     };

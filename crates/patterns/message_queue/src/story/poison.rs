@@ -46,7 +46,7 @@ fn dead_letter(run: &Run, story: &mut Telling) -> Option<()> {
         "the order no longer blocks its partition"
     };
     story.part("third-try", at, "The third try").focus(&["broker"]).say(format!(
-        "[[{packer}]] puts the order in a dead-letter queue for a person to inspect. The bookmark \
+        "[[{packer}]] puts the order in a dead-letter queue for a person to inspect. The flag \
          moves on, so {effect}."
     ));
     Some(())
@@ -56,7 +56,7 @@ fn endless_retries(run: &Run, story: &mut Telling) -> Option<()> {
     let at = event_of(run, 0, Note::Failed(POISON, TRIES))?;
     let packer = packer_of(run, at).filter(|_| shipped(run, BEN_2).is_none())?;
     story.part("third-try", at, "The third try").focus(&["broker"]).say(format!(
-        "{}, [[{packer}]] never gives up on the order. The bookmark cannot pass it, so [[Ben]]’s \
+        "{}, [[{packer}]] never gives up on the order. The flag cannot pass it, so [[Ben]]’s \
          other orders never ship.",
         without("dead-letter")
     ));

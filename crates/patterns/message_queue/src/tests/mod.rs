@@ -1,6 +1,8 @@
 //! Tests the chapters, the experiments and the closed forms, the guarantees under random faults,
 //! and free play.
 
+mod scene;
+
 use crate::MessageQueue;
 use crate::checks::guarantees::{FORWARD, HANDLED, IN_ORDER, ONCE};
 use crate::engine::algorithm::RULES;
@@ -52,16 +54,16 @@ fn the_log_keeps_the_orders_through_a_crash() {
 fn a_zombie_ships_twice_and_a_poison_message_becomes_a_dead_letter() {
     part("long-pause").stops_at("rebalanced", 1, 2_550).shows(&["paused", "generation 2"]);
     part("takes-over").stops_at("committed", 2, 4_450).shows(&["offset 2"]);
-    part("resumes").stops_at("rejected", 1, 5_150).shows(&["Ana 1 again", "Why 3 parcels?"]);
-    part("bad-address").stops_at("failed", 2, 7_500).shows(&["failed 2 times"]);
+    part("resumes").stops_at("rejected", 1, 5_150).shows(&["again", "Why 3 parcels?"]);
+    part("bad-address").stops_at("failed", 2, 7_500).shows(&["Ben 1 has failed 2 of 3 tries"]);
     part("third-try").stops_at("dead-lettered", 1, 8_250).breaks(&[ONCE]);
-    part("idempotent").stops_at("repeat", 1, 5_050).hides(&["Ana 1 again"]).breaks(&[]);
+    part("idempotent").stops_at("repeat", 1, 5_050).hides(&["again"]).breaks(&[]);
 }
 
 #[test]
 fn the_same_crash_repeats_an_order_or_loses_it() {
     part("at-least-once").stops_at("shipped-again", 1, 3_350).shows(&["crashed"]).breaks(&[ONCE]);
-    part("at-most-once").shows(&["crashed", "1 appended − 1 committed = 0"]).breaks(&[HANDLED]);
+    part("at-most-once").shows(&["crashed", "The lag is 0, but Ana 1 is lost"]).breaks(&[HANDLED]);
 }
 
 #[test]

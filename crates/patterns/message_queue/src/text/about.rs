@@ -8,8 +8,8 @@ pub const ABOUT: About = About {
     name: "message-queue",
     title: "Message queues",
     scenario: "Orders and parcels",
-    idea: "A log keeps work until a consumer can do it, and a bookmark records the progress. If \
-           the bookmark moves early, a crash loses work. If it moves late, a crash repeats work.",
+    idea: "A log keeps work until a consumer can do it, and a flag records the progress. If \
+           the flag moves early, a crash loses work. If it moves late, a crash repeats work.",
     omitted: "The broker has no replicas, and keeps its records forever. Several groups, batches, \
               transactions, and queues that acknowledge single messages are left out. Kafka's \
               consumers track their own position, commit periodically by default, and can commit \

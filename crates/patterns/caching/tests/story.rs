@@ -85,11 +85,15 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let trace = asked.trace;
     match asked.part {
         "queries-line-up" => option == nearest_option(wait_of_last_read_ms(trace)),
-        "fills-the-cache" => option == queries_from(trace, "Server B", 0).to_string(),
+        "fills-the-cache" => option == in_words(queries_from(trace, "Server B", 0)),
         "sale-overtakes" => option == bens_page(trace),
-        "ben-opens" => option == queries_from(trace, "Server A", asked.event).to_string(),
+        "ben-opens" => option == in_words(queries_from(trace, "Server A", asked.event)),
         part => panic!("no oracle for the question of {part}"),
     }
+}
+
+fn in_words(queries: usize) -> String {
+    if queries == 1 { "1 query".to_string() } else { format!("{queries} queries") }
 }
 
 fn has_problem(trace: &Trace, further_run: &str) -> bool {

@@ -75,13 +75,13 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let is_at_b = trace.record(decided).node == trace.node("B");
     let reports = |fact| is_at_b && trace.record(decided).notes[0].fact.starts_with(fact);
     match option {
-        "60" | "90" | "130" => option == shown().to_string(),
+        "60 items" | "90 items" | "130 items" => option == format!("{} items", shown()),
         "The stock that A wrote" => shown() == stock(trace, "A", event),
         "The stock that B wrote" => shown() == stock(trace, "B", event),
         "The true stock" => shown() == stock(trace, "B", 0) + 20 - 40 + 10,
-        "Only A's version" | "Only 130, because 2 is more than 1" => kept() == "A",
+        "Only A's version" | "Only 130 items, because 2 is more than 1" => kept() == "A",
         "Both versions" => kept() == "AB",
-        "Only its own version" | "Only its own 60" => kept() == writers(trace, "B", event),
+        "Only its own version" | "Only its own 60 items" => kept() == writers(trace, "B", event),
         "It sells the item" => reports("records"),
         "It rejects the order" => reports("rejects"),
         "It waits for Warehouse A" => !reports("records") && !reports("rejects"),

@@ -153,6 +153,9 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     }
     let quiz = part.quiz.iter();
     let options = quiz.clone().flat_map(|quiz| quiz.options).map(|option| (*option, 50));
+    // The page numbers the options, so a bare number would read like a key to press.
+    let bare = options.clone().filter(|(option, _)| option.parse::<f64>().is_ok());
+    faults.extend(bare.map(|(option, _)| format!("{}: “{option}” has no unit", part.id)));
     let labels = quiz.map(|quiz| (quiz.question, 110)).chain(options).chain([(part.title, 45)]);
     let long = labels.filter(|(text, most)| text.chars().count() > *most);
     faults.extend(long.map(|(text, most)| format!("over {most} characters: {text}")));

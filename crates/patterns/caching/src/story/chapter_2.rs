@@ -16,7 +16,7 @@ pub(super) const PATTERN: Plot<Caching> = Plot::new("The pattern", "", tell);
 
 const QUERIES: Question = Question {
     text: "Now 8 shoppers ask Server B. How many queries reach the database?",
-    options: &["8", "1", "0"],
+    options: &["8 queries", "1 query", "0 queries"],
 };
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
@@ -82,7 +82,7 @@ fn crowd_arrives(story: &mut Telling, crowd: &Crowd) -> Option<()> {
             "All 8 reads find the copy in the [[cache]]. Each of these [[hits]] takes \
              {bound}{wait}, and the [[database]] stays idle."
         ))
-        .answers(QUERIES, "0", "Both servers share the cache.");
+        .answers(QUERIES, "0 queries", "Both servers share the cache.");
     Some(())
 }
 

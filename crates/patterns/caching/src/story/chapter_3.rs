@@ -23,7 +23,7 @@ const BENS_PRICE: Question = Question {
 };
 const QUERIES: Question = Question {
     text: "The copy expires, then 8 shoppers arrive at once. How many queries follow?",
-    options: &["0", "1", "8"],
+    options: &["0 queries", "1 query", "8 queries"],
 };
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
@@ -152,7 +152,7 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
             if let Some(fill) = fill.filter(|_| follows_expiry).map(duration) {
                 let reason =
                     format!("A fill takes {fill}, and every read in that time misses too.");
-                part.answers(QUERIES, "8", reason);
+                part.answers(QUERIES, "8 queries", reason);
             }
         }
         Load::OneLease { .. } => {
@@ -161,7 +161,7 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
                  [[database]]. The other 7 wait, which prevents a stampede of 8 queries."
             ));
             if follows_expiry {
-                part.answers(QUERIES, "1", "The cache grants one lease at a time.");
+                part.answers(QUERIES, "1 query", "The cache grants one lease at a time.");
             }
         }
         Load::Hits { is_stale } => {

@@ -123,7 +123,7 @@ fn ask_for_stock(run: &Run, part: &mut ToldPart, written: &Tag) {
     let text = "The warehouses sync (exchange records) and keep the one written last. What will \
                 they show?";
     let options: &[&str] = if run.settings.opening == 100 {
-        &["60", "90", "130"]
+        &["60 items", "90 items", "130 items"]
     } else {
         &["The stock that B wrote", "The true stock", "The stock that A wrote"]
     };

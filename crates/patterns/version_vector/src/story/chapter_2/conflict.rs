@@ -22,7 +22,7 @@ const KEEPS: Question = Question {
 const KEEPS_130_OR_60: Question = Question {
     text: "Warehouse B has 60 with [0,\u{a0}1,\u{a0}0] and receives 130 with [2,\u{a0}0,\u{a0}0]. \
            What does it keep?",
-    options: &["Only 130, because 2 is more than 1", BOTH, "Only its own 60"],
+    options: &["Only 130 items, because 2 is more than 1", BOTH, "Only its own 60 items"],
 };
 
 pub(super) fn sends_record(run: &Run, story: &mut Telling, event: u32, second: &Movement) {

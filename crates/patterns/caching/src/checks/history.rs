@@ -1,6 +1,7 @@
 //! The record of a run that no node can see: every price, and how each read ended. The guarantees,
 //! the metrics and the scene read it.
 
+use super::delays::Delays;
 use super::open_reads::OpenReads;
 use crate::engine::message::{Note, Price, Source};
 use crate::engine::protocol::CACHE;
@@ -71,6 +72,7 @@ pub struct History {
     pub has_timeout: bool,
     /// Whether a pause or a changed clock may have delayed the cache's timers.
     pub is_cache_unpunctual: bool,
+    pub delays: DisplayOnly<Delays>,
     /// The start and the end of the cache's latest pause.
     cache_pause: DisplayOnly<(Time, Time)>,
     pub timing: DisplayOnly<Timing>,

@@ -1,5 +1,6 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
+pub(crate) mod delays;
 pub(crate) mod excuses;
 pub(crate) mod guarantees;
 pub(crate) mod history;

@@ -8,6 +8,7 @@ use super::server::Server;
 use crate::Caching;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
+use crate::sim::fault::Disturbance;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{Context, Fault, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
 
@@ -94,6 +95,10 @@ impl Protocol for Caching {
 
     fn remember(history: &mut History, now: Time, _: NodeId, note: &Note) {
         history.record(now, *note);
+    }
+
+    fn disturbs(history: &mut History, now: Time, disturbance: &Disturbance) {
+        history.delays.0.record(now, disturbance);
     }
 
     fn befalls(history: &mut History, now: Time, fault: &Fault) {

@@ -1,6 +1,7 @@
 //! Assembles the scene: two servers with their shoppers, the cache, the database, their messages,
 //! and a timeline of both prices.
 
+mod delays;
 mod layout;
 mod servers;
 mod stores;
@@ -48,6 +49,7 @@ pub fn draw(settings: &Caching, shot: &Shot<'_, Caching>, room: Room) -> Scene {
     let tally = shot.world.history().tally.0;
     scene.verdict = settings.cache.then(|| (counts(tally), color(tally)));
     scene.summary = view.summary();
+    delays::mark(&view, &mut scene);
     scene
 }
 

@@ -10,7 +10,10 @@ fn part(id: &str) -> Claim {
 #[test]
 fn without_a_cache_the_last_shopper_waits_for_all_others() {
     part("popular-product").stops_at("queued", 8, 110).shows(&["8 queries in line"]);
-    part("queries-line-up").stops_at("shown", 2, 320).shows(&["6 queries in line"]);
+    part("queries-line-up")
+        .stops_at("shown", 2, 320)
+        .shows(&["6 queries in line"])
+        .hides(&["delayed"]);
     part("anas-turn").stops_at("shown", 8, 920).metrics(&[("slowest_ms", 820)]).breaks(&[]);
 }
 
@@ -26,8 +29,8 @@ fn a_crowd_hits_and_a_sale_invalidates() {
 
 #[test]
 fn a_slow_fill_outlives_the_delete_and_a_crowd_stampedes() {
-    part("slow-fill").stops_at("shown", 1, 240).shows(&["Set $40", "empty"]);
-    part("sale-overtakes").stops_at("deleted", 1, 430).shows(&["nothing to delete"]);
+    part("slow-fill").stops_at("shown", 1, 240).shows(&["Set $40", "delayed", "empty"]);
+    part("sale-overtakes").stops_at("deleted", 1, 430).shows(&["nothing to delete", "delayed"]);
     part("ben-opens").stops_at("shown", 2, 1_020).shows(&["Delete", "Late Set $40", "stale"]);
     part("stampede")
         .stops_at("queued", 9, 7_030)
@@ -37,6 +40,10 @@ fn a_slow_fill_outlives_the_delete_and_a_crowd_stampedes() {
 
 #[test]
 fn leases_stop_both() {
-    part("fill-with-leases").stops_at("rejected", 1, 740).shows(&["Set rejected"]).breaks(&[]);
+    part("fill-with-leases")
+        .stops_at("rejected", 1, 740)
+        .shows(&["Set rejected"])
+        .hides(&["delayed"])
+        .breaks(&[]);
     part("crowd-with-leases").stops_at("queued", 1, 130).shows(&["token 1: Server A", "1 query"]);
 }

@@ -89,11 +89,12 @@ fn with_articles(trace: &Trace, mut text: String) -> String {
     text
 }
 
-/// Whether the node is named after its kind, like "Failover manager" and unlike "Ana" or "Node A".
+/// Whether the node's name is a common noun, like "Failover manager" and unlike "Ana" or "Node A".
 fn is_role(actor: &Actor) -> bool {
-    let noun = actor.name.rsplit(' ').next().unwrap_or_default().to_ascii_lowercase();
-    let is_owned = actor.name.contains(['\'', '’']);
-    noun.len() > 2 && actor.kind.contains(&noun) && !is_owned
+    if actor.name.contains(' ') {
+        return actor.name.chars().skip(1).all(|letter| letter == ' ' || letter.is_lowercase());
+    }
+    actor.kind.starts_with(&actor.name.to_ascii_lowercase())
 }
 
 /// Returns the first stretch of this kind from `event` on.

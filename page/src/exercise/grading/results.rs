@@ -38,6 +38,16 @@ impl Filter {
             Filter::Written => student.grades.iter().any(|it| it.status == Status::Manual),
         }
     }
+
+    /// Returns the count on the filter's button. A student who has been marked is not counted, but
+    /// stays in the table, so that the row does not vanish while the lecturer types in it.
+    fn count_text(self, book: &Gradebook) -> String {
+        let students = book.students.iter().filter(|it| self.matches(it));
+        match self {
+            Filter::All | Filter::Flagged => students.count().to_string(),
+            Filter::Written => format!("{} left", students.filter(|it| it.ungraded() > 0).count()),
+        }
+    }
 }
 
 /// The visible part of the results.
@@ -215,12 +225,12 @@ impl Grading {
 
     fn controls(&self, link: &Scope<Grading>, grader: &Grader, book: &Gradebook) -> Html {
         let chip = |(filter, label): (Filter, &str)| {
-            let count = book.students.iter().filter(|it| filter.matches(it)).count();
+            let count = filter.count_text(book);
             let is_on = filter == self.listing.filter;
             let onclick =
                 link.callback(move |_| Msg::List(Listing { filter, ..Listing::default() }));
             html! {
-                if count > 0 || is_on {
+                if is_on || book.students.iter().any(|it| filter.matches(it)) {
                     <button class="chip" aria-pressed={is_on.to_string()} {onclick}>
                         { format!("{label} ({count})") }</button>
                 }

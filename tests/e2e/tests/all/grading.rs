@@ -92,7 +92,10 @@ fn points_given_by_hand_reach_the_saved_results() {
     );
     page.click("[data-test=mark]");
     page.wait_text("[data-test=mark-answers]", "They overlap");
+    page.click_text("To mark by hand (1 left)");
     page.type_keys("[data-test=mark-points]", "1.5");
+    page.wait_text("[data-test=grades] [aria-pressed=true]", "(0 left)");
+    page.wait_count("[data-test=mark-row]", 1);
     page.click("[data-test=mark]");
     page.click("[data-test=mark-row] button");
     page.type_keys("[data-test=mark-details] [data-test=mark-comment]", "Good");

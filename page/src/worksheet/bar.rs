@@ -147,7 +147,7 @@ impl Component for Bar {
         // The second half of a double click would hide the notice that the first one brought.
         let on_close =
             ctx.link().batch_callback(|it: MouseEvent| (it.detail() <= 1).then_some(Msg::Close));
-        let place = if self.shown.is_some() { "on-item" } else { "practice" };
+        let place = if self.shown.is_some() { "on-item" } else { "off-item" };
         let close =
             if tab().student_sheet().is_some() { "Leave the worksheet" } else { "Close this bar" };
         html! {

@@ -50,7 +50,9 @@ pub struct GuidePageProps {
 /// The view for `#/` and for any address that does not name a pattern.
 pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) -> Html {
     if text_lessons::NAMES.contains(&link.pattern.as_str()) {
-        return html! { <Lazy view={LazyView::Replay(context.clone(), link.clone())} /> };
+        let view = LazyView::Replay(context.clone(), link.clone());
+        // The key keeps a reader's predictions from passing to another owner.
+        return html! { <Lazy key={tab().suffix()} {view} /> };
     }
     // Only match the name here, because the pages and their texts are loaded lazily.
     let content = match Page::named(&link.pattern) {

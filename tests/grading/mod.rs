@@ -13,6 +13,7 @@ mod joining;
 mod links;
 mod marking;
 mod people;
+mod text_lessons;
 mod uploads;
 mod worksheets;
 

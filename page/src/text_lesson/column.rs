@@ -77,6 +77,12 @@ pub(super) fn telling(reader: &Reader, part: &Part) -> Html {
 }
 
 pub(super) fn next_button(reader: &Reader, part: &Part) -> Html {
+    if reader.position().completes_item()
+        && part.number < reader.lesson.parts.len()
+        && let Some(button) = crate::worksheet::next_button("button next primary", "beat-next")
+    {
+        return button;
+    }
     let label = match (reader.phase(), reader.lesson.part(part.number + 1)) {
         (Phase::Waiting, _) => "Skip question",
         (Phase::Playing, _) => "Skip the wait",

@@ -18,6 +18,7 @@ use crate::replay::{Replay, adopt_player_styles};
 use crate::text::raw;
 use crate::widgets::scroll::{scroll_into_view, scroll_to_top};
 use crate::widgets::size::use_size;
+use crate::worksheet::{Subject, bar_above};
 use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::{Part, TextLesson, markup};
 use patternscope::guide::write::UrlContext;
@@ -70,15 +71,19 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
                 view={Some(pictures::of(part))} />
         }
     };
+    let bar = bar_above(context, Subject::TextLesson(reader.position()));
+    let below_bar = |page: Html| html! { <>{ bar }{ page }</> };
     if *presenting {
         let (player, leave) = (reader.part().map(player), present.reform(|()| false));
-        return html! { <Slide {reader} {player} {leave} /> };
+        return below_bar(html! { <Slide {reader} {player} {leave} /> });
     }
     let top = header::header(&reader, present.reform(|()| true));
     let Some(part) = reader.part() else {
-        return html! { <div class="lab closed text-lesson">{ top }{ closing(&reader) }</div> };
+        return below_bar(html! {
+            <div class="lab closed text-lesson">{ top }{ closing(&reader) }</div>
+        });
     };
-    html! {
+    below_bar(html! {
         <div class="lab chaptered text-lesson" data-test="text-lesson">
             { top }
             <aside class="left" aria-label="Story">
@@ -93,8 +98,8 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
                 </div>
                 <div class="steps">
                     <button class="button" data-test="beat-back"
-                        aria-disabled={(part.number == 1).then_some("true")}
-                        onclick={(part.number > 1).then(|| reader.on(Reader::back))}>
+                        aria-disabled={reader.is_at_start().then_some("true")}
+                        onclick={reader.on(Reader::back)}>
                         { "Back" }</button>
                     { column::next_button(&reader, part) }
                 </div>
@@ -104,7 +109,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
                 { player(part) }
             </main>
         </div>
-    }
+    })
 }
 
 fn closing(reader: &Reader) -> Html {

@@ -6,6 +6,7 @@ use crate::browser::{href, read_in_tab, write_in_tab};
 use crate::owner::tab;
 use crate::shortcuts::{intercept, use_keys};
 use patternscope::guide::text_lessons::reading::Reading;
+use patternscope::guide::text_lessons::worksheet::Position;
 use patternscope::guide::text_lessons::{Part, TextLesson};
 use patternscope::session::trade_offs::Phase;
 use patternscope::session::{Action, Guess};
@@ -58,6 +59,17 @@ impl Reader {
         self.part().map_or(Phase::Stopped, |part| self.reading.phase(part))
     }
 
+    pub fn position(&self) -> Position {
+        let is_told = self.phase() == Phase::Stopped;
+        Position { lesson: self.lesson.name, number: self.number, is_told }
+    }
+
+    /// Whether there is no part to go back to. A worksheet's item is one chapter.
+    pub fn is_at_start(&self) -> bool {
+        let follows_chapter = self.part().is_some() && self.lesson.ends_chapter(self.number - 1);
+        self.number == 1 || follows_chapter && tab().student_sheet().is_some()
+    }
+
     /// Returns a click handler that calls `action`.
     pub fn on(&self, action: impl Fn(&Reader) + 'static) -> Callback<MouseEvent> {
         let reader = self.clone();
@@ -89,7 +101,7 @@ impl Reader {
     }
 
     pub fn back(&self) {
-        if self.number > 1 {
+        if !self.is_at_start() {
             self.jump(self.number - 1);
         }
     }

@@ -2,8 +2,9 @@
 //! leaving. It saves each finished item and each attempt, and says "Solution saved" or "Seen".
 //! In practice, it says that nothing is handed in, and leads back to the worksheet.
 //! It also gives **Test it** the item's version of a challenge's test.
-//! `crates/session/src/teaching/worksheet.rs` decides when an item counts as solved or seen.
+//! `subject.rs` says when an item counts as solved or seen.
 
+use super::Subject;
 use crate::app::reopen;
 use crate::browser::href;
 use crate::code;
@@ -12,17 +13,14 @@ use crate::owner::tab;
 use crate::widgets::icon::icon;
 use challenges::check::Version;
 use patternscope::link::Link;
-use patternscope::session::Session;
-use patternscope::session::code_grading::challenge_name;
 use patternscope::session::ownership::{Recorded, lab_link};
 use patternscope::worksheet::{Sheet, Submission};
-use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub context: AppContext,
-    pub session: Rc<Session>,
+    pub subject: Subject,
 }
 
 /// The bar. During playback it gets new properties at every event, so it looks up the current item
@@ -79,10 +77,7 @@ impl Component for Bar {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        let (now, before) = (&ctx.props().session, &old.session);
-        let is_new_run = !Rc::ptr_eq(&now.trace, &before.trace)
-            || (&now.link.exercise, &now.link.goal, &now.link.may, &now.link.notes)
-                != (&before.link.exercise, &before.link.goal, &before.link.may, &before.link.notes);
+        let is_new_run = ctx.props().subject.differs_from(&old.subject);
         if is_new_run {
             self.locate(ctx);
         }
@@ -194,8 +189,8 @@ impl Bar {
         self.work = saved.filter(|_| is_student || position.is_some());
         self.opened = position.and_then(|(_, item)| item).filter(|at| *at < sheet.items.len());
         let work = self.work.as_ref().filter(|_| is_student);
-        let session = &ctx.props().session;
-        self.shown = work.and_then(|it| session.worksheet_item(sheet, &it.student, self.opened));
+        let subject = &ctx.props().subject;
+        self.shown = work.and_then(|it| subject.item(sheet, &it.student, self.opened));
         self.is_withheld = false;
         if self.shown.is_some() {
             self.opened = self.shown;
@@ -212,13 +207,9 @@ impl Bar {
     /// or else the attempt. Returns whether there was one.
     fn record(&mut self, ctx: &Context<Self>) -> bool {
         let Some((sheet, work, at)) = self.item() else { return false };
-        let Props { context, session } = ctx.props();
-        let answer = session.worksheet_answer(&context.catalog, &sheet.items[at], &work.student);
-        let attempt = || match challenge_name(&session.link) {
-            Some(_) => code::attempt(&session.link),
-            None => session.worksheet_attempt(),
-        };
-        let Some(answer) = answer.or_else(attempt) else { return false };
+        let Props { context, subject } = ctx.props();
+        let answer = subject.answer(&context.catalog, &sheet.items[at], &work.student);
+        let Some(answer) = answer else { return false };
         let recorded = tab().record(sheet, at, answer);
         self.work = tab().submission(sheet);
         self.is_withheld = recorded == Recorded::Withheld;
@@ -233,7 +224,7 @@ impl Bar {
         tab().turn_to_practice();
         let graded = self.item().filter(|(sheet, _, at)| sheet.items[*at].kind.is_graded());
         let task = graded.and_then(|(sheet, work, at)| sheet.items[at].link_for(&work.student));
-        let link = task.unwrap_or_else(|| tab().public_link(ctx.props().session.address()));
+        let link = task.unwrap_or_else(|| tab().public_link(ctx.props().subject.address()));
         reopen(&href(&link));
     }
 

@@ -26,6 +26,7 @@ mod identity;
 mod review;
 mod route;
 mod student;
+mod subject;
 
 use crate::browser::{adopt_styles, find};
 use crate::context::AppContext;
@@ -40,13 +41,15 @@ use route::Route;
 use std::rc::Rc;
 use yew::prelude::*;
 
+pub use subject::Subject;
+
 /// A view in this chunk.
 #[derive(Clone, PartialEq)]
 pub enum View {
     /// The full page for this link: the builder, a worksheet or a hand-in.
     Page(Link),
-    /// The bar above the lab with this session, for the worksheet with this fingerprint.
-    Bar(Rc<Session>, String),
+    /// The bar above this run or lesson, for the worksheet with this fingerprint.
+    Bar(Subject, String),
 }
 
 pub fn render_view(context: &AppContext, view: &View) -> Html {
@@ -54,9 +57,9 @@ pub fn render_view(context: &AppContext, view: &View) -> Html {
     match view {
         View::Page(link) => html! { <Route context={context.clone()} link={link.clone()} /> },
         // A key takes effect only in a list.
-        View::Bar(session, sheet) => html! {
+        View::Bar(subject, sheet) => html! {
             <><bar::Bar key={sheet.as_str()} context={context.clone()}
-                session={session.clone()} /></>
+                subject={subject.clone()} /></>
         },
     }
 }
@@ -84,9 +87,14 @@ pub struct Props {
 
 /// Loads the bar only if the user is working on a worksheet, so that other visitors never download
 /// its chunk.
+pub fn bar_above(context: &AppContext, subject: Subject) -> Html {
+    let Some(sheet) = tab().nearby_sheet() else { return html! {} };
+    html! { <Lazy view={LazyView::Worksheet(context.clone(), View::Bar(subject, sheet))} /> }
+}
+
+/// The [bar](bar_above) of a pattern's page.
 #[component]
 pub fn BarIfActive(Props { session }: &Props) -> Html {
-    let found = use_context::<AppContext>().zip(tab().nearby_sheet());
-    let Some((context, sheet)) = found else { return html! {} };
-    html! { <Lazy view={LazyView::Worksheet(context, View::Bar(session.clone(), sheet))} /> }
+    let context = use_context::<AppContext>();
+    context.map(|it| bar_above(&it, Subject::Run(session.clone()))).unwrap_or_default()
 }

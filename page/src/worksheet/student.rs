@@ -11,6 +11,7 @@ use crate::app::forget_work;
 use crate::browser::{Watcher, focus, href, set_title, window};
 use crate::owner::tab;
 use crate::widgets::icon::icon;
+use patternscope::guide::text_lessons::worksheet::unknown_target;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::ownership::{PracticeCode, lab_link};
 use patternscope::worksheet::limits::TEXT_MAX;
@@ -61,7 +62,7 @@ impl Component for Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
         Student {
             work: tab().submission(sheet),
-            open_errors: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
+            open_errors: sheet.items.iter().map(|item| unknown_target(&catalog, item)).collect(),
             practiced: tab().practiced_items(sheet),
             is_preview: tab().is_preview(sheet),
             _watcher: Watcher::new(ctx.link().callback(|()| Msg::Reload)),

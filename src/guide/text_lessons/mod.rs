@@ -7,6 +7,8 @@
 pub mod markup;
 pub mod pictures;
 pub mod reading;
+#[doc(hidden)]
+pub mod worksheet;
 
 use super::read::{ExampleRun, Item, Section, sections};
 use crate::link::Link;

@@ -102,7 +102,7 @@ impl TextLesson {
             progress.record_part(self.name, (reached as u32, count), false);
         }
         let is_reached = progress.story(self.name).is_some_and(|it| it.part as usize >= number);
-        if is_reached && is_part(self.chapter(part.chapter).next_back()) {
+        if is_reached && self.ends_chapter(number) {
             progress.record_chapter(self.name, part.chapter);
         }
     }

@@ -14,6 +14,8 @@ use patternscope::exercise::assignment::{is_practice_only, variant_count};
 use patternscope::exercise::{Exercise, declared};
 use patternscope::guide::challenges::link as challenge_link;
 use patternscope::guide::home::entries;
+use patternscope::guide::text_lessons::worksheet::item_from_link;
+use patternscope::guide::text_lessons::{self, TextLesson};
 use patternscope::lesson::storyboard::Chapter;
 use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::link::Link;
@@ -76,7 +78,8 @@ impl Component for AddPanel {
         let load = |chunks| Wait::watched(chunks, Place::InView, Urgency::Now, on_change);
         match msg {
             Msg::Choose(pattern) => {
-                self.engine = (pattern != CHALLENGES).then(|| load(vec![pattern.clone()]));
+                let has_engine = self.catalog.listed().iter().any(|it| it.about.name == pattern);
+                self.engine = has_engine.then(|| load(vec![pattern.clone()]));
                 self.pattern = pattern;
             }
             Msg::Type(text) => {
@@ -114,6 +117,9 @@ impl Component for AddPanel {
                 <fieldset class="stack" disabled={ctx.props().is_full}>
                     { self.pattern_select(ctx) }
                     if let Some(listed) = chosen { { self.lists(ctx, listed) } }
+                    if let Some(lesson) = text_lessons::named(&self.pattern) {
+                        { chapter_list(ctx, lesson) }
+                    }
                     if self.pattern == CHALLENGES { { challenge_list(ctx) } }
                     <form class="with-button" {onsubmit}>
                         { text_field("A run or your own exercise: paste its link",
@@ -155,6 +161,14 @@ fn button(ctx: &Context<AddPanel>, label: &str, name: &'static str, item: Item) 
     }
 }
 
+fn chapter_list(ctx: &Context<AddPanel>, lesson: &TextLesson) -> Html {
+    let chapter = |item: Item| button(ctx, &item.title, "add-chapter", item.clone());
+    html! {
+        <p class="actions" role="group" aria-label="Chapters">
+            { for lesson.items().map(chapter) }</p>
+    }
+}
+
 fn challenge_list(ctx: &Context<AddPanel>) -> Html {
     let challenge = |card: &Card| {
         let kind = Kind::Exercise(Link::parse(&challenge_link(card)));
@@ -171,7 +185,7 @@ impl AddPanel {
     fn add_submitted(&mut self, ctx: &Context<Self>) {
         let loaded = self.submitted.take_if(|(_, wait)| wait.state() == LoadState::Loaded);
         let Some((link, _)) = loaded else { return };
-        match Item::from_link(&ctx.props().context.catalog, link) {
+        match item_from_link(&ctx.props().context.catalog, link) {
             Ok(item) => {
                 (self.typed, self.error) = Default::default();
                 ctx.props().add.emit(item);
@@ -190,20 +204,20 @@ impl AddPanel {
         let onchange = ctx.link().callback(|event: Event| {
             Msg::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
         });
-        let option = |name: &str| {
+        let option = |name: &'static str, title: &str| {
+            html! { <option value={name} selected={name == self.pattern}>{ title }</option> }
+        };
+        let pattern = |name: &str| {
             let about = self.catalog.listed().iter().find(|it| it.about.name == name)?.about;
-            Some(html! {
-                <option value={about.name} selected={name == self.pattern}>{ about.title }</option>
-            })
+            Some(option(about.name, about.title))
         };
         html! {
             <label class="labeled">{ "A chapter, a built-in exercise or a challenge" }
                 <select data-test="pattern" {onchange}>
-                    <option value="" selected={self.pattern.is_empty()}>{ "Choose a pattern" }
-                    </option>
-                    { for entries().iter().filter_map(|entry| option(entry.pattern)) }
-                    <option value={CHALLENGES} selected={self.pattern == CHALLENGES}>
-                        { "Write it yourself" }</option>
+                    { option("", "Choose a pattern") }
+                    { for entries().iter().filter_map(|entry| pattern(entry.pattern)) }
+                    { for text_lessons::all().iter().map(|it| option(it.name, it.title)) }
+                    { option(CHALLENGES, "Write it yourself") }
                 </select>
             </label>
         }

@@ -7,6 +7,7 @@ use crate::widgets::icon::icon;
 use crate::worksheet::controls::{on_input, sentence, text_area, text_field};
 use crate::worksheet::student::{card_selector, describe};
 use patternscope::exercise::assignment::{practice_reason, variant_count};
+use patternscope::guide::text_lessons;
 use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::worksheet::limits::{OPTIONS_MAX, POINTS_MAX};
 use patternscope::worksheet::{Item, Kind, Problem};
@@ -60,6 +61,8 @@ fn catalog_entry<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c CatalogEnt
 pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<Msg>) -> Html {
     let (item, count) = (&builder.sheet.items[at], builder.sheet.items.len());
     let (is_open, listed) = (builder.expanded == Some(at), catalog_entry(&builder.listing, item));
+    let lesson = item.link().and_then(|link| text_lessons::named(&link.pattern));
+    let source = listed.map(|it| it.about.title).or(lesson.map(|it| it.title));
     let number = at + 1;
     let button = |name: &'static str, label: String, symbol, msg: Option<fn(usize) -> Msg>| {
         html! {
@@ -87,7 +90,7 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
                     <span class="number">{ at + 1 }</span>
                     <span class="about">
                         <span class="eyebrow">{ describe(item) }
-                            if let Some(listed) = listed { { " · " }{ listed.about.title } }
+                            if let Some(source) = source { { " · " }{ source } }
                             if item.is_per_student() {
                                 <span data-test="has-variants">{ " · A variant per student" }</span>
                             } else if matches!(item.kind, Kind::Exercise(_)) {

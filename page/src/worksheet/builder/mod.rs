@@ -13,6 +13,7 @@ use crate::context::AppContext;
 use crate::owner::tab;
 use crate::save::save_text;
 use patternscope::guide::Page;
+use patternscope::guide::text_lessons::worksheet::unknown_target;
 use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::ownership::Slot;
@@ -200,7 +201,7 @@ impl Builder {
     fn problems(&self) -> Vec<Problem> {
         let mut problems = self.sheet.problems();
         for (at, item) in self.sheet.items.iter().enumerate() {
-            let unknown = item.unknown_target(&self.listing);
+            let unknown = unknown_target(&self.listing, item);
             problems.extend(unknown.map(|why| Problem::new(why).in_item(at)));
         }
         problems

@@ -406,3 +406,41 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
         check(&by_test_id("review"));
     }
 }
+
+#[test]
+fn the_chapters_of_a_text_lesson_are_read_and_handed_in() {
+    let page = open_builder();
+    page.type_keys(&by_test_id("title"), "Week 6");
+    select(&page, &by_test_id("pattern"), "consistency");
+    page.click_text("Stale reads");
+    paste(&page, "item-link", "#/consistency?part=7");
+    page.click(&by_test_id("add-link"));
+    page.wait_text(&item(2, "bdi"), "Partitions");
+    go(&page, &copy_link(&page)[2..]);
+    page.type_keys(&by_test_id("student-id"), "s1\n");
+    page.click(&item(2, &by_test_id("open-item")));
+    page.wait_text(&by_test_id("item-state"), "2 of 2");
+    page.wait_for("[data-test=beat-back][aria-disabled=true]");
+    page.click(&by_test_id("option"));
+    page.wait_for(".verdict");
+    assert_eq!(page.count(&by_test_id("recorded")), 0);
+    go(&page, "consistency?part=10");
+    page.wait_text(&by_test_id("recorded"), "Seen");
+    page.click(&by_test_id("beat-next"));
+    page.wait_text(&by_test_id("tally"), "1 of 2 done");
+    let hand_in = copy_link(&page);
+
+    // Practice has its own predictions, and its notice is one line with the interview's styles too.
+    page.click(&item(2, &by_test_id("open-item")));
+    page.wait_for(".verdict");
+    page.click(&by_test_id("leave-worksheet"));
+    page.wait_gone(".verdict");
+    go(&page, "interview");
+    page.wait_for("main.practice");
+    page.back();
+    page.wait_for("[data-test=worksheet-bar] [data-test=practice]");
+    assert!(page.rect(&by_test_id("worksheet-bar")).3 < 50.0);
+    go(&page, &hand_in[2..]);
+    page.wait_text(&item(2, ".body"), "Seen");
+    page.assert_no_console_errors();
+}

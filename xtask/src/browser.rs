@@ -4,6 +4,7 @@
 //! `webdriver.json`.
 
 mod missing;
+pub mod webkit;
 
 use std::env;
 use std::fs;

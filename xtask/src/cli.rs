@@ -9,13 +9,14 @@ use crate::shell::Result;
 use crate::test_steps;
 
 const AFTER_HELP: &str = "\
-Missing tools are installed: rustup components with rustup, Chromium and Firefox with apt-get (on
+Missing tools are installed: rustup components with rustup, the three browsers with apt-get (on
 Debian, if that needs no password), the others into the user's cache folder, keyed by version. Tools
 already on PATH in the right version are used.
 
 Environment:
   CHROME, CHROMEDRIVER   Chromium and its driver, instead of those that are found
   FIREFOX, GECKODRIVER   Firefox and its driver, instead of those that are found
+  WEBKITDRIVER           WebKitGTK's driver, instead of the WebKitWebDriver on PATH
   BENCH_MINUTES          Duration of the memory growth test in `bench` (default 5)
   AXE                    Path of axe-core's axe.min.js, instead of the copy from npm
   PATTERNSCOPE_SITE_URL  The default for `--site-url`

@@ -1,8 +1,10 @@
 //! The steps of `cargo xtask test`, with the tools that each needs. The test commands and the wasm
-//! tests' timeouts are here, as is the list of end-to-end tests that also run in Firefox. The lint
+//! tests' timeouts are here, as are the end-to-end tests for Firefox and WebKit. The lint
 //! commands are in `lints.rs`, and the native tests' in `native_tests.rs`.
 
-use crate::browser::{Browser, CHROMIUM, FIREFOX};
+use std::process::Command;
+
+use crate::browser::{Browser, CHROMIUM, FIREFOX, webkit};
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
 use crate::{build, lints, native_tests};
@@ -35,7 +37,7 @@ const TOOLS: [&str; 4] = ["compress", "devserver", "meter", "split"];
 const E2E: &str = "--package e2e";
 
 /// The steps, cheapest first, so that most errors show up within seconds.
-pub static STEPS: [Step; 12] = [
+pub static STEPS: [Step; 13] = [
     Step {
         name: "fmt",
         description: "check that rustfmt would change nothing",
@@ -104,6 +106,12 @@ pub static STEPS: [Step; 12] = [
         run: |toolbox| e2e_tests(toolbox, &FIREFOX, "firefox"),
     },
     Step {
+        name: "e2e-webkit",
+        description: "run a few end-to-end tests in WebKitGTK, if this system has its driver",
+        tools: &[Tool::WebKit],
+        run: webkit_tests,
+    },
+    Step {
         name: WASMTIME,
         description: "lint that feature, and compare it with the interpreter; not part of --full",
         tools: &[Tool::Clippy, Tool::EngineCompiler],
@@ -163,19 +171,44 @@ const FIREFOX_TESTS: [&str; 12] = [
 const FIREFOX_SKIPS: [&str; 3] =
     ["axe_finds_nothing_on_a_", "click_targets_are_large_enough", "every_chapter_without_a_jump"];
 
-fn e2e_tests(toolbox: &Toolbox, browser: &Browser, name: &str) -> Result {
+/// The name filter for the tests that the other browsers leave to WebKit.
+const WEBKIT_TOUR: &str = "webkit::";
+const WEBKIT_TESTS: [&str; 2] = [WEBKIT_TOUR, "challenges::a_wrong_solution"];
+
+fn e2e_command(toolbox: &Toolbox, name: &str) -> Result<Command> {
     let dist = toolbox.shell.root().join("dist");
     if !dist.join("index.html").is_file() {
         return Err("There is no page in dist/ to test: run `cargo xtask build` first.".to_owned());
     }
     let mut command = toolbox.shell.cargo(&format!("test --no-fail-fast {E2E}"));
     command.env("E2E_DIST", &dist).env("E2E_BROWSER", name);
+    Ok(command)
+}
+
+fn e2e_tests(toolbox: &Toolbox, browser: &Browser, name: &str) -> Result {
+    let mut command = e2e_command(toolbox, name)?;
     browser.share_temp_folder(&toolbox.shell, &mut command)?;
     if name == "firefox" {
         command.args(["--test", "all", "--"]).args(FIREFOX_TESTS);
         command.args(FIREFOX_SKIPS.iter().flat_map(|name| ["--skip", name]));
+    } else {
+        command.args(["--", "--skip", WEBKIT_TOUR]);
     }
     shell::run(&mut command)
+}
+
+fn webkit_tests(toolbox: &mut Toolbox) -> Result {
+    if toolbox.shell.var(webkit::DRIVER).is_none() {
+        toolbox.warn(format!(
+            "The WebKit tests are skipped, because WebKitWebDriver or Xvfb is missing. On Debian, \
+             run `sudo apt-get install {}`.",
+            webkit::PACKAGES
+        ));
+        return Ok(());
+    }
+    let mut command = e2e_command(toolbox, "webkit")?;
+    // One at a time, so that no test takes the port that another has chosen for its driver.
+    shell::run(command.args(["--test", "all", "--", "--test-threads=1"]).args(WEBKIT_TESTS))
 }
 
 /// Returns the list of steps for `--help`.
@@ -185,12 +218,12 @@ pub fn list() -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{FIREFOX_SKIPS, FIREFOX_TESTS};
+    use super::{FIREFOX_SKIPS, FIREFOX_TESTS, WEBKIT_TESTS};
     use std::fs;
 
     /// Cargo accepts a filter that matches nothing, so renaming a test could silently drop it.
     #[test]
-    fn every_firefox_filter_matches_a_test() {
+    fn every_filter_matches_a_test() {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/e2e/tests/all");
         let mut tests = Vec::new();
         for file in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
@@ -201,7 +234,7 @@ mod tests {
                 tests.extend(names.map(|name| format!("{module}::{name}")));
             }
         }
-        for filter in FIREFOX_TESTS.iter().chain(&FIREFOX_SKIPS) {
+        for filter in FIREFOX_TESTS.iter().chain(&FIREFOX_SKIPS).chain(&WEBKIT_TESTS) {
             assert!(tests.iter().any(|test| test.contains(filter)), "no test matches {filter}");
         }
     }

@@ -40,6 +40,8 @@ pub enum Tool {
     Chromium,
     Firefox,
     Geckodriver,
+    /// Optional, because most systems have no driver for it.
+    WebKit,
     AxeCore,
     Eslint,
 }
@@ -130,7 +132,8 @@ impl Toolbox {
             Tool::Chromium => browser::find_or_install(&mut self.shell, &browser::CHROMIUM)?,
             Tool::Firefox => browser::find_or_install(&mut self.shell, &browser::FIREFOX)?,
             Tool::Geckodriver => self.geckodriver()?,
-            Tool::AxeCore => self.axe_core()?,
+Tool::WebKit => browser::webkit::find_or_install(&mut self.shell)?,
+Tool::AxeCore => self.axe_core()?,
             Tool::Eslint => self.eslint()?,
         }
         Ok(())

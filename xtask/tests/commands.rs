@@ -156,6 +156,19 @@ fn all_missing_tools_are_reported_before_anything_is_compiled() {
 }
 
 #[test]
+fn the_webkit_step_says_that_it_is_skipped_until_its_programs_exist() {
+    let project = Project::new("webkit", CI_RUST, "");
+    for program in ["WebKitWebDriver", "Xvfb"] {
+        let output = project.run("test e2e-webkit");
+        assert!(output.status.success() && format!("{output:?}").contains("skipped"), "{output:?}");
+        assert_eq!(project.take_calls(), [""; 0]);
+        project.add_program(program, "");
+    }
+    assert!(project.run("test e2e-webkit").status.success());
+    assert!(project.take_calls().concat().contains("webkit::"));
+}
+
+#[test]
 fn a_failed_install_shows_its_cause() {
     let cargo = r#"echo "cc: error: $2 got$CFLAGS" >&2; exit 101"#;
     let project = Project::new("install", CI_RUST, cargo);

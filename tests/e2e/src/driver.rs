@@ -1,13 +1,11 @@
 //! A WebDriver process and its browser session. Both end on drop.
 //!
-//! ```text
-//!            Driver                one process, one session, and the commands common to both
-//!           ↙      ↘
-//!   chromium.rs   firefox.rs       browser-specific startup, device emulation and console errors
-//! ```
+//! `chromium.rs`, `firefox.rs` and `webkit.rs` have each browser's startup, device emulation and
+//! console errors.
 
 use std::cell::{Cell, RefCell};
 use std::env;
+use std::ffi::OsString;
 use std::fs;
 use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -24,7 +22,7 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
-use crate::{chromium, firefox};
+use crate::{chromium, firefox, webkit};
 
 /// The browsers' options, shared with the wasm tests.
 const WEBDRIVER_JSON: &str = include_str!("../../../webdriver.json");
@@ -33,6 +31,7 @@ const WEBDRIVER_JSON: &str = include_str!("../../../webdriver.json");
 pub enum Browser {
     Chromium,
     Firefox,
+    WebKit,
 }
 
 impl Browser {
@@ -41,7 +40,8 @@ impl Browser {
         match env::var("E2E_BROWSER").as_deref() {
             Err(_) | Ok("chromium") => Ok(Self::Chromium),
             Ok("firefox") => Ok(Self::Firefox),
-            Ok(other) => Err(format!("E2E_BROWSER is `{other}`, neither chromium nor firefox.")),
+Ok("webkit") => Ok(Self::WebKit),
+Ok(other) => Err(format!("E2E_BROWSER is `{other}`, not chromium, firefox or webkit.")),
         }
     }
 
@@ -61,7 +61,18 @@ impl Browser {
                 "run `cargo xtask test e2e-firefox`, which installs what is missing, or set \
                  FIREFOX and GECKODRIVER",
             ),
+            Self::WebKit => ("WEBKITDRIVER", "WebKitWebDriver", "install webkit2gtk-driver and xvfb"),
         }
+    }
+
+    fn driver_path(self) -> OsString {
+        let (variable, name, _) = self.program();
+        env::var_os(variable).unwrap_or_else(|| name.into())
+    }
+
+    fn start_error(self, error: &io::Error) -> String {
+        let path = self.driver_path();
+        format!("`{}` cannot be started ({error}): {}.", path.display(), self.program().2)
     }
 }
 
@@ -127,14 +138,16 @@ impl Driver {
             .build()
             .map_err(|error| format!("The asynchronous runtime does not start: {error}."))?;
         let profile = new_profile_folder()?;
-        let (process, mut stdout, port) = spawn_with_retries(browser, &profile)?;
+        let started = match browser {
+Browser::Chromium | Browser::Firefox => spawn_with_retries(browser, &profile),
+Browser::WebKit => webkit::spawn(&browser.driver_path(), &profile).map_err(|error| browser.start_error(&error)),
+};
+let (process, port) = started.inspect_err(|_| drop(fs::remove_dir_all(&profile)))?;
         let device = RefCell::new(DEFAULT_DEVICE);
         let is_tab_retired = Cell::new(false);
         // From here on, dropping the value cleans up.
         let mut driver =
             Self { browser, process, profile, runtime, client: None, device, is_tab_retired };
-        // Drain stdout, because a full pipe would block the driver and its browser.
-        thread::spawn(move || io::copy(&mut stdout, &mut io::sink()));
         driver.client = Some(driver.open_session(port)?);
         if browser == Browser::Firefox {
             firefox::record_console(&driver).map_err(error_summary)?;
@@ -148,6 +161,7 @@ impl Driver {
         match self.browser {
             Browser::Chromium => chromium::add_capabilities(&mut capabilities, &self.profile),
             Browser::Firefox => firefox::add_capabilities(&mut capabilities),
+Browser::WebKit => webkit::set_capabilities(&mut capabilities),
         }
         // The default of 30 s is too short for axe-core on a busy machine.
         capabilities.insert("timeouts".to_owned(), json!({ "script": 180_000 }));
@@ -163,7 +177,10 @@ impl Driver {
     /// Resets the browser to one blank tab, with no history, no keys held, no emulation and an
     /// empty console.
     pub fn reset(&self) -> Result<(), String> {
-        self.reset_tabs().map_err(error_summary)?;
+if self.browser == Browser::WebKit {
+return Err("WebKit cannot clear a tab".to_owned());
+}
+ self.reset_tabs().map_err(error_summary)?;
         self.emulate(|device| *device = DEFAULT_DEVICE)?;
         self.console_errors().map(drop).map_err(error_summary)
     }
@@ -195,6 +212,7 @@ impl Driver {
         match self.browser {
             Browser::Chromium => chromium::clear_tab(self),
             Browser::Firefox => firefox::clear_tab(self),
+Browser::WebKit => unreachable!("it is never reset"),
         }
     }
 
@@ -213,14 +231,17 @@ impl Driver {
         match self.browser {
             Browser::Chromium => chromium::emulate(self, &device),
             Browser::Firefox => firefox::emulate(self, &device),
+Browser::WebKit => webkit::emulate(self, &device),
         }
     }
 
     /// Reapplies the emulation, because Firefox loses part of it when it opens another document.
+    /// WebKit loses its error listeners.
     pub fn reapply_emulation(&self) -> Result<(), String> {
         match self.browser {
             Browser::Chromium => Ok(()),
             Browser::Firefox => firefox::emulate(self, &self.device.borrow()),
+Browser::WebKit => webkit::record_console(self).map_err(error_summary),
         }
     }
 
@@ -229,6 +250,7 @@ impl Driver {
         match self.browser {
             Browser::Chromium => chromium::console_errors(self),
             Browser::Firefox => firefox::console_errors(self),
+Browser::WebKit => webkit::console_errors(self),
         }
     }
 
@@ -246,7 +268,8 @@ impl Drop for Driver {
                 async { tokio::time::timeout(Duration::from_secs(10), client.close()).await };
             let _ = self.runtime.block_on(close);
         }
-        let _ = self.process.kill();
+        // WebKit's script ends its processes when `wait` closes its stdin.
+if self.browser != Browser::WebKit { let _ = self.process.kill(); }
         let _ = self.process.wait();
         let _ = fs::remove_dir_all(&self.profile);
     }
@@ -259,17 +282,14 @@ pub fn error_summary(error: CmdError) -> String {
 }
 
 fn spawn(browser: Browser, profile: &Path) -> Result<(Child, BufReader<ChildStdout>), String> {
-    let (variable, name, remedy) = browser.program();
-    let program = env::var_os(variable).unwrap_or_else(|| name.into());
-    let mut command = Command::new(&program);
+let name = browser.program().1;
+let mut command = Command::new(browser.driver_path());
     command.arg("--port=0");
     if browser == Browser::Firefox {
         command.args(firefox::DRIVER_ARGS).arg("--profile-root").arg(profile);
     }
-    let mut process =
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().map_err(
-            |error| format!("`{}` cannot be started ({error}): {remedy}.", program.display()),
-        )?;
+command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
+let mut process = command.spawn().map_err(|error| browser.start_error(&error))?;
     let stdout = process.stdout.take().ok_or_else(|| format!("{name} has no output to read."))?;
     Ok((process, BufReader::new(stdout)))
 }
@@ -279,15 +299,16 @@ fn spawn(browser: Browser, profile: &Path) -> Result<(Child, BufReader<ChildStdo
 fn spawn_with_retries(
     browser: Browser,
     profile: &Path,
-) -> Result<(Child, BufReader<ChildStdout>, u16), String> {
+) -> Result<(Child, u16), String> {
     for _ in 0..START_ATTEMPTS {
         let (mut process, mut stdout) = spawn(browser, profile)?;
         if let Some(port) = read_port(&mut stdout) {
-            return Ok((process, stdout, port));
+            // Drain stdout, because a full pipe would block the driver and its browser.
+        thread::spawn(move || io::copy(&mut stdout, &mut io::sink()));
+return Ok((process, port));
         }
         let _ = process.wait();
     }
-    let _ = fs::remove_dir_all(profile);
     Err(format!("{} ended {START_ATTEMPTS} times without naming its port.", browser.program().1))
 }
 

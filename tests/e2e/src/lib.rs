@@ -2,7 +2,7 @@
 //!
 //! A test is a plain function: it opens a [`Page`], acts as a user would, and asserts. Each page
 //! has its own server and origin, and a cleared tab, so tests share no state and can run in
-//! parallel. E2E_BROWSER selects the browser: `chromium` or `firefox`.
+//! parallel. E2E_BROWSER selects the browser: `chromium`, `firefox` or `webkit`.
 
 mod axe;
 mod chromium;
@@ -13,6 +13,7 @@ mod idle;
 mod input;
 mod page;
 mod pool;
+mod webkit;
 
 use std::env;
 use std::path::PathBuf;

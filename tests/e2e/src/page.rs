@@ -387,7 +387,7 @@ impl Page {
         unwrap_or_fail(&format!("save {}", file.display()), self.try_screenshot(file));
     }
 
-    /// Returns the console errors since the last call. Both browsers report exceptions, rejections,
+    /// Returns the console errors since the last call. All browsers report exceptions, rejections,
     /// `console.error`, and blocked or missing scripts. Firefox reports other missing files only
     /// for the current document.
     #[track_caller]

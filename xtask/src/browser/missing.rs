@@ -27,6 +27,10 @@ enum System {
 }
 
 impl System {
+    fn of_this_machine() -> System {
+        System::parse(&fs::read_to_string("/etc/os-release").unwrap_or_default())
+    }
+
     /// Identifies a Linux distribution, or the one it derives from, by its /etc/os-release.
     fn parse(os_release: &str) -> System {
         let field = |name| os_release.lines().find_map(|line| line.strip_prefix(name));
@@ -55,19 +59,21 @@ impl System {
 }
 
 pub(super) fn install_or_advise(shell: &Shell, browser: &Browser) -> Result {
-    let system = System::parse(&fs::read_to_string("/etc/os-release").unwrap_or_default());
-    let has_apt = system == System::Debian && shell.which("apt-get").is_some();
-    let sudo = has_apt.then(|| root_prefix(shell)).flatten();
-    let sudo = sudo.ok_or_else(|| system.advice(browser))?;
-    let packages = browser.packages.debian;
-    report(&format!("{} is missing. Installing {packages} with apt-get.", browser.name));
+    install_on_debian(shell, browser.name, browser.packages.debian)
+        .unwrap_or_else(|| Err(System::of_this_machine().advice(browser)))
+}
+
+/// Installs `packages`. Returns `None` on another system, or if that would need a password.
+pub(super) fn install_on_debian(shell: &Shell, name: &str, packages: &str) -> Option<Result> {
+    let has_apt = System::of_this_machine() == System::Debian && shell.which("apt-get").is_some();
+    let sudo = has_apt.then(|| root_prefix(shell)).flatten()?;
+    report(&format!("{name} is missing. Installing {packages} with apt-get."));
     let apt = |words: &str| {
         let line = format!("{sudo}env DEBIAN_FRONTEND=noninteractive apt-get {words}");
         let mut words = line.split(' ');
         install(packages, &mut shell.command(words.next().unwrap_or_default(), words))
     };
-    apt("update")?;
-    apt(&format!("install -y --no-install-recommends {packages}"))
+Some(apt("update").and_then(|()| apt(&format!("install -y --no-install-recommends {packages}"))))
 }
 
 /// Returns the words that run a command as root, or `None` if that would need a password.

@@ -54,6 +54,7 @@ mod sweeps;
 mod text_lesson;
 mod translation;
 mod physical_clocks;
+mod webkit;
 mod workers;
 mod worksheet_students;
 mod worksheets;

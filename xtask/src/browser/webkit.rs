@@ -1,0 +1,26 @@
+//! Finds WebKitGTK's driver and the virtual display that it needs, or installs them on Debian. Most
+//! systems have no such driver, so a missing one is no error. A failed installation is.
+
+use std::path::PathBuf;
+
+use super::{chosen_path, missing};
+use crate::shell::{Result, Shell};
+
+/// The variable with the driver's path. The shell has it only if the tests can run.
+pub const DRIVER: &str = "WEBKITDRIVER";
+pub const PACKAGES: &str = "webkit2gtk-driver xvfb";
+
+fn find(shell: &Shell) -> Result<Option<PathBuf>> {
+    let driver = chosen_path(DRIVER)?.or_else(|| shell.which("WebKitWebDriver"));
+    Ok(shell.which("Xvfb").and(driver))
+}
+
+pub fn find_or_install(shell: &mut Shell) -> Result {
+    if find(shell)?.is_none() {
+        missing::install_on_debian(shell, "WebKit", PACKAGES).transpose()?;
+    }
+    if let Some(driver) = find(shell)? {
+        shell.set(DRIVER, driver);
+    }
+    Ok(())
+}

@@ -84,7 +84,7 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
     html! {
         <li key={at} class={classes!("card", "item", is_open.then_some("is-open"))}
             data-item={(at + 1).to_string()}>
-            <div class="summary">
+            <div class="item-head">
                 <button class="toggle" aria-expanded={is_open.to_string()} data-test="toggle"
                     onclick={send.reform(move |_: MouseEvent| Msg::Toggle(at))}>
                     <span class="number">{ at + 1 }</span>

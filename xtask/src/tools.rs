@@ -132,8 +132,8 @@ impl Toolbox {
             Tool::Chromium => browser::find_or_install(&mut self.shell, &browser::CHROMIUM)?,
             Tool::Firefox => browser::find_or_install(&mut self.shell, &browser::FIREFOX)?,
             Tool::Geckodriver => self.geckodriver()?,
-Tool::WebKit => browser::webkit::find_or_install(&mut self.shell)?,
-Tool::AxeCore => self.axe_core()?,
+            Tool::WebKit => browser::webkit::find_or_install(&mut self.shell)?,
+            Tool::AxeCore => self.axe_core()?,
             Tool::Eslint => self.eslint()?,
         }
         Ok(())

@@ -40,8 +40,8 @@ impl Browser {
         match env::var("E2E_BROWSER").as_deref() {
             Err(_) | Ok("chromium") => Ok(Self::Chromium),
             Ok("firefox") => Ok(Self::Firefox),
-Ok("webkit") => Ok(Self::WebKit),
-Ok(other) => Err(format!("E2E_BROWSER is `{other}`, not chromium, firefox or webkit.")),
+            Ok("webkit") => Ok(Self::WebKit),
+            Ok(other) => Err(format!("E2E_BROWSER is `{other}`, not chromium, firefox or webkit.")),
         }
     }
 
@@ -61,7 +61,9 @@ Ok(other) => Err(format!("E2E_BROWSER is `{other}`, not chromium, firefox or web
                 "run `cargo xtask test e2e-firefox`, which installs what is missing, or set \
                  FIREFOX and GECKODRIVER",
             ),
-            Self::WebKit => ("WEBKITDRIVER", "WebKitWebDriver", "install webkit2gtk-driver and xvfb"),
+            Self::WebKit => {
+                ("WEBKITDRIVER", "WebKitWebDriver", "install webkit2gtk-driver and xvfb")
+            }
         }
     }
 
@@ -139,10 +141,11 @@ impl Driver {
             .map_err(|error| format!("The asynchronous runtime does not start: {error}."))?;
         let profile = new_profile_folder()?;
         let started = match browser {
-Browser::Chromium | Browser::Firefox => spawn_with_retries(browser, &profile),
-Browser::WebKit => webkit::spawn(&browser.driver_path(), &profile).map_err(|error| browser.start_error(&error)),
-};
-let (process, port) = started.inspect_err(|_| drop(fs::remove_dir_all(&profile)))?;
+            Browser::Chromium | Browser::Firefox => spawn_with_retries(browser, &profile),
+            Browser::WebKit => webkit::spawn(&browser.driver_path(), &profile)
+                .map_err(|error| browser.start_error(&error)),
+        };
+        let (process, port) = started.inspect_err(|_| drop(fs::remove_dir_all(&profile)))?;
         let device = RefCell::new(DEFAULT_DEVICE);
         let is_tab_retired = Cell::new(false);
         // From here on, dropping the value cleans up.
@@ -161,7 +164,7 @@ let (process, port) = started.inspect_err(|_| drop(fs::remove_dir_all(&profile))
         match self.browser {
             Browser::Chromium => chromium::add_capabilities(&mut capabilities, &self.profile),
             Browser::Firefox => firefox::add_capabilities(&mut capabilities),
-Browser::WebKit => webkit::set_capabilities(&mut capabilities),
+            Browser::WebKit => webkit::set_capabilities(&mut capabilities),
         }
         // The default of 30 s is too short for axe-core on a busy machine.
         capabilities.insert("timeouts".to_owned(), json!({ "script": 180_000 }));
@@ -177,10 +180,10 @@ Browser::WebKit => webkit::set_capabilities(&mut capabilities),
     /// Resets the browser to one blank tab, with no history, no keys held, no emulation and an
     /// empty console.
     pub fn reset(&self) -> Result<(), String> {
-if self.browser == Browser::WebKit {
-return Err("WebKit cannot clear a tab".to_owned());
-}
- self.reset_tabs().map_err(error_summary)?;
+        if self.browser == Browser::WebKit {
+            return Err("WebKit cannot clear a tab".to_owned());
+        }
+        self.reset_tabs().map_err(error_summary)?;
         self.emulate(|device| *device = DEFAULT_DEVICE)?;
         self.console_errors().map(drop).map_err(error_summary)
     }
@@ -212,7 +215,7 @@ return Err("WebKit cannot clear a tab".to_owned());
         match self.browser {
             Browser::Chromium => chromium::clear_tab(self),
             Browser::Firefox => firefox::clear_tab(self),
-Browser::WebKit => unreachable!("it is never reset"),
+            Browser::WebKit => unreachable!("it is never reset"),
         }
     }
 
@@ -231,7 +234,7 @@ Browser::WebKit => unreachable!("it is never reset"),
         match self.browser {
             Browser::Chromium => chromium::emulate(self, &device),
             Browser::Firefox => firefox::emulate(self, &device),
-Browser::WebKit => webkit::emulate(self, &device),
+            Browser::WebKit => webkit::emulate(self, &device),
         }
     }
 
@@ -241,7 +244,7 @@ Browser::WebKit => webkit::emulate(self, &device),
         match self.browser {
             Browser::Chromium => Ok(()),
             Browser::Firefox => firefox::emulate(self, &self.device.borrow()),
-Browser::WebKit => webkit::record_console(self).map_err(error_summary),
+            Browser::WebKit => webkit::record_console(self).map_err(error_summary),
         }
     }
 
@@ -250,7 +253,7 @@ Browser::WebKit => webkit::record_console(self).map_err(error_summary),
         match self.browser {
             Browser::Chromium => chromium::console_errors(self),
             Browser::Firefox => firefox::console_errors(self),
-Browser::WebKit => webkit::console_errors(self),
+            Browser::WebKit => webkit::console_errors(self),
         }
     }
 
@@ -269,7 +272,9 @@ impl Drop for Driver {
             let _ = self.runtime.block_on(close);
         }
         // WebKit's script ends its processes when `wait` closes its stdin.
-if self.browser != Browser::WebKit { let _ = self.process.kill(); }
+        if self.browser != Browser::WebKit {
+            let _ = self.process.kill();
+        }
         let _ = self.process.wait();
         let _ = fs::remove_dir_all(&self.profile);
     }
@@ -282,30 +287,27 @@ pub fn error_summary(error: CmdError) -> String {
 }
 
 fn spawn(browser: Browser, profile: &Path) -> Result<(Child, BufReader<ChildStdout>), String> {
-let name = browser.program().1;
-let mut command = Command::new(browser.driver_path());
+    let name = browser.program().1;
+    let mut command = Command::new(browser.driver_path());
     command.arg("--port=0");
     if browser == Browser::Firefox {
         command.args(firefox::DRIVER_ARGS).arg("--profile-root").arg(profile);
     }
-command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
-let mut process = command.spawn().map_err(|error| browser.start_error(&error))?;
+    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
+    let mut process = command.spawn().map_err(|error| browser.start_error(&error))?;
     let stdout = process.stdout.take().ok_or_else(|| format!("{name} has no output to read."))?;
     Ok((process, BufReader::new(stdout)))
 }
 
 /// Starts a driver and returns it with its port. Retries, because on a busy machine about one start
 /// in hundreds exits immediately.
-fn spawn_with_retries(
-    browser: Browser,
-    profile: &Path,
-) -> Result<(Child, u16), String> {
+fn spawn_with_retries(browser: Browser, profile: &Path) -> Result<(Child, u16), String> {
     for _ in 0..START_ATTEMPTS {
         let (mut process, mut stdout) = spawn(browser, profile)?;
         if let Some(port) = read_port(&mut stdout) {
             // Drain stdout, because a full pipe would block the driver and its browser.
-        thread::spawn(move || io::copy(&mut stdout, &mut io::sink()));
-return Ok((process, port));
+            thread::spawn(move || io::copy(&mut stdout, &mut io::sink()));
+            return Ok((process, port));
         }
         let _ = process.wait();
     }

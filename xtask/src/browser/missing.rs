@@ -73,7 +73,9 @@ pub(super) fn install_on_debian(shell: &Shell, name: &str, packages: &str) -> Op
         let mut words = line.split(' ');
         install(packages, &mut shell.command(words.next().unwrap_or_default(), words))
     };
-Some(apt("update").and_then(|()| apt(&format!("install -y --no-install-recommends {packages}"))))
+    Some(
+        apt("update").and_then(|()| apt(&format!("install -y --no-install-recommends {packages}"))),
+    )
 }
 
 /// Returns the words that run a command as root, or `None` if that would need a password.

@@ -354,3 +354,22 @@ fn the_monitor_shows_a_chosen_service_and_its_thresholds_can_be_dragged() {
         page.assert_no_console_errors();
     }
 }
+
+#[test]
+fn a_presented_scene_keeps_its_size_with_a_folded_card_and_in_free_play() {
+    let page = Page::open_sized("#/quorum?at=12", 1366, 650);
+    page.click("[data-test=present]");
+    let (_, _, width, height) = page.rect(".lecture .stage");
+    let assert_is_large = |css: &str| {
+        let now = page.rect(css);
+        assert!(now.2 >= width && now.3 > 0.95 * height, "{now:?}, not {width} by {height}");
+    };
+    page.click("[data-setting=r] .stepper button:last-of-type");
+    page.click("[data-test=fold-change]");
+    page.wait_for("[data-test=fold-change][aria-expanded=false]");
+    assert_is_large(".lecture .stage");
+    page.click("[data-test=undo-change]");
+    page.wait_gone("[data-test=change]");
+    page.click("[data-test=lecture] [data-key=reader]");
+    assert_is_large(".presenting .stage");
+}

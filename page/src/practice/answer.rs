@@ -74,12 +74,12 @@ impl Answer<'_> {
         let (ticked, count) = (reply.ticked(&points), points.len());
         html! {
             <>
+                if self.shown == Shown::Design { { picture.clone().unwrap_or_default() } }
                 <div class="practice-line">
                     <h2 tabindex="-1" data-test="ticked">
                         { format!("Tick the points you made: {ticked} of {count}") }</h2>
                     <span>{ "Press a sentence to watch it" }</span>
                 </div>
-                if self.shown == Shown::Design { { picture.clone().unwrap_or_default() } }
                 <ul class="answer-points" data-test="one-minute">
                     { for self.question.section.items.iter().enumerate().map(point) }</ul>
             </>

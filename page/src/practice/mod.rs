@@ -124,12 +124,21 @@ fn use_attention(question: String, shown: Option<Shown>) {
         } else if shown.is_some() && !was_shown {
             focus("[data-test=ticked]");
         }
-        if let Some(point) = find(".answer-points > .playing, .finished-design") {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            point.scroll_into_view_with_scroll_into_view_options(&options);
-        }
+        // A point that holds its whiteboard and its run is higher than a phone's screen.
+        let is_tall = find(".playing > .with-board").is_some();
+        let edge =
+            if is_tall { ScrollLogicalPosition::Start } else { ScrollLogicalPosition::Nearest };
+        scroll_to(".answer-points > .playing", edge);
+        scroll_to(".finished-design, .practice-side .whiteboard", ScrollLogicalPosition::Nearest);
     });
+}
+
+fn scroll_to(css: &str, edge: ScrollLogicalPosition) {
+    if let Some(element) = find(css) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(edge);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
 }
 
 fn buttons(place: &Place, question: &Question, reply: &ReplyHandle) -> Html {

@@ -67,7 +67,7 @@ fn a_description_follows_cuts_and_repairs() {
 fn a_description_has_the_key_fact() {
     for (link, fact) in [
         ("quorum?at=9", "Write quorum so far: Clinic B and Clinic C, 2 of 3"),
-        ("quorum?at=40", "In both quorums: Clinic"),
+        ("quorum?at=40", "Write quorum and Read quorum share Clinic"),
         ("two-phase-commit?at=8", "Votes: Node 1 yes, Node 2 yes."),
         ("sharding?at=10", "Cart 63 belongs to Node D."),
     ] {
@@ -127,10 +127,12 @@ fn an_action_is_announced_once_with_its_title_and_its_outcome() {
     assert_says(&crash, "reaches 4");
     assert_eq!(listener.listen(20), []);
     assert_eq!(listener.send(Action::SetParam("w", Some("5".into()))), None);
+    listener.session.playing = true;
     let title = listener.act("write.A.latex");
     let (_, outcome) = listener.listen(60).pop().expect("an outcome");
     assert!(outcome.starts_with(&title) && outcome.len() > title.len(), "{title} {outcome}");
     assert_eq!(listener.send(Action::Home), None);
+    assert_says(&listener.act("read.A"), "The clock is paused");
 }
 
 #[test]

@@ -130,7 +130,7 @@ fn subject(trace: &Trace, sentence: &str) -> Option<usize> {
 }
 
 fn card_phrase(name: &str, card: &Card) -> String {
-    if card.line.is_empty() { name.to_string() } else { format!("{name}, {}", card.line) }
+    if name.ends_with(&card.line) { name.to_string() } else { format!("{name}, {}", card.line) }
 }
 
 fn with_status(name: &str, phrase: String, status: Status, since: Time) -> String {
@@ -149,7 +149,12 @@ fn with_status(name: &str, phrase: String, status: Status, since: Time) -> Strin
 pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Time) -> String {
     let name = trace.name(node);
     let mut phrase = card_phrase(name, card);
-    if !card.line.contains(&card.badge) {
+    // A long vector's badge has no separators, and would be read as one number.
+    let is_vector = card.cells.len() > 2 && card.badge.len() == card.cells.len();
+    if is_vector && card.badge.bytes().all(|it| it.is_ascii_digit()) {
+        let entries: Vec<String> = card.badge.chars().map(String::from).collect();
+        phrase += &format!(" [{}]", entries.join(", "));
+    } else if !card.line.contains(&card.badge) {
         phrase += &format!(" ({})", card.badge);
     }
     if !card.marks.is_empty() || has_groups(&card.cells) {

@@ -190,7 +190,8 @@ fn without_role(session: &Session, act: &Act) -> Act {
 /// Returns the handles of the items that act, and those of the nodes and messages.
 fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, Click)]) -> Rc<[Handle]> {
     let selectable = handles(session, scene);
-    let acting = clicks.iter().map(|(key, click)| {
+    let acting = clicks.iter().enumerate().map(|(index, (key, click))| {
+        let is_same = |(key, other): &(String, Click)| other == click && !key.starts_with('/');
         let own = match scene.item(key).and_then(|item| item.subject) {
             Some(Subject::Node(node)) => {
                 selectable.iter().find(|it| it.of == Handled::Target(Target::Node(node)))
@@ -205,6 +206,7 @@ fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, Click)]) -> 
         let class = own.map_or_else(|| "acts".to_string(), |own| format!("{} acts", own.class));
         let of = match key.strip_prefix('/').and_then(|it| it.strip_suffix('/')?.split_once('/')) {
             Some((parent, part)) => Handled::PartOf(parent.to_string(), part.to_string()),
+            None if clicks[..index].iter().any(is_same) => Handled::Repeat(key.clone()),
             None => Handled::Key(key.clone()),
         };
         Handle { of, class, label }

@@ -20,6 +20,8 @@ pub enum Handled {
     Target(Target),
     /// The item with this key, on which a click acts. It takes precedence.
     Key(String),
+    /// Like `Key`, for an item that acts like an earlier one. Tab and screen readers skip it.
+    Repeat(String),
     /// A child of the top-level item with the first key, on which a click acts. It is no tab stop,
     /// because its parent is one.
     PartOf(String, String),
@@ -120,7 +122,9 @@ impl<'s> Part<'s> {
         let (mut by_key, mut by_target, mut of_children) = (None, None, Vec::new());
         for handle in handles {
             match &handle.of {
-                Handled::Key(key) if *key == item.key => by_key = by_key.or(Some(handle)),
+                Handled::Key(key) | Handled::Repeat(key) if *key == item.key => {
+                    by_key = by_key.or(Some(handle))
+                }
                 Handled::Target(it) if Some(*it) == target => {
                     by_target = by_target.or(Some(handle))
                 }
@@ -193,12 +197,15 @@ fn group<'s>(item: &'s Item, fate: &Fate, handle: Option<&'s Handle>) -> Element
     let is_message = handle.is_some() && matches!(subject, Some(Subject::Message(_)));
     let is_button = acts || is_message || matches!(subject, Some(Subject::Node(_)));
     let for_button = |word| if is_button { Value::Word(word) } else { Value::Absent };
-    let for_leaving = |word| if is_leaving { Value::Word(word) } else { Value::Absent };
+    let is_repeat = !is_button && handle.is_some_and(|it| matches!(it.of, Handled::Repeat(_)));
+    let is_hidden = is_leaving || is_repeat;
+    // An item that becomes a repeat must not lose the focus.
+    let tab_index = if is_repeat { Value::Word("-1") } else { for_button("0") };
     group_element(item)
         .with("class", handle.map_or(Value::Absent, |handle| Value::Word(&handle.class)))
         .with("data-target", target.map_or(Value::Absent, Value::Target))
         .with("role", for_button("button"))
-        .with("tabindex", for_button("0"))
-        .with("pointer-events", for_leaving("none"))
-        .with("aria-hidden", for_leaving("true"))
+        .with("tabindex", tab_index)
+        .with("pointer-events", if is_leaving { Value::Word("none") } else { Value::Absent })
+        .with("aria-hidden", if is_hidden { Value::Word("true") } else { Value::Absent })
 }

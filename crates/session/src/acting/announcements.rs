@@ -55,6 +55,11 @@ impl Announcements {
         let mut feed = session.feed(ENTRIES_MAX);
         let own = feed.iter().rev().filter(|item| item.is_own());
         let mut sentences: Vec<String> = own.filter_map(|item| self.news(item)).collect();
+        let has_acted = feed.iter().any(|item| item.is_own() && self.as_heard(item).is_none());
+        // With reduced motion, free play starts paused, and an outcome would never come.
+        if has_acted && !session.playing {
+            sentences.push("The clock is paused until you press Play.".to_string());
+        }
         if sentences.is_empty() && self.wait_ms == 0 {
             sentences = self.report(session, &feed);
         } else {

@@ -19,7 +19,7 @@ use crate::kit::words::pluralize;
 use crate::sim::{NodeId, SortedSet, Status};
 
 /// The title of the row of an add that is still reading the chart.
-const READS_FIRST: &str = "Reads first";
+pub(super) const READS_FIRST: &str = "Reads first";
 
 /// One quorum's row in the inset.
 pub(super) struct Row<'s> {

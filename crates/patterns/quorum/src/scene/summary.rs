@@ -16,7 +16,9 @@ impl SceneContext<'_> {
             let rows = inset::rows(self);
             sentences.extend(rows.iter().filter_map(|row| self.quorum(row)));
             if let Some(both) = inset::in_both(self, &rows) {
-                sentences.push(format!("In both quorums: {}.", clinics(&both)));
+                let at = usize::from(inset::written_back(self).is_some());
+                let [write, read] = [at, at + 1].map(|index| rows[index].title);
+                sentences.push(format!("{write} and {read} share {}.", clinics(&both)));
             }
         }
         for id in self.lesson.replicas() {
@@ -43,7 +45,10 @@ impl SceneContext<'_> {
         };
         let so_far = if request.is_open() && count < needs.into() { " so far" } else { "" };
         let members = clinics(&members);
-        Some(format!("{}{so_far}: {members}, {count} of {needs} needed replies.", row.title))
+        let asker = clinic(request.op.at);
+        let title =
+            if row.title == inset::READS_FIRST { "Read before the write" } else { row.title };
+        Some(format!("{title}{so_far}: {members}, {count} of {needs} replies to {asker}."))
     }
 }
 

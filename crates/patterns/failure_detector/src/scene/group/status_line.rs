@@ -25,7 +25,7 @@ impl Group<'_> {
 
     pub(super) fn summary(&self, subject: NodeId) -> String {
         let mut summary = format!("{} members watch each other.", self.detector.swim.members);
-        for (id, member) in self.members() {
+        for (id, member) in self.members().filter(|(id, _)| self.shot.world.is_up(*id)) {
             if let Some((word, ..)) = self.outage(id, member) {
                 summary.push_str(&format!(" {}: {word}.", member_name(id)));
             }

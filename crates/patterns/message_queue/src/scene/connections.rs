@@ -207,6 +207,10 @@ fn capsule(view: &View<'_>, message: &Message) -> CapsuleContent {
     let mut content = message.describe().capsule(message);
     if let Some(order) = message.order() {
         content.short = order.to_string();
+        if matches!(message, Message::Record { .. }) {
+            // The full label would hide the chute.
+            content.label = order.to_string();
+        }
         content.sign = order.is_poison.then_some(Sign::Alert);
         let color = if order.is_poison { Color::Bad } else { customer_color(order.customer) };
         return content.colored(color);

@@ -35,7 +35,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     (
         "at-most-once",
         "P1 is down; before committed at B; parcels = 0; holds once; breaks handled",
-        &["1 appended − 1 committed = 0", "my parcel?"],
+        &["The lag is 0, but Ana 1 is lost", "my parcel?"],
     ),
     ("copy-or-split", "cache-hit at R; unanswered = 0", &["The cache answers the fans"]),
     ("safe-merge", "finds-concurrent at S2; S2 likes = 3; holds no_more", &["D counts once"]),

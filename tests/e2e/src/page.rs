@@ -403,7 +403,10 @@ impl Page {
 
     fn try_screenshot(&self, file: &Path) -> Result<(), String> {
         let client = self.driver.client();
-        let png = self.driver.block_on(client.screenshot()).map_err(error_summary)?;
+        // WebKit's driver may never answer, which would hide the failure that is being reported.
+        let answer = async { tokio::time::timeout(TIMEOUT, client.screenshot()).await };
+        let answer = self.driver.block_on(answer).map_err(|error| error.to_string())?;
+        let png = answer.map_err(error_summary)?;
         let folder = file.parent().unwrap_or(Path::new("."));
         let saved = fs::create_dir_all(folder).and_then(|()| fs::write(file, png));
         saved.map_err(|error| error.to_string())

@@ -38,7 +38,8 @@ const ENVIRONMENT: [(&str, &str); 5] = [
     ("DBUS_SESSION_BUS_ADDRESS", "disabled:"),
     ("GSETTINGS_BACKEND", "memory"),
     ("NO_AT_BRIDGE", "1"),
-    // Without a GPU, compositing takes most of the CPU time.
+    // Without a GPU, compositing takes most of the time. The price is that the driver sometimes
+    // takes no screenshot of a page at rest.
     ("WEBKIT_DISABLE_COMPOSITING_MODE", "1"),
 ];
 const HOMES: [&str; 4] = ["HOME", "XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME"];

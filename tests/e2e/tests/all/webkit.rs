@@ -44,11 +44,11 @@ fn progress_outlasts_a_reload() {
     let page = Page::open("#/");
     page.click("[data-test=entry-quorum]");
     page.wait_text(COUNT, "Part 1 of");
-    page.wait_until("saved progress", "localStorage['patternscope-progress']");
-    let before = page.exec("return localStorage['patternscope-progress']");
+    page.wait_loaded();
     page.click(NEXT);
     page.wait_text(COUNT, "Part 2 of");
-    page.wait_until("more progress", &format!("localStorage['patternscope-progress'] != {before}"));
+    let saved = "JSON.parse(localStorage['patternscope-progress']).bookmarks[0].part == 2";
+    page.wait_until("the saved part", saved);
     page.assert_no_console_errors();
     page.visit("#/");
     page.wait_text("[data-test=entry-quorum]", "Continue");

@@ -25,6 +25,8 @@ pub(super) struct Operation {
     pub value: Option<Value>,
     /// The text after the verb once it has ended, such as ", 2 ACKs".
     pub note: String,
+    /// The letter of the node that gave a read its value, if the reader's own node lacks it.
+    pub source: Option<char>,
     /// Whether it is half of an add, which reads a chart and writes it with one more entry.
     pub is_in_add: bool,
 }
@@ -33,7 +35,16 @@ impl Operation {
     pub fn read(person: Person, start: u32) -> Operation {
         let note = String::new();
         let kind = Kind::Read;
-        Operation { person, kind, start, end: None, value: None, note, is_in_add: false }
+        Operation {
+            person,
+            kind,
+            start,
+            end: None,
+            value: None,
+            note,
+            source: None,
+            is_in_add: false,
+        }
     }
 
     pub fn write(person: Person, start: u32, value: Value) -> Operation {

@@ -69,6 +69,9 @@ fn words(history: &History, operation: &Operation, event: u32) -> String {
     }
     let Some(value) = &operation.value else { return "No answer.".to_string() };
     let phrase = value.phrase();
+    if let Some(source) = operation.source {
+        return format!("{source} has {}.", value.label());
+    }
     capitalize(&match (operation.kind, value, value.entries()) {
         (Kind::Write, _, [.., added]) => format!("{added} saved."),
         (Kind::Write, ..) => format!("{phrase} is saved."),

@@ -66,7 +66,9 @@ impl Value {
         let center = |index: usize| left.offset(ICON * (index as f64 + 0.5), 0.0);
         match self {
             Value::Address(address, _) => {
-                building(address, center(0).offset(0.0, 7.5), 0.35).into()
+                // Ink outlines would fill a building of this size.
+                let thinned = |shape: Shape| shape.stroke(self.color(), 0.8);
+                building(address, center(0).offset(0.0, 7.5), 0.35).map(thinned).into()
             }
             Value::Chart(entries) if entries.is_empty() => {
                 vec![Shape::circle(center(0), 6.4).tinted(Color::Soft).dash(Dash::Dashed)]

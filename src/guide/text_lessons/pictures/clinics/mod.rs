@@ -34,6 +34,7 @@ pub(super) fn history(_: &Quorum, shot: &Shot<'_, Quorum>) -> Option<History> {
     for (event, node, note) in shot.notes() {
         if let Some(open) = history.open(*node).filter(|it| it.note.is_empty()) {
             open.note = remark(note);
+            open.source = source(*node, note);
         }
         record(&mut history, *event, *node, note);
     }
@@ -86,6 +87,13 @@ fn remark(note: &Note) -> String {
         }
         _ => String::new(),
     }
+}
+
+/// Returns the clinic that supplied a read's result, if `reader` itself replied with another copy.
+fn source(reader: NodeId, note: &Note) -> Option<char> {
+    let Note::Answered { copy, heard, .. } = note else { return None };
+    let (supplier, _) = heard.iter().find(|(_, it)| it == copy)?;
+    heard.iter().any(|(id, it)| *id == reader && it != copy).then(|| letter(supplier.0))
 }
 
 /// Returns the entries whose add is confirmed, but which no clinic has.

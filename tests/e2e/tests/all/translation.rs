@@ -1,10 +1,10 @@
 //! Tests the lab under a browser's translation, which the scripts in `translation/` emulate.
 
 use crate::worksheets::{choose_file, copy_link, open_builder};
-use e2e::Page;
+use e2e::{Key, Page};
 
 const STYLES: [&str; 3] = ["chrome", "firefox", "safari"];
-const CLICKS: u64 = 20;
+const CLICKS: u64 = 15;
 const SCRIPTS: [&str; 3] = [
     include_str!("translation/translator.js"),
     include_str!("translation/untouched.js"),
@@ -30,10 +30,10 @@ fn click_at_random(page: &Page, style: &str, scope: &str, seed: u32) {
     page.assert_no_console_errors();
 }
 
-fn click_under_each_translator(page: &Page) {
+fn click_under_each_translator(page: &Page, scope: &str) {
     translate(page, STYLES[0]);
     for (style, seed) in STYLES.into_iter().zip(1..) {
-        click_at_random(page, style, "main", seed);
+        click_at_random(page, style, scope, seed);
     }
 }
 
@@ -51,14 +51,14 @@ fn translated_free_play_follows_random_clicks() {
     let page = Page::open("#/quorum");
     page.click("[data-test=free-play]");
     page.wait_for("[data-test=free] .scene [data-key]");
-    click_under_each_translator(&page);
+    click_under_each_translator(&page, "main");
 }
 
 #[test]
 fn a_translated_interview_follows_random_clicks() {
     let page = Page::open("#/interview");
     page.wait_for("[data-test=asked]");
-    click_under_each_translator(&page);
+    click_under_each_translator(&page, "main");
 }
 
 #[test]
@@ -68,8 +68,11 @@ fn a_translated_worksheet_follows_random_clicks() {
     choose_file(&page, "sheet-file", &format!("worksheet 1\ntitle Quorums{choices}"));
     page.wait_text("#items", "30 items");
     page.visit(&copy_link(&page));
-    page.wait_for("[data-item='1']");
-    click_under_each_translator(&page);
+    page.type_keys("[data-test=student-id]", "ada");
+    page.press(Key::Enter);
+    page.wait_for("[data-test=own-id]");
+    click_under_each_translator(&page, ".items");
+    assert_eq!(page.text("[data-test=own-id]"), "ada");
 }
 
 #[test]

@@ -67,7 +67,7 @@ fn a_description_follows_cuts_and_repairs() {
 fn a_description_has_the_key_fact() {
     for (link, fact) in [
         ("quorum?at=9", "Write quorum so far: Clinic B and Clinic C, 2 of 3"),
-        ("quorum?at=40", "Write quorum and Read quorum share Clinic"),
+        ("quorum?at=20", "Write quorum and Read quorum share Clinic A and Clinic C."),
         ("two-phase-commit?at=8", "Votes: Node 1 yes, Node 2 yes."),
         ("sharding?at=10", "Cart 63 belongs to Node D."),
     ] {
@@ -82,7 +82,7 @@ fn a_node_is_named_by_its_own_sentence() {
     let trace = open("federated-query").trace;
     let names = labels::nodes(&trace, 0, "Feed B replica is late. The query engine waits.");
     let from_summary = names.iter().filter(|it| it.ends_with("late") || it.ends_with("waits"));
-    assert_eq!(Vec::from_iter(from_summary), ["Feed B replica is late", "The query engine waits"]);
+    assert_eq!(Vec::from_iter(from_summary), ["The query engine waits", "Feed B replica is late"]);
 }
 
 /// A live run with a listener.
@@ -150,8 +150,7 @@ fn chaos_and_failed_requests_are_announced_slowly_enough_to_be_read() {
 
 #[test]
 fn a_failed_request_without_an_entry_in_the_feed_is_announced() {
-    let database = open("caching").trace.cast[0].code.clone();
-    let link = format!("caching?skip=all&live=on&do=0.crash.{database}~0.traffic.on&at=1ms");
-    let heard = Listener::new(&link).listen(120);
+    let link = "caching?skip=all&live=on&do=0.crash.D~0.traffic.on&at=1ms";
+    let heard = Listener::new(link).listen(120);
     assert!(heard.iter().any(|(_, text)| text.contains("went wrong")), "{heard:?}");
 }

@@ -32,7 +32,9 @@ pub fn text(view: &View<'_>, explanation: &Explanation<'_>) -> String {
     let parcels = pluralize(world.dock().parcels.len() as u64, "parcel");
     text += &format!(" The dock has shipped {parcels}.");
     text += &list("First repeat", world.history().shipped_twice.as_slice());
-    text += &list("Lost", &view.lost);
+    if !view.lost.is_empty() {
+        text += &format!(" Lost: {}.", pluralize(view.lost.len() as u64, "order"));
+    }
     text + &format!(" {}: {}.", explanation.title[0], explanation.line[0])
 }
 

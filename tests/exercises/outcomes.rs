@@ -25,7 +25,23 @@ fn attempts_that_miss_the_same_goal_tell_their_own_results() {
 
 #[test]
 fn every_near_miss_tells_a_few_results() {
-    let misses = HAND_INS.lines().filter_map(|line| line.strip_prefix("no ")?.split(' ').next());
-    let wrong: Vec<&str> = misses.filter(|link| !(1..=3).contains(&results(link).len())).collect();
+    let mut exercise = None;
+    let mut wrong = Vec::new();
+    for line in HAND_INS.lines().filter(|line| !line.starts_with('#')) {
+        match line.split_whitespace().collect::<Vec<_>>()[..] {
+            [heading] => exercise = catalog().exercise(&Link::parse(heading)),
+            ["no", link, ..] => {
+                let exercise = exercise.as_ref().expect("hand-ins follow their exercise");
+                let mut link = Link { exercise: Some(exercise.id.clone()), ..Link::parse(link) };
+                link.acts.retain(|act| !exercise.start.given.contains(act));
+                // Some exercises about leases have no trader and no price change to tell of.
+                let least = usize::from(link.pattern != "lease");
+                if !(least..=3).contains(&results(&link.to_string()).len()) {
+                    wrong.push(link.to_string());
+                }
+            }
+            _ => {}
+        }
+    }
     assert_eq!(wrong, [""; 0]);
 }

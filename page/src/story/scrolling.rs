@@ -13,6 +13,8 @@ use yew::prelude::*;
 const PROGRESS_HEIGHT: f64 = 64.0;
 /// The largest padding at the top of the column, in pixels.
 const COLUMN_PADDING: f64 = 20.0;
+/// The part of the last option that may be cut off without hiding its text, in pixels.
+const OPTION_PADDING: f64 = 10.0;
 const QUESTION: &str = ".column .predict";
 
 /// Scrolls to each new part, question and verdict. Returns whether a question waits out of view.
@@ -36,7 +38,7 @@ pub fn use_scrolling(session: &Session, page: &Page<'_>, column: &NodeRef) -> Us
             if verdicts > 0 {
                 scroll_into_view(".column .verdict", (0.0, 4.0));
                 if is_chapter {
-                    scroll_into_view(".column .telling > h2", (6.0, 0.0));
+                    scroll_into_view(".column .telling > h2", (4.0, 0.0));
                 }
             }
             let is_open = question.is_some_and(|(is_open, _)| is_open);
@@ -69,5 +71,5 @@ fn show_question() {
 
 fn is_question_cut_off() -> bool {
     let bottom = |css| find(css).map(|it| it.get_bounding_client_rect().bottom());
-    bottom(QUESTION) > bottom(".column")
+    bottom(QUESTION) > bottom(".column").map(|edge| edge + OPTION_PADDING)
 }

@@ -32,7 +32,7 @@ pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     let next = match show_question {
         Some(onclick) => html! {
             <button class="button next primary" data-test="beat-next" {onclick}>
-                { "Next question" }</button>
+                { "Show question" }</button>
         },
         None => next_button(panel, "beat-next"),
     };

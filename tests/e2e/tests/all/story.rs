@@ -102,7 +102,7 @@ fn a_phone_shows_the_explanation_and_its_verdict_before_the_next_question() {
     let question = page.text(".predict h3");
     page.click("[data-test=option]");
     page.wait_text("[data-test=answer]", &question);
-    page.wait_text("[data-test=beat-next]", "Next question");
+    page.wait_text("[data-test=beat-next]", "Show question");
     assert_eq!(out_of_view(&page, &[".telling h2", ".was-right"]), serde_json::json!([]));
     page.click("[data-test=beat-next]");
     page.wait_text("[data-test=beat-next]", "Skip question");

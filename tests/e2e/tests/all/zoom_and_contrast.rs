@@ -8,7 +8,8 @@ const PROBLEMS: &str = "
     const shown = (css) => [...document.querySelectorAll(css)].filter((it) => it.checkVisibility());
     const root = document.documentElement;
     const isSmall = (it) => it.clientWidth < 290 || it.clientHeight < 230;
-    const isCut = (it) => it.scrollHeight > it.clientHeight + 1;
+    const isCut = (it) =>
+        it.scrollHeight > it.clientHeight + 1 && getComputedStyle(it).overflow != 'visible';
     return [
         ...(root.scrollWidth > root.clientWidth ? ['it scrolls sideways'] : []),
         ...shown('.stage, .show-scene').filter(isSmall).map((it) => `${it.className} is small`),

@@ -36,6 +36,9 @@ fn explanation(ctx: &SceneContext<'_>, read: Option<&Request>) -> Option<(String
         (format!("{r} + {w} ≤ {n}"), effect.into(), Color::Bad)
     } else if missing > 0 {
         (format!("{r} + {w} > {n}"), format!("yet {missing} missing"), Color::Bad)
+    } else if is_stale {
+        // A stand-in, a lost disk or a wrong clock can defeat the overlap.
+        (format!("{r} + {w} > {n}"), "yet stale".into(), Color::Bad)
     } else {
         (format!("{r} + {w} > {n}"), "must overlap".into(), Color::Answer)
     })

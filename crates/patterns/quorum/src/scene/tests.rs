@@ -153,3 +153,11 @@ fn a_later_write_does_not_change_what_a_reader_says() {
         assert_eq!(before.item("reader-speech"), after.item("reader-speech"));
     }
 }
+
+#[test]
+fn the_sum_promises_no_overlap_beside_a_stale_read() {
+    let trace = run::<Quorum>("handoff=sloppy&do=4ms.split.A,F,G.B,C,D,E");
+    let scene = stage::scene(&trace, 29, Room::Narrow, &Direction::default()).expect("a scene");
+    let all: Vec<_> = scene.items.iter().flat_map(Item::texts).map(|it| &it.content).collect();
+    assert!(all.iter().any(|text| text.contains("yet stale")), "{all:?}");
+}

@@ -50,6 +50,7 @@ const OTHER_RUNS: &[&str] = &[
     "deadline=100ms&retry=80ms&delay=60ms&latency=constant&note=chapter.2",
     "renew=5s&deadline=1.01s&note=chapter.2",
     // Faults
+    unleased!("do=0.delay.T1-A.1.448ms"),
     unleased!("do=0.drop.A-S.1"),
     unleased!("do=0.crash.A"),
     unleased!("do=0.pause.T2"),

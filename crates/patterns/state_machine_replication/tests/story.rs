@@ -66,6 +66,8 @@ const OTHER_RUNS: &[&str] = &[
     "do=300ms.crash.B&note=chapter.2",
     "do=500ms.split.S1&note=chapter.2",
     "do=600ms.split.E&note=chapter.2",
+    "do=450ms.pause.C&note=chapter.2",
+    changed!(3, "", "~1.152765s.crash.D~1.550831s.restart.D"),
     changed!(3, "", "~0.crash.C"),
     changed!(3, "", "~390ms.crash.C"),
     changed!(3, "", "~450ms.crash.D"),

@@ -67,6 +67,8 @@ fn purchase(run: &Run, payment: &Payment) -> [Outcome; 2] {
         (_, parcels) => format!("{total} and gets {}", counted(parcels, "parcel")),
     };
     let (event, cause) = match payment.last_effect() {
+        // Only the end of the run shows that no parcel comes.
+        Some(_) if payment.parcels.is_empty() => (run.trace.last(), why_wrong(run, payment)),
         Some(event) => (event, why_wrong(run, payment)),
         None => (ended, silence.take()),
     };

@@ -72,7 +72,8 @@ fn from_the_start(run: &Run, story: &mut Telling) {
     if lease.skew_ppm != 0 {
         let effect = match Margin::of(lease) {
             Margin::Exceeded => ", so its countdown outlasts the lease",
-            Margin::Safe => ", and its countdown still ends before the lease does",
+            Margin::Safe if lease.skew_ppm > 0 => ", so its countdown ends before the lease does",
+            Margin::Safe => ", but its countdown still ends before the lease does",
             Margin::Zero => ", so its countdown leaves no [[margin]]",
             _ => "",
         };

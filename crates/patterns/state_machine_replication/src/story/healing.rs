@@ -27,10 +27,13 @@ pub(super) fn tell(
     let mut removals = alert.removals(run);
     removals
         .retain(|it| it.at > partition.healed && stuck.is_some_and(|of| of.holders().has(it.node)));
+    let told = story.parts.last()?.event;
     let part = heals(story, partition);
     match stuck {
         Some(stuck) if append == Some(stuck.append) => survives(run, part, stuck, commit?),
-        Some(stuck) if !removals.is_empty() => overwritten(run, part, stuck, &removals, append)?,
+        Some(stuck) if !removals.is_empty() => {
+            overwritten(run, part, stuck, &removals, append, told)?;
+        }
         _ => _ = part.say("The network heals, so messages cross between the two sides again."),
     }
     let Some(commit) = commit else { return confirmed_and_lost(run, story, &alert) };
@@ -78,21 +81,25 @@ fn survives(run: &Run, part: &mut ToldPart, stuck: &Stuck, commit: Step) {
 }
 
 /// Tells the repair of the logs. `resent` is the entry in which the alert is committed instead.
+/// The earlier parts cover the run up to the event `told`.
 fn overwritten(
     run: &Run,
     part: &mut ToldPart,
     stuck: &Stuck,
     removals: &[Step],
     resent: Option<Append>,
+    told: u32,
 ) -> Option<()> {
     part.event = removals.last()?.at;
-    let leader = name(wins(run, 0, part.event).last()?.node);
+    let win = *wins(run, 0, part.event).last()?;
+    let leader = name(win.node);
+    let sends = if win.at > told { "wins a new election and sends" } else { "can now send" };
     let nodes = nodes_of(run, removals);
     let index = stuck.append.index;
     let overwrite =
         if nodes.count() == 1 { "That node overwrites its" } else { "They overwrite their" };
     part.cues(&[cue::OVERWRITTEN]).say(format!(
-        "{leader} can now send its log to {}. {overwrite} entry {index}, the old alert. Raft \
+        "{leader} {sends} its log to {}. {overwrite} entry {index}, the old alert. Raft \
          allows this because that entry was [[never committed]].",
         listed(&nodes.iter().map(name).collect::<Vec<_>>())
     ));

@@ -75,18 +75,20 @@ fn shutdown(run: &Run, alert: &Request, at: u32) -> Outcome {
     if heat < TENTH {
         return Outcome::new(at, "The machine is shut down promptly.");
     }
-    // A longer wait is rounded more, so that the phase of a retry timer is no outcome.
-    let unit = if heat < TENTH.times(8) { TENTH.0 } else { 2 * TENTH.0 };
-    let tenths = (heat.0 + unit / 2) / unit * unit / TENTH.0;
+    let tenths = (heat.0 + TENTH.0 / 2) / TENTH.0;
     let seconds = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
     let majority = run.settings.initial_voters().majority();
+    let has_election = !wins(run, alert.sent, at).is_empty();
+    let is_lost = is_replicated(run) && alert.loss(run).is_some_and(|loss| loss.at < at);
     let cause = if alert.age(run, alert.sent) >= TENTH {
         "The sensor cannot send its alert at once."
     } else if is_replicated(run) && reached(run, alert.sent, alert.op.at).count() < majority {
         "The sensor reaches no majority at first."
-    } else if !wins(run, alert.sent, at).is_empty() {
+    } else if has_election && is_lost {
+        "The alert is lost and a leader has to be elected."
+    } else if has_election {
         "The alert has to wait for an election."
-    } else if alert.loss(run).is_some_and(|loss| loss.at < at) && is_replicated(run) {
+    } else if is_lost {
         "The alert is lost and has to be sent again."
     } else {
         ""

@@ -66,10 +66,19 @@ pub(super) fn replicate_alert(
 ) -> Option<u32> {
     let commit = *alert.commits(run).first()?;
     let append = *alert.appends(run, commit.at).last()?;
+    let mut opening = "The machine [[overheats]].";
     if let Some(win) = wins(run, story.parts.last()?.event, append.at).last() {
         let part = takeover(run, story, ["early-election", "An early election"], win);
         if alert.sent < win.at {
-            part.say("Meanwhile, [[Sensor 1]] has sent an alert, which had to wait for a leader.");
+            let is_lost = alert.loss(run).is_some_and(|loss| loss.at < win.at);
+            let fate = if is_lost { "was lost" } else { "has yet to reach the winner" };
+            part.say(format!(
+                "Meanwhile, the machine has begun to overheat. The alert from [[Sensor 1]] {fate}."
+            ));
+            opening = match alert.tries(run, append.at) {
+                1 => "The alert arrives.",
+                _ => "The sensor tries again.",
+            };
         }
     }
     let copies = alert.copies(run);
@@ -78,7 +87,7 @@ pub(super) fn replicate_alert(
     let at = if reached(run, append.at, append.node).count() > 1 { copy.at } else { append.at };
     let part = story.part("replicates", at, "The leader replicates the alert").lasting();
     part.focus(labels(["machine", &key(append.node)])).say(format!(
-        "The machine [[overheats]]. The leader logs the alert as entry {} and sends it to each \
+        "{opening} The leader logs the alert as entry {} and sends it to each \
          follower in a message called [[AppendEntries]].",
         append.index
     ));

@@ -78,7 +78,7 @@ fn last_write(run: &Run, story: &mut Telling, second: &Movement, order: &Movemen
     let stock = second.stock;
     if order.write.is_none() {
         part.say(format!(
-            "{records} now says {stock}, which is right. The latest timestamp wins, and by luck \
+            "{records} now says {stock}, which is right. B had too few items to ship, so \
              only [[Warehouse A]] has written. Set “Opening stock” to 40 or more to see a \
              shipment get lost."
         ));

@@ -105,7 +105,7 @@ fn keeps_one(
 ) -> Option<&'static str> {
     if order.write.is_none() {
         part.say(match met.comparison.by {
-            CompareBy::Time => "By luck, B has no write that a later timestamp could erase.",
+            CompareBy::Time => "B has no write that a later timestamp could erase.",
             _ => "A's vector is ahead in entry A and behind in none, so there is no conflict.",
         });
         part.say(format!("[[Warehouse B]] takes the [[newer]] {}.", second.stock));

@@ -31,11 +31,11 @@ pub(super) fn lagging(run: &Run) -> Option<Outcome> {
     let behind = behind(run);
     let result = match behind.len() {
         0 => return None,
-        1 => format!("{} does not hear of every change.", warehouses(&behind)),
+        1 => format!("{} keeps an outdated record.", warehouses(&behind)),
         all if all == usize::from(run.settings.warehouses) => {
-            "No warehouse hears of every change.".to_string()
+            "Every warehouse keeps an outdated record.".to_string()
         }
-        _ => format!("{} do not hear of every change.", warehouses(&behind)),
+        _ => format!("{} keep outdated records.", warehouses(&behind)),
     };
     Some(Outcome::new(run.trace.last(), result).because(why_behind(run, &behind)))
 }
@@ -72,10 +72,17 @@ pub(super) fn stock(run: &Run) -> Outcome {
     let shown: Vec<ShownStock> =
         run.settings.ids().map(|id| shown_at(run.settings, run.end.world, id)).collect();
     let stocks = || shown.iter().flat_map(ShownStock::all).copied();
-    let least = number(stocks().min().unwrap_or(truth));
-    let most = number(stocks().max().unwrap_or(truth));
-    let result = if least != most {
-        format!("The records end between {least} and {most} while the true stock is {right}.")
+    let holders = |stock: i64| -> Vec<NodeId> {
+        let records = run.settings.ids().zip(&shown);
+        records.filter(|(_, it)| it.all().contains(&stock)).map(|(id, _)| id).collect()
+    };
+    let extremes = [stocks().min(), stocks().max()].map(|stock| stock.unwrap_or(truth));
+    let [least, most] = extremes.map(number);
+    let [low, high] = extremes.map(|stock| warehouses(&holders(stock)));
+    let result = if low != high {
+        format!("The true stock is {right}, but records say {least} at {low} and {most} at {high}.")
+    } else if least != most {
+        format!("The true stock is {right}, but both {least} and {most} remain at {low}.")
     } else if most == right {
         format!("The records end at the true stock of {right}.")
     } else {

@@ -50,10 +50,8 @@ pub(super) fn missed(run: &Run) -> Vec<Outcome> {
         let who = warehouse(id);
         let kind = if delta < 0 { "an order for" } else { "a delivery of" };
         let request = format!("{kind} {}", items(delta.abs()));
-        let Some(time) = act.time else {
-            let outcome = Outcome::new(run.trace.last(), format!("{who} never gets {request}."));
-            return Some(outcome.because("The story sends that only once all records agree."));
-        };
+        // A request that never becomes due has no customer who could miss it.
+        let time = act.time?;
         let is_handled = run.notes(0).iter().any(|(event, node, note)| {
             *node == id
                 && requested_change(note) == Some(delta)

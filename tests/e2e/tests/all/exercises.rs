@@ -41,7 +41,7 @@ fn an_exercise_is_found_and_a_hand_in_shows_its_verdict() {
     page.wait_for("[data-test=hint]");
     page.visit("#/quorum?exercise=stale-read&do=40ms.read.A");
     page.wait_text("[data-test=unsolved]", "No doctor has seen an outdated chart yet");
-    page.wait_text("[data-test=outcomes]", "penicillin");
+    page.wait_text("[data-test=outcomes]", "Doctor 2 sees the allergy");
     page.click("[data-test=take-back]");
     page.wait_gone("[data-test=unsolved], [data-test=outcomes]");
     page.visit(SOLUTION);

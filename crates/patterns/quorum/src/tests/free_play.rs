@@ -202,3 +202,10 @@ fn charts_sent_from_memory_break_no_promise_under_chaos() {
         }
     }
 }
+
+#[test]
+fn a_write_that_fails_in_a_minority_names_the_split() {
+    let mut game = Game::open(lesson(), "");
+    let feed = game.act("split.D,E").act("write.D.aspirin").wait(13.0).feed().join(" ");
+    assert!(feed.contains("Clinic D is cut off from A, B and C."), "{feed}");
+}

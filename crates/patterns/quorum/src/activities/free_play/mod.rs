@@ -265,10 +265,11 @@ impl FreePlay {
             }
             Note::Refused { op, ask, had, needs, sent } => {
                 let entry = self.finish(*op, *ask, journal).entry;
+                let cut = wording::cut_off(moment.protocol, moment.world, op.at);
                 let reason = match (ask, sent) {
                     _ if note.is_full_chart() => chart_is_full(),
-                    (OpKind::Write, true) => wording::unconfirmed(*had, *needs),
-                    _ => wording::timed_out(*ask, *had, *needs),
+                    (OpKind::Write, true) => wording::unconfirmed(*had, *needs) + &cut,
+                    _ => wording::timed_out(*ask, *had, *needs) + &cut,
                 };
                 self.fail(entry, &reason, journal);
                 let has_timed_out = *ask == OpKind::Write && !note.is_full_chart();

@@ -147,6 +147,17 @@ pub(crate) fn timed_out(kind: OpKind, had: u16, needs: u16) -> String {
     format!("The {request} timed out with {had} of {}, so {result}.", replies(needs))
 }
 
+/// Returns a sentence to append about the replicas that `coordinator` cannot reach, or nothing.
+pub(crate) fn cut_off(quorum: &Quorum, world: &World<Quorum>, coordinator: NodeId) -> String {
+    let is_cut = |id: &NodeId| !world.reaches(coordinator, *id) || !world.reaches(*id, coordinator);
+    let letters: Vec<String> =
+        quorum.replicas().filter(is_cut).map(|id| letter(id.0).to_string()).collect();
+    if letters.is_empty() {
+        return String::new();
+    }
+    format!(" {} is cut off from {}.", clinic(coordinator), listed(&letters))
+}
+
 pub(crate) fn interrupted(coordinator: NodeId, kind: OpKind) -> String {
     let result = match kind {
         OpKind::Read => "the chart does not open",

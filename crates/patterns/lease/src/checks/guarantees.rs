@@ -108,7 +108,10 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
          asked.",
     )
     .exported_as("No trade is made at a stale price")
-    .reported("a trader bought at an outdated price", "no trader has bought at an outdated price")
+    .reported(
+        "a trader did not pay the store's current price",
+        "no trader has bought at an outdated price"
+    )
     .ranked(1)
     .checked(|id| guarantee(id, Always, fresh).of_history().given(fenced))
     .excused(excess_drift),

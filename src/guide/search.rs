@@ -64,10 +64,13 @@ impl Entry {
         Entry { kind, title: title.to_string(), link, ..Entry::default() }
     }
 
-    /// Whether this is an entry of `pattern` whose title contains `piece`.
+    /// Whether this is an entry or an interview question of `pattern` whose title contains `piece`.
     fn is_about(&self, piece: &str, pattern: &str) -> bool {
-        self.title.to_lowercase().contains(&piece.to_lowercase())
-            && Link::parse(&self.link).pattern == pattern
+        if !self.title.to_lowercase().contains(&piece.to_lowercase()) {
+            return false;
+        }
+        let is_its_question = self.link.contains(&format!("?question={pattern}."));
+        is_its_question || Link::parse(&self.link).pattern == pattern
     }
 
     fn json(self) -> Value {

@@ -159,6 +159,12 @@ pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Tim
     }
     if !card.marks.is_empty() || has_groups(&card.cells) {
         phrase += &log_strip::accessible_label(&card.cells, &card.marks);
+    } else if card.badge.is_empty() && !card.cells.is_empty() {
+        // Without a badge, nothing else says what the cells show.
+        phrase = format!("{name}: {}", card.line);
+        for cell in &card.cells {
+            phrase += &format!("; {} {}", cell.label, cell.value);
+        }
     }
     with_status(name, phrase, status, since)
 }

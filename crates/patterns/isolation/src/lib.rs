@@ -1,1 +1,142 @@
-//! To be written.
+//! The pattern "Transaction isolation", illustrated by clerks who sell the seats of one boat. This
+//! file connects it to the lab, and `engine/mod.rs` introduces the protocol.
+//!
+//! The isolation level decides what overlapping transactions see of each other. Stricter levels
+//! trade wrong results for aborts.
+
+use ::lesson::*;
+
+mod activities;
+mod checks;
+mod engine;
+#[doc(hidden)]
+pub mod guide;
+mod scene;
+mod settings;
+mod story;
+#[cfg(test)]
+mod tests;
+mod text;
+
+use crate::draw::{Item, Room, Scene};
+use crate::kit::trade_offs::TradeOffs;
+use crate::lesson::telling::Story;
+use crate::lesson::{
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Study,
+    Tone, Values,
+};
+use crate::sim::{Delay, Network, NodeId, Span, World};
+use engine::message::Message;
+use engine::note::Note;
+use engine::protocol::DATABASE;
+use pieces::Tables;
+use settings::Settings;
+
+/// The pattern with its settings.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Isolation(Settings);
+
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .facts(engine::note::FACTS)
+    .quantities(checks::measures::QUANTITIES);
+
+impl Lesson for Isolation {
+    pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    fn about() -> About {
+        text::about::ABOUT
+    }
+
+    fn params() -> Params {
+        Settings::settings()
+    }
+
+    fn new(values: &Values) -> Self {
+        Isolation(Settings::set(values))
+    }
+
+    fn looks_at_seed() -> bool {
+        false
+    }
+
+    fn rests_on_time() -> bool {
+        true
+    }
+
+    fn network(&self) -> Network {
+        Network::calm(Delay::Constant(Span::ms(10)))
+    }
+
+    fn linked(&self, a: NodeId, b: NodeId) -> bool {
+        (a == DATABASE) != (b == DATABASE)
+    }
+
+    fn commands(&self) -> Vec<CommandSpec> {
+        engine::commands::specs()
+    }
+
+    fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String> {
+        engine::commands::parse(verb, args)
+    }
+
+    fn bulk_commands() -> &'static [&'static str] {
+        &["reset"]
+    }
+
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script()
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::algorithm(&self.0)
+    }
+
+    fn part_lines() -> &'static [(&'static str, &'static str)] {
+        text::pseudocode::PART_LINES
+    }
+
+    fn beats(&self) -> Vec<Beat<Self>> {
+        Vec::new()
+    }
+
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        Some(scene::draw(&self.0, shot, room))
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(&self.0, shot)
+    }
+
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(world, node)
+    }
+
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        text::cards::badge(world, node)
+    }
+
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(run)
+    }
+
+    fn study() -> Study {
+        Study { compare: Some("level"), measure: "" }
+    }
+
+    fn trade_offs() -> TradeOffs {
+        activities::trade_offs::TRADE_OFFS
+    }
+
+    fn exercises() -> &'static str {
+        include_str!("activities/exercises.txt")
+    }
+
+    fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
+        text::failures::sentences(end)
+    }
+}

@@ -1,0 +1,6 @@
+//! Everything that a learner does besides reading the story.
+
+pub(crate) mod experiments;
+mod feed;
+pub(crate) mod free_play;
+pub(crate) mod trade_offs;

@@ -1,0 +1,51 @@
+//! The real boat: everyone who has a committed ticket. After a lost update, that is more than the
+//! database counts.
+
+use crate::engine::rows::{Change, Row, SEATS};
+use crate::sim::NodeId;
+
+#[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Passenger {
+    pub row: Row,
+    /// The clerk who served them, or `None` if they were there from the start.
+    pub clerk: Option<NodeId>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Boat {
+    /// In the order of their tickets. Only the first six have a seat.
+    pub passengers: Vec<Passenger>,
+}
+
+impl Default for Boat {
+    fn default() -> Boat {
+        let mut boat = Boat { passengers: Vec::new() };
+        for row in Row::ALL {
+            boat.apply(Passenger { row, clerk: None }, Change::Set(row.first_value().unwrap_or(0)));
+        }
+        boat
+    }
+}
+
+impl Boat {
+    /// Changes the count of a row: adds passengers like `newcomer`, or removes the latest ones.
+    pub fn apply(&mut self, newcomer: Passenger, change: Change) {
+        let old = self.passengers.iter().filter(|it| it.row == newcomer.row).count() as u8;
+        let new = change.apply(old);
+        self.passengers.extend((old..new).map(|_| newcomer));
+        let mut place = 0;
+        self.passengers.retain(|passenger| {
+            place += u8::from(passenger.row == newcomer.row);
+            passenger.row != newcomer.row || place <= new
+        });
+    }
+
+    pub fn tickets(&self) -> u8 {
+        self.passengers.len() as u8
+    }
+
+    /// Returns the number of passengers without a seat.
+    pub fn overbooked(&self) -> u8 {
+        self.tickets().saturating_sub(SEATS)
+    }
+}

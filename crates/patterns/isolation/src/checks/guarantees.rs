@@ -1,0 +1,92 @@
+//! The guarantees: their wording, their checks, and the levels that promise them.
+
+use super::history::Disorder;
+use crate::Isolation;
+use crate::engine::protocol::DATABASE;
+use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
+use crate::kit::words::listed;
+use crate::settings::Level;
+use crate::sim::When::Always;
+use crate::sim::World;
+use pieces::{Guarantee, Guarantees, guarantees};
+
+pub const NO_DIRTY_READ: &str = "no_dirty_read";
+pub const NO_LOST_UPDATE: &str = "no_lost_update";
+pub const SERIALIZABLE: &str = "serializable";
+pub const ENDS: &str = "ends";
+
+pub const GUARANTEES: Guarantees<Isolation> = guarantees![
+    Guarantee::new(
+        NO_DIRTY_READ,
+        "No transaction reads another's uncommitted write",
+        "Such a dirty read counts tickets that a rollback may still undo.",
+    )
+    .reported("a clerk read an uncommitted write", "no clerk has read an uncommitted write")
+    .checked(|id| guarantee(id, Always, check_reads).of_history().given(hides_uncommitted)),
+    Guarantee::new(
+        NO_LOST_UPDATE,
+        "No transaction overwrites a change that its read missed",
+        "An update is lost if a transaction reads a row, another changes it, and the first then \
+         sets it and commits.",
+    )
+    .reported("an update was lost", "no update has been lost")
+    .checked(|id| guarantee(id, Always, check_updates).of_history().given(has_snapshots)),
+    Guarantee::new(
+        SERIALIZABLE,
+        "Committed transactions could have run in turn",
+        "A transaction comes after the writes that it saw or replaced, and before those that it \
+         missed. No order fits if that gives a cycle, or if it saw a write that is undone.",
+    )
+    .reported("no serial order fits the transactions", "no commit has ruled out a serial order")
+    .checked(|id| guarantee(id, Always, check_order).of_history().given(tracks_reads)),
+    Guarantee::new(
+        ENDS,
+        "Every transaction ends",
+        "At the end of the run, the database has no open transaction, and so no locked row.",
+    )
+    .reported("a transaction never ended", "every transaction ended")
+    .checked(|id| final_guarantee!(id, check_ends)),
+];
+
+fn hides_uncommitted(Isolation(settings): &Isolation) -> Finding {
+    require(settings.level.hides_uncommitted(), "read uncommitted shows every write at once")
+}
+
+fn has_snapshots(Isolation(settings): &Isolation) -> Finding {
+    require(settings.level.has_snapshots(), "below snapshot, a write may replace any version")
+}
+
+fn tracks_reads(Isolation(settings): &Isolation) -> Finding {
+    require(settings.level == Level::Serializable, "only serializable looks for missed writes")
+}
+
+fn check_reads(_: &Isolation, world: &World<Isolation>) -> Finding {
+    let Some(read) = world.history().anomalies.dirty_read else { return Ok(()) };
+    Err(format!("{read}, which was not committed"))
+}
+
+fn check_updates(_: &Isolation, world: &World<Isolation>) -> Finding {
+    let Some(loss) = world.history().anomalies.lost_update else { return Ok(()) };
+    Err(format!("{loss} without having read it"))
+}
+
+fn check_order(_: &Isolation, world: &World<Isolation>) -> Finding {
+    match &world.history().anomalies.disorder {
+        None => Ok(()),
+        Some(Disorder::UndoneRead(read)) => Err(format!("{read}, which was never committed")),
+        Some(Disorder::Cycle(cycle)) => {
+            let steps: Vec<String> = cycle.iter().map(ToString::to_string).collect();
+            Err(format!("{}, so no order fits", listed(&steps)))
+        }
+    }
+}
+
+fn check_ends(_: &Isolation, world: &World<Isolation>) -> FinalFinding {
+    if !world.is_up(DATABASE) {
+        return Err(Unmet::NotJudged("the database is not running".into()));
+    }
+    match world.history().records.iter().find(|record| record.end.is_none()) {
+        Some(open) => Err(Unmet::Broken(format!("{}'s transaction is still open", open.id))),
+        None => Ok(()),
+    }
+}

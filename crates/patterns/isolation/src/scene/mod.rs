@@ -1,0 +1,110 @@
+//! Assembles the scene: the clerks with the boat as each has read it, the database's versions, the
+//! order of the transactions, and the real boat below.
+
+mod clerks;
+mod desk;
+mod figures;
+mod harbor;
+mod inset;
+mod layout;
+mod order;
+mod table;
+
+use crate::Isolation;
+use crate::checks::history::History;
+use crate::draw::things::{self, Tail};
+use crate::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
+use crate::engine::message::{Message, Reply};
+use crate::engine::protocol::{ANA, BEN, DATABASE, database};
+use crate::lesson::{Shot, pluralize};
+use crate::settings::Settings;
+use crate::sim::NodeId;
+use crate::text::cards::committed;
+use desk::Desk;
+use layout::Layout;
+use order::Order;
+use pieces::scene::Connection;
+
+pub const fn color_of(clerk: NodeId) -> Color {
+    match clerk {
+        ANA => Color::Id(3),
+        BEN => Color::Id(1),
+        _ => Color::Id(0),
+    }
+}
+
+/// The inputs for drawing one moment.
+struct View<'s> {
+    settings: &'s Settings,
+    shot: &'s Shot<'s, Isolation>,
+    history: &'s History,
+    desks: Vec<Desk>,
+    layout: Layout,
+}
+
+pub fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scene {
+    let view = View::new(settings, shot, room);
+    let order = Order::of(&view);
+    let mut scene = Scene::new(room);
+    scene.items.extend(harbor::items(&view, &view.layout.river));
+    for (index, desk) in view.desks.iter().enumerate() {
+        scene.items.extend(clerks::items(&view, index));
+        let connection = Connection::new([desk.clerk, DATABASE], view.layout.track(index));
+        connection.draw(&mut scene, shot, capsule);
+    }
+    scene.add(table::item(&view));
+    scene.add(inset::item(&order, &view.layout));
+    scene.verdict = Some(view.verdict());
+    scene.summary = view.summary(&order);
+    scene
+}
+
+/// Draws the card on the home page: Ben's words above the boat and the pier.
+pub fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Item> {
+    let view = View::new(settings, shot, Room::Narrow);
+    let ben = &view.desks[1];
+    let slot = POSTER.part(76.0, 6.0, 204.0, 40.0);
+    let mut items = harbor::items(&view, &layout::POSTER_RIVER);
+    items.push(figures::face("ben", Point::new(42.0, 27.0), 1.2, BEN, ben.mood()));
+    items.push(things::bubble("speech", slot, &ben.speech, ben.tone, Tail::Left));
+    items
+}
+
+fn capsule(message: &Message) -> CapsuleContent {
+    let kind = message.describe();
+    match message {
+        Message::Reply(_, Reply::Rows(counts)) => kind.capsule(counts),
+        Message::Reply(_, Reply::Aborted) => kind.capsule(message).colored(Color::Warn),
+        _ => kind.capsule(message),
+    }
+}
+
+impl<'s> View<'s> {
+    fn new(settings: &'s Settings, shot: &'s Shot<'s, Isolation>, room: Room) -> View<'s> {
+        let desks: Vec<Desk> = settings.clerk_ids().iter().map(|id| Desk::of(shot, *id)).collect();
+        let layout = Layout::new(room, desks.len());
+        View { settings, shot, history: shot.world.history(), desks, layout }
+    }
+
+    /// Returns the line beside the settings.
+    fn verdict(&self) -> (String, Color) {
+        let History { tally, boat, anomalies, .. } = self.history;
+        let commits = pluralize(tally.commits, "commit");
+        let aborts = pluralize(tally.aborts, "abort");
+        let is_wrong = boat.overbooked() > 0 || anomalies.disorder.is_some();
+        let color = if is_wrong { Color::Bad } else { Color::Soft };
+        (format!("{commits}, {aborts}, {} overbooked", boat.overbooked()), color)
+    }
+
+    /// Describes the scene for screen readers.
+    fn summary(&self, order: &Order) -> String {
+        let tickets = pluralize(self.history.boat.tickets(), "ticket");
+        let mut text = format!("The boat has {tickets} for 6 seats. ");
+        for desk in &self.desks {
+            text += &desk.summary();
+        }
+        let level = self.settings.level.name();
+        let counts = committed(database(self.shot.world));
+        text + &format!("The database is at {level}, and has committed {counts}. {order}")
+    }
+}

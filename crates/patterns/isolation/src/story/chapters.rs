@@ -1,0 +1,22 @@
+//! Declares the story: the order of the chapters, the settings above the scene, the colored words
+//! and the suggested experiments. `tests/branches.txt` shows every wording of the chapters.
+
+use super::chapter_1::PROBLEM;
+use super::chapter_2::PATTERN;
+use super::chapter_3::LIMIT;
+use super::outcomes::outcomes;
+use crate::Isolation;
+use crate::engine::protocol::{ANA, BEN};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::Story;
+use crate::scene::color_of;
+use crate::settings::Level;
+
+pub(crate) static STORY: Story<Isolation> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(&[("level", "Level"), ("for_update", "Lock reads"), ("retry", "Retry")])
+    .value_names(&[
+        ("read-uncommitted", Level::ReadUncommitted.name()),
+        ("read-committed", Level::ReadCommitted.name()),
+    ])
+    .words(&[Word::node("Ana", color_of(ANA), "A"), Word::node("Ben", color_of(BEN), "B")])
+    .suggested(&["read-skew", "phantom", "deadlock"]);

@@ -1,0 +1,14 @@
+//! The story. Each chapter is a function of its run: `facts.rs` finds what happened, and the
+//! chapter's file has the words for it. `two_sales.rs` has the words that several runs share.
+
+mod chapter_1;
+mod chapter_2;
+mod chapter_3;
+pub(crate) mod chapters;
+mod facts;
+mod further_runs;
+mod outcomes;
+pub(crate) mod script;
+mod two_sales;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::Isolation>;

@@ -1,0 +1,75 @@
+//! Tests the rules, the guarantees under random faults, the pseudocode and free play.
+
+mod chapters;
+mod engine;
+mod experiments;
+mod postgres;
+mod random_schedules;
+
+use crate::Isolation;
+use crate::engine::algorithm::{Line, RULES};
+use claims::Claim;
+use testing::free_play::{self, Game};
+use testing::rules;
+
+testing::use_library!(isolation);
+
+/// Runs only the interventions `acts`, which further settings may follow.
+fn run(acts: &str) -> Claim {
+    Claim::link::<Isolation>(&format!("skip=all&do={acts}"))
+}
+
+#[test]
+fn each_rule_breaks_its_guarantee() {
+    claims::check_rules::<Isolation>(&RULES);
+}
+
+#[test]
+fn promised_guarantees_hold_under_random_faults() {
+    claims::check_random_faults::<Isolation>(2_000, 200, |link, _| link);
+}
+
+#[test]
+fn every_line_of_the_pseudocode_is_listed_and_runs() {
+    let all_lines = "level=serializable&for_update=on";
+    let restart = "retry=off&do=250ms.crash.D~260ms.restart.D";
+    rules::assert_every_line_listed::<Isolation, Line>(all_lines);
+    rules::every_line_runs::<Isolation>(all_lines, &[restart, RULES[0].run]);
+}
+
+#[test]
+fn the_learner_can_complete_the_tasks_of_free_play_but_traffic_cannot() {
+    let mut game = Game::open(lesson(), "");
+    assert_eq!(game.play(include_str!("../../tests/free_play.txt")).tasks(), [true; 3]);
+    let mut idle = Game::open(lesson(), "level=read-committed");
+    assert_eq!(idle.start_traffic().wait(79.0).tasks(), [false; 3]);
+    assert_eq!(idle.score("commits"), "30");
+}
+
+#[test]
+fn every_control_of_free_play_works_and_chaos_breaks_no_promise() {
+    free_play::check_controls(lesson(), "");
+    free_play::check_chaos(lesson(), "level=serializable&clerks=3", 2);
+    let sales = "press ana-sells; wait 1; press ben-adults; wait 1; press commit; wait 1; \
+                 press commit; wait 1";
+    free_play::check_settings(
+        lesson(),
+        &[
+            ("level", ["read-committed", "snapshot"], sales),
+            ("for_update", ["off", "on"], "press ana-sells; wait 1; press ben-kids; wait 1"),
+            ("retry", ["off", "on"], sales),
+        ],
+    );
+}
+
+#[test]
+fn the_feed_tells_that_a_retried_commit_lost_its_sale() {
+    let mut game = Game::open(lesson(), "level=serializable");
+    for button in ["ana-sells", "ben-kids", "commit", "commit"] {
+        game.press(button).wait(1.0);
+    }
+    let entry = game.feed().pop().expect("an entry");
+    for words in ["is aborted", "turns 2 kids away", "is committed"] {
+        assert!(entry.contains(words), "{entry}");
+    }
+}

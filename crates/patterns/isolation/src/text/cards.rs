@@ -1,0 +1,83 @@
+//! Each node's state as text, for the inspector and the diagram.
+
+use crate::Isolation;
+use crate::engine::clerk::{Clerk, Phase};
+use crate::engine::database::Database;
+use crate::engine::protocol::Node;
+use crate::engine::rows::{self, Counts};
+use crate::lesson::{Card, Row, Tone};
+use crate::sim::{NodeId, World};
+use pieces::cards::{self, recent};
+
+pub fn card(world: &World<Isolation>, node: NodeId) -> Card {
+    let rows = match world.node(node) {
+        Node::Clerk(clerk) => clerk_rows(clerk),
+        Node::Database(database) => database_rows(database),
+    };
+    cards::card(rows, world.slot(node).status)
+}
+
+fn clerk_rows(clerk: &Clerk) -> Vec<Row> {
+    let state = match clerk.phase {
+        Phase::Closed => "no transaction",
+        Phase::Open => "open",
+        Phase::AwaitingReply => "awaiting a reply",
+        Phase::Skipping => "failed",
+    };
+    let seen = (clerk.seen != Counts::default()).then(|| clerk.seen.to_string());
+    vec![
+        Row::durable("transactions", clerk.latest.tx.number),
+        Row::durable("attempt", clerk.latest.tx.attempt),
+        Row::volatile("state", state),
+        Row::volatile("seen", recent(seen)),
+        Row::volatile("commands", clerk.queue.len()),
+    ]
+}
+
+fn database_rows(database: &Database) -> Vec<Row> {
+    let mut card = Vec::new();
+    let mut uncommitted = Vec::new();
+    let mut locks = Vec::new();
+    for row in rows::Row::ALL {
+        let value = database.table.newest_committed(row).value;
+        card.push(Row::durable(row.name(), value.map_or("absent".into(), |it| it.to_string())));
+        let newest = database.table.newest(row);
+        if newest.committed.is_none() {
+            uncommitted.push(format!("{row} = {}", newest.count()));
+        }
+        locks.extend(database.locks.holder(row).map(|holder| format!("{holder} on {row}")));
+    }
+    let mut open = Vec::new();
+    let mut marks = Vec::new();
+    for it in &database.transactions.all {
+        if it.committed.is_none() {
+            open.push(format!("{}{}", it.id, if it.is_doomed { " (doomed)" } else { "" }));
+        }
+        if !it.marked.is_empty() {
+            marks.push(format!("{} ({})", it.id, it.marked));
+        }
+    }
+    let waiting = database.locks.waiters.iter().map(|it| format!("{} for {}", it.tx, it.row));
+    card.extend([
+        Row::volatile("open", recent(open)),
+        Row::volatile("uncommitted", recent(uncommitted)),
+        Row::volatile("locks", recent(locks)),
+        Row::volatile("waiting", recent(waiting)),
+        Row::volatile("marks", recent(marks)),
+    ]);
+    card
+}
+
+/// Returns the number of tickets that a clerk has seen, or that the database has committed.
+pub fn badge(world: &World<Isolation>, node: NodeId) -> (String, Tone) {
+    let counts = match world.node(node) {
+        Node::Clerk(clerk) => clerk.seen,
+        Node::Database(database) => committed(database),
+    };
+    let total = (counts != Counts::default()).then(|| counts.total().to_string());
+    (total.unwrap_or_default(), Tone::Plain)
+}
+
+pub fn committed(database: &Database) -> Counts {
+    Counts { values: rows::Row::ALL.map(|row| database.table.newest_committed(row).value) }
+}

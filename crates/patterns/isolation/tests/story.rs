@@ -1,0 +1,86 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::{metric, property_status};
+
+/// Returns the query of chapter 3 with these settings and added faults.
+macro_rules! write_skew {
+    ($settings:literal, $faults:literal) => {
+        concat!(
+            $settings,
+            "&skip=all&do=100ms.read.A.all~200ms.read.B.all~300ms.sell.A.kids.2",
+            "~400ms.sell.B.adults.2~500ms.commit.A~600ms.commit.B",
+            $faults,
+            "&note=chapter.3"
+        )
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Settings from the drawer
+    "clerks=3&note=chapter.2",
+    "off=first-wins&note=chapter.2",
+    "level=serializable&off=first-wins&note=chapter.2",
+    write_skew!("level=serializable&off=pivot", ""),
+    // Faults
+    "do=0.crash.B&note=chapter.2",
+    "do=350ms.crash.A&note=chapter.2",
+    "do=350ms.pause.A&note=chapter.2",
+    "do=0.drop.B-D.2&note=chapter.2",
+    "do=0.drop.D-A.3&note=chapter.2",
+    "do=0.delay.A-D.2.150ms&note=chapter.2",
+    "retry=off&do=250ms.crash.D~260ms.restart.D&note=chapter.2",
+    "level=read-committed&do=0.delay.A-D.2.150ms&note=chapter.2",
+    write_skew!("retry=on", "~250ms.crash.D~260ms.restart.D"),
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<isolation::Isolation>(isolation::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    let answer = match asked.part {
+        "last-seats" => match reply_to_ben(trace, 0) {
+            "Rows (3 adults, 1 kid)" => "4 tickets",
+            "Rows (3 adults, 3 kids)" => "6 tickets",
+            other => other,
+        },
+        "two-writers" => match reply_to_ben(trace, asked.event) {
+            "Saved 5" => "It saves 5",
+            "Aborted" => "It is rejected",
+            other => other,
+        },
+        "different-rows" => match ["kids", "adults"].map(|row| metric(trace, row)) {
+            [Some(3.0), Some(5.0)] => "Both",
+            [Some(3.0), Some(3.0)] => "Only Ana's",
+            _ => "another result",
+        },
+        part => panic!("no oracle for the question of {part}"),
+    };
+    option == answer
+}
+
+/// Returns the first message that is sent to Ben after `event`.
+fn reply_to_ben(trace: &Trace, event: u32) -> &str {
+    let mut replies = trace.letters.iter().filter(|it| Some(it.name.to) == trace.node("B"));
+    &replies.find(|it| it.sent_by > event).expect("a reply").label
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    match further_run {
+        "one-level-up" => *property_status(trace, "no_dirty_read") != PropertyStatus::Held,
+        // This is no remedy. It shows a second use of the snapshot that has caused an abort.
+        "one-moment" => metric(trace, "aborts") > Some(0.0),
+        "strictest-level" | "locks-instead" => metric(trace, "overbooked") > Some(0.0),
+        _ => panic!("no oracle for {further_run}"),
+    }
+}

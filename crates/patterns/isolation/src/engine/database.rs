@@ -44,7 +44,8 @@ impl Database {
 
 /// The reason why a statement does not finish.
 enum Stop {
-    Wait { waiter: Waiter, holder: TxId },
+    /// It has joined the waiters, and gets no reply yet.
+    Wait,
     Abort(Cause),
 }
 
@@ -174,7 +175,10 @@ impl Executor<'_, '_> {
         if self.db.locks.waits_for(holder, tx) && self.io.line(Line::Deadlock) {
             return Err(Stop::Abort(Cause::Deadlock));
         }
-        Err(Stop::Wait { waiter, holder })
+        self.io.line(Line::Wait);
+        self.io.note(Note(tx, Step::Waits(row, holder)));
+        self.db.locks.waiters.push(waiter);
+        Err(Stop::Wait)
     }
 
     /// Dooms transactions one at a time, because each may be in several chains. Below
@@ -200,11 +204,7 @@ impl Executor<'_, '_> {
     fn conclude(&mut self, tx: TxId, result: Result<Reply, Stop>) {
         match result {
             Ok(reply) => self.reply(tx, reply),
-            Err(Stop::Wait { waiter, holder }) => {
-                self.io.line(Line::Wait);
-                self.io.note(Note(tx, Step::Waits(waiter.row, holder)));
-                self.db.locks.waiters.push(waiter);
-            }
+            Err(Stop::Wait) => {}
             Err(Stop::Abort(cause)) => {
                 self.end(tx, End::Aborted(cause));
                 self.reply(tx, Reply::Aborted);

@@ -13,12 +13,12 @@ mod table;
 use crate::Isolation;
 use crate::checks::history::History;
 use crate::draw::things::{self, Tail};
-use crate::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
+use crate::draw::{CapsuleContent, Color, Flight, Item, POSTER, Point, Progress, Room, Scene};
 use crate::engine::message::{Message, Reply};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database};
 use crate::lesson::{Shot, pluralize};
 use crate::settings::Settings;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Status};
 use crate::text::cards::committed;
 use desk::Desk;
 use layout::Layout;
@@ -51,6 +51,10 @@ pub fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scen
         scene.items.extend(clerks::items(&view, index));
         let connection = Connection::new([desk.clerk, DATABASE], view.layout.track(index));
         connection.draw(&mut scene, shot, capsule);
+        if let Some(id) = view.blocked_message(desk.clerk) {
+            let flight = Flight { id, is_reply: false, progress: Progress::Waiting };
+            scene.send(flight, view.layout.track(index), capsule(&shot.payloads[id as usize]));
+        }
     }
     scene.add(table::item(&view));
     scene.add(inset::item(&order, &view.layout));
@@ -84,6 +88,16 @@ impl<'s> View<'s> {
         let desks: Vec<Desk> = settings.clerk_ids().iter().map(|id| Desk::of(shot, *id)).collect();
         let layout = Layout::new(room, desks.len());
         View { settings, shot, history: shot.world.history(), desks, layout }
+    }
+
+    /// Returns the statement of `clerk` that has arrived earlier and still waits for a lock.
+    fn blocked_message(&self, clerk: NodeId) -> Option<u32> {
+        let database = database(self.shot.world);
+        let latest = *database.latest.get(&clerk)?;
+        database.locks.blocker(latest.tx).filter(|_| self.shot.status(DATABASE) != Status::Down)?;
+        let is_latest = |it: &Message| matches!(it, Message::Statement(id, _) if *id == latest);
+        let (arrival, _) = self.shot.deliveries().rfind(|(_, sent)| is_latest(sent.message))?;
+        self.shot.trace.record(arrival).message.filter(|_| arrival < self.shot.event)
     }
 
     /// Returns the line beside the settings.

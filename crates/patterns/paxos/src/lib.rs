@@ -1,1 +1,140 @@
-//! To be written.
+//! The pattern "Paxos", illustrated by two robots that paint one car. This file connects it to the
+//! lab, and `engine/mod.rs` introduces the protocol.
+//!
+//! Before a robot proposes a color, it closes all earlier ballots and asks what they accepted.
+//! Quorums overlap, so a chosen color is always found, and proposed again.
+
+use ::lesson::*;
+
+mod activities;
+mod checks;
+mod engine;
+#[doc(hidden)]
+pub mod guide;
+mod scene;
+mod settings;
+mod story;
+#[cfg(test)]
+mod tests;
+mod text;
+
+pub use settings::Paxos;
+
+use crate::draw::{Item, Room, Scene};
+use crate::kit::trade_offs::TradeOffs;
+use crate::lesson::telling::Story;
+use crate::lesson::{
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Study,
+    Tone, Values,
+};
+use crate::sim::{Network, NodeId, World};
+use engine::message::{Message, Note};
+use pieces::Tables;
+use settings::Settings;
+
+const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
+    .experiments(activities::experiments::EXPERIMENTS)
+    .checks(checks::model_checks::CHECKS)
+    .facts(text::captions::FACTS)
+    .quantities(checks::measures::QUANTITIES);
+
+impl Lesson for Paxos {
+    pieces::forward! { tables: TABLES, notes: Note::describe, messages: Message::describe }
+
+    fn about() -> About {
+        text::about::ABOUT
+    }
+
+    fn params() -> Params {
+        Settings::settings()
+    }
+
+    fn new(values: &Values) -> Self {
+        Paxos(Settings::set(values))
+    }
+
+    fn looks_at_seed() -> bool {
+        false
+    }
+
+    fn network(&self) -> Network {
+        engine::protocol::network()
+    }
+
+    fn linked(&self, a: NodeId, b: NodeId) -> bool {
+        engine::cast::is_robot(a) != engine::cast::is_robot(b)
+    }
+
+    fn commands(&self) -> Vec<CommandSpec> {
+        engine::commands::specs()
+    }
+
+    fn command(&self, verb: &str, args: &[Arg]) -> Result<Self::Command, String> {
+        engine::commands::parse(verb, args)
+    }
+
+    /// Cars are independent, so **Break it** spends all its requests on the first.
+    fn bulk_commands() -> &'static [&'static str] {
+        &["order"]
+    }
+
+    fn script(&self) -> Vec<Cue<Self>> {
+        story::script::script(&self.0)
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::captions::tell_note(&self.0, world, *note)
+    }
+
+    fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
+        text::captions::message_title(&self.0, *message)
+    }
+
+    fn algorithm(&self) -> Algorithm {
+        text::pseudocode::algorithm(&self.0)
+    }
+
+    fn beats(&self) -> Vec<Beat<Self>> {
+        Vec::new()
+    }
+
+    fn story() -> Option<&'static Story<Self>> {
+        Some(&story::chapters::STORY)
+    }
+
+    fn scene(&self, shot: &Shot<'_, Self>, room: Room) -> Option<Scene> {
+        Some(scene::draw(&self.0, shot, room))
+    }
+
+    fn poster(&self, shot: &Shot<'_, Self>) -> Vec<Item> {
+        scene::poster(shot)
+    }
+
+    fn card(&self, world: &World<Self>, node: NodeId) -> Card {
+        text::cards::card(&self.0, world, node)
+    }
+
+    fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone) {
+        text::cards::badge(world, node)
+    }
+
+    fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
+        checks::measures::metrics(&self.0, run.world.history())
+    }
+
+    fn study() -> Study {
+        Study { compare: Some("protocol"), measure: "" }
+    }
+
+    fn trade_offs() -> TradeOffs {
+        activities::trade_offs::TRADE_OFFS
+    }
+
+    fn exercises() -> &'static str {
+        include_str!("activities/exercises.txt")
+    }
+
+    fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
+        text::failures::sentences(end)
+    }
+}

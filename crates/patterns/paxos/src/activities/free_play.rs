@@ -1,0 +1,210 @@
+//! Free play: its buttons, clicks and Traffic, and its feed, scoreboard and tasks.
+
+use crate::Paxos;
+use crate::engine::ballot::{Car, FIRST_CAR, LAST_CAR, Paint, Vote};
+use crate::engine::cast::{MIA, ROBOTS, TOM, acceptors, is_robot, person};
+use crate::engine::message::{Message, Note};
+use crate::engine::proposer::TRIES_MAX;
+use crate::engine::protocol::attempt;
+use crate::lesson::{Arg, Moment, Shot, Tone};
+use crate::live::{
+    Act, Button, Click, Dice, Journal, Play, ScoreName, Setup, Style, Task, duration,
+};
+use crate::sim::{Intervention, MessageFault, NodeId, Span, Status, Time, World};
+use crate::text::captions::message_title;
+use pieces::free_play::{Observer, Verdict, Wording, unless_down};
+
+/// Maximum time between Traffic's two proposals for a car.
+const GAP_MAX_MS: u64 = 80;
+
+const FINISHED: ScoreName = ScoreName { id: "finished", label: "Finished cars" };
+const RUINED: ScoreName = ScoreName { id: "ruined", label: "Ruined cars" };
+const BALLOTS: ScoreName = ScoreName { id: "ballots", label: "Ballots" };
+
+const ADOPT: Task = Task {
+    id: "adopt",
+    title: "Make Tom adopt gold",
+    hint: "Let Mia paint her half. Then let Tom propose for the same car.",
+};
+const REJECT: Task = Task {
+    id: "reject",
+    title: "Cause a Reject",
+    hint: "Press “Next car”, and let Tom propose before Mia has her promises. You can pause the \
+           clock for that.",
+};
+const RUIN: Task = Task {
+    id: "ruin",
+    title: "Ruin a car",
+    hint: "Set Q1 to 1, crash Acceptor A, and let Mia paint the next car. Then repair A, and let \
+           Tom propose.",
+};
+
+const WORDING: Wording<Paxos> = Wording {
+    crash,
+    recovery,
+    message_fault,
+    waiting: |_| "Waiting for a quorum",
+    result,
+    lost: |now, request| {
+        let is_down = now.world.slot(request.at).status == Status::Down;
+        is_down.then(|| "The robot crashed before it could paint.".into())
+    },
+    batch: |batch| format!("Of {} proposals, {} went wrong.", batch.count, batch.bad),
+};
+
+fn crash(now: &Moment<'_, Paxos>, node: NodeId) -> String {
+    if is_robot(node) {
+        return "It forgets any open proposal, but the acceptors keep their votes.".into();
+    }
+    running_acceptors(now)
+}
+
+fn recovery(now: &Moment<'_, Paxos>, node: NodeId) -> String {
+    if is_robot(node) { "The robot takes proposals again.".into() } else { running_acceptors(now) }
+}
+
+fn running_acceptors(now: &Moment<'_, Paxos>) -> String {
+    let Paxos(settings) = now.protocol;
+    let running = acceptors(settings.n).filter(|id| now.world.is_up(*id)).count();
+    let needed = settings.largest_quorum();
+    format!("Running acceptors: {running} of {}. A new proposal needs {needed}.", settings.n)
+}
+
+fn message_fault(now: &Moment<'_, Paxos>, message: &Message, _: MessageFault) -> String {
+    let title = message_title(&now.protocol.0, *message).unwrap_or_else(|| message.to_string());
+    format!("The message is “{title}”.")
+}
+
+fn result(now: &Moment<'_, Paxos>, note: &Note, wait: Span) -> Verdict {
+    let wait = duration(wait);
+    let Note::Painted(Vote { ballot, color }) = *note else {
+        return Verdict::bad(format!("The robot gives up after {TRIES_MAX} tries and {wait}."));
+    };
+    if now.world.history().car(ballot.car).is_ruined() {
+        return Verdict::bad(format!("The robot paints {color}, which ruins the car."));
+    }
+    Verdict::good(format!("The robot paints {color} after {wait}."))
+}
+
+#[derive(Clone, Default)]
+pub struct FreePlay {
+    observer: Observer,
+    /// The car of the learner's latest proposal. Only that car completes tasks.
+    own_car: Option<Car>,
+    /// Traffic's second proposal for its latest car, with its delay, until it is scheduled.
+    rival: Option<(Span, Act)>,
+}
+
+impl Play<Paxos> for FreePlay {
+    const SETUP: Setup = Setup {
+        query: "skip=all",
+        opens_at: Time(0),
+        slowdown_tenths: 200,
+        greeting: "The first car is waiting for its paint.",
+        traffic: Some((20, "A car now arrives every {}, and both robots propose a color.")),
+        tasks: &[ADOPT, REJECT, RUIN],
+        scores: &[FINISHED, RUINED, BALLOTS],
+        requests: "Wait for each proposal",
+    };
+
+    fn buttons(Paxos(settings): &Paxos, shot: &Shot<'_, Paxos>) -> Vec<Button> {
+        let crash = Button::new("crash", "Crash an acceptor", Style::Crash);
+        let crash = match acceptors(settings.n).find(|id| shot.status(*id) != Status::Down) {
+            Some(id) => crash.does(Act::crash(id), shot.trace.name(id)),
+            None => crash.unavailable("all are down"),
+        };
+        vec![propose_button(shot, MIA), propose_button(shot, TOM), next_car_button(shot), crash]
+    }
+
+    fn click(_: &Paxos, shot: &Shot<'_, Paxos>, key: &str) -> Option<Click> {
+        let robot = ROBOTS.into_iter().find(|robot| person(*robot) == key)?;
+        let label = format!("Propose {} as {key}", favorite(robot));
+        Some(Click::Act(label, propose_button(shot, robot).action?))
+    }
+
+    fn title(_: &Paxos, _: &World<Paxos>, action: &Intervention<Paxos>) -> Option<String> {
+        let Intervention::Command(robot, command) = action else { return None };
+        Some(format!("asked {}'s robot to {command}", person(*robot)))
+    }
+
+    fn traffic(&mut self, _: &Paxos, world: &World<Paxos>, dice: &mut Dice) -> Vec<Act> {
+        let Some(car) = next_car(world) else { return Vec::new() };
+        let [first, second] = if dice.one_in(2) { [MIA, TOM] } else { [TOM, MIA] };
+        self.rival = Some((Span::ms(dice.between(0, GAP_MAX_MS)), order(second, car)));
+        vec![order(first, car)]
+    }
+
+    fn observe(&mut self, now: &Moment<'_, Paxos>, journal: &mut Journal) {
+        self.observer.observe(now, journal, &WORDING);
+        if let Some((delay, proposal)) = self.rival.take() {
+            journal.follow_up(delay, proposal);
+        }
+        for (node, note) in now.notes() {
+            self.observe_note(now.world, node, *note, journal);
+        }
+        let tally = &now.world.history().tally.0;
+        journal.count(FINISHED, tally.finished_cars.into(), Tone::Good);
+        journal.count(RUINED, tally.ruined_cars.into(), Tone::Bad);
+        journal.count(BALLOTS, tally.ballots.into(), Tone::Plain);
+    }
+}
+
+impl FreePlay {
+    fn observe_note(
+        &mut self,
+        world: &World<Paxos>,
+        at: NodeId,
+        note: Note,
+        journal: &mut Journal,
+    ) {
+        let is_own = |car| self.own_car == Some(car);
+        match note {
+            Note::Proposes(request, _) if journal.action().is_some() => {
+                self.own_car = Some(request.number);
+            }
+            Note::Busy | Note::AlreadyPainted => journal.tell(journal.action(), &note.to_string()),
+            Note::Adopted(ballot, report) if is_own(ballot.car) => {
+                journal.task(ADOPT, at == TOM && report.color == Paint::Gold);
+            }
+            Note::Rejected(request, _) => journal.task(REJECT, is_own(request.ballot().car)),
+            Note::Painted(Vote { ballot, .. }) if is_own(ballot.car) => {
+                journal.task(RUIN, world.history().car(ballot.car).is_ruined());
+            }
+            _ => {}
+        }
+    }
+}
+
+fn propose_button(shot: &Shot<'_, Paxos>, robot: NodeId) -> Button {
+    let id = if robot == MIA { "mia" } else { "tom" };
+    let button = Button::new(id, format!("{} proposes", person(robot)), Style::Request);
+    let car = shot.world.history().current_car();
+    if shot.world.history().car(car).halves[robot.index()].is_some() {
+        return button.unavailable(format!("has painted car {car}"));
+    }
+    if attempt(shot.world, robot, car).is_some() {
+        return button.unavailable(format!("is busy with car {car}"));
+    }
+    let button = button.does(order(robot, car), format!("{} for car {car}", favorite(robot)));
+    unless_down(button, shot.status(robot), shot.trace.name(robot))
+}
+
+fn next_car_button(shot: &Shot<'_, Paxos>) -> Button {
+    let button = Button::new("next", "Next car", Style::Request);
+    let Some(car) = next_car(shot.world) else { return button.unavailable("no car is left") };
+    let button = button.does(order(MIA, car), format!("Mia starts car {car}"));
+    unless_down(button, shot.status(MIA), shot.trace.name(MIA))
+}
+
+fn next_car(world: &World<Paxos>) -> Option<Car> {
+    let next = world.history().cars.last_key_value().map_or(FIRST_CAR, |(car, _)| car + 1);
+    (next <= LAST_CAR).then_some(next)
+}
+
+fn favorite(robot: NodeId) -> Paint {
+    if robot == MIA { Paint::Gold } else { Paint::Purple }
+}
+
+fn order(robot: NodeId, car: Car) -> Act {
+    Act::command(robot, "order", [Arg::Word(favorite(robot).to_string()), Arg::Number(car.into())])
+}

@@ -1,0 +1,39 @@
+//! The metrics of a run, and the sentences with which exercises and trade-offs state them.
+
+use super::history::History;
+use crate::engine::ballot::Paint;
+use crate::lesson::Metric;
+use crate::lesson::statement::Unit::{Count, Millis};
+use crate::lesson::statement::{Quantity, quantity};
+use crate::settings::Settings;
+use crate::sim::Time;
+
+pub const QUANTITIES: &[Quantity] = &[
+    quantity("ballots", Count("ballot", "ballots"), "the robots started {}"),
+    quantity("gold_halves", Count("half", "halves"), "the robots painted {} gold")
+        .if_zero("no robot has painted gold"),
+    quantity("purple_halves", Count("half", "halves"), "the robots painted {} purple")
+        .if_zero("no robot has painted purple"),
+    quantity("painted_ms", Millis, "the painting was done at {}")
+        .if_unmeasured("no robot has painted"),
+];
+
+pub fn metrics(settings: &Settings, history: &History) -> Vec<Metric> {
+    let tally = &history.tally.0;
+    let count = |name, label, count: u32| Metric::new(name, label, Some(count.into()));
+    let halves = |color| {
+        let all = history.cars.values().flat_map(|car| car.halves);
+        all.filter(|half| *half == Some(color)).count() as u32
+    };
+    let in_ms = |time: Time| time.since(Time(0)).as_ms();
+    let first_chosen = tally.quorum_times.get(usize::from(settings.q2) - 1).copied();
+    vec![
+        count("ballots", "ballots", tally.ballots),
+        count("rejects", "Rejects", tally.rejects),
+        count("adoptions", "adopted colors", tally.adoptions),
+        count("gold_halves", "gold halves", halves(Paint::Gold)),
+        count("purple_halves", "purple halves", halves(Paint::Purple)),
+        Metric::new("chosen_ms", "first color chosen at (ms)", first_chosen.map(in_ms)),
+        Metric::new("painted_ms", "last half painted at (ms)", tally.last_painted.map(in_ms)),
+    ]
+}

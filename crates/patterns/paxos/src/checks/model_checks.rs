@@ -1,0 +1,40 @@
+//! The model checks (**All orderings** in the lab), with their bounds. All use backoff, which makes
+//! each retry wait for a timer. The limit on timers then bounds the number of ballots.
+
+use super::guarantees::AGREEMENT;
+use crate::kit::tables::{CRASH, Commands, breaks, holds};
+use crate::lesson::{Bounds, Check, Timers};
+use pieces::{ModelChecks, model_checks};
+
+pub const PROPOSALS: Commands = &["propose.M.gold", "propose.T.purple"];
+pub const SECOND_THOUGHTS: Commands = &["propose.M.gold", "propose.M.purple"];
+
+const CALM: Bounds = Bounds::CALM;
+const ONE_TIMER: Bounds = Bounds { timers: Timers::AtMost(1), ..CALM };
+
+pub const CHECKS: ModelChecks = model_checks![
+    ("no-overlap", unsafe_in("Quorums that do not overlap", "backoff=on&q1=1", CALM, 10)),
+    ("majorities", safe_in("Majorities choose one color", "backoff=on", CALM, 65_743)),
+    ("flexible", safe_in("Q1 = 3 and Q2 = 1, with a crash", "backoff=on&q1=3&q2=1", CRASH, 27_467)),
+    ("retry", safe_in("Two acceptors, with a retry", "backoff=on&n=2&q2=1", ONE_TIMER, 4_943)),
+    ("adopt", unsafe_in("Broken rule: no color is adopted", "backoff=on&off=adopt", CALM, 14)),
+    (
+        "save-promise",
+        unsafe_in("Broken rule: a promise is forgotten", "backoff=on&off=save-promise", CRASH, 16),
+    ),
+];
+
+/// Declares that both proposals keep agreement, in this many states.
+const fn safe_in(title: &'static str, params: &'static str, bounds: Bounds, states: u32) -> Check {
+    holds(title, params, PROPOSALS, bounds, AGREEMENT, states)
+}
+
+/// Declares that both proposals can break agreement, in this many moves and no fewer.
+const fn unsafe_in(
+    title: &'static str,
+    params: &'static str,
+    bounds: Bounds,
+    moves: usize,
+) -> Check {
+    breaks(title, params, PROPOSALS, bounds, AGREEMENT, moves)
+}

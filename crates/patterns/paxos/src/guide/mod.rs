@@ -1,0 +1,16 @@
+//! The pattern's entry in the catalog and the guide: its names in links, its place on the learning
+//! path, and its texts.
+
+use crate::registry::{Profile, entry_point};
+
+entry_point!(crate::Paxos, crate::activities::free_play::FreePlay);
+
+pub const PROFILE: Profile = Profile {
+    name: "paxos",
+    aliases: &[("synod", ""), ("flexible-paxos", "")],
+    path_rank: 61,
+    home: include_str!("home.txt"),
+    which: include_str!("which.txt"),
+    recap: include_str!("recap.txt"),
+    closing: include_str!("closing.txt"),
+};

@@ -1,0 +1,287 @@
+//! Chapter 2: Mia's ballot chooses gold. Tom's ballot finds that color if the quorums overlap.
+
+use super::facts::round::Round;
+use super::{Run, one_phase};
+use crate::Paxos;
+use crate::engine::algorithm::Line;
+use crate::engine::cast::{acceptors, codes};
+use crate::lesson::pluralize;
+use crate::lesson::telling::{Plot, Question, Telling, label, labels};
+use crate::scene::OVERLAP_CUE;
+use crate::settings::Settings;
+use crate::sim::{NodeId, SortedSet};
+
+pub(super) const PATTERN: Plot<Paxos> = Plot::new("The pattern", "", tell);
+
+/// The reason for the color of Tom's ballot.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Cause {
+    Adopts,
+    /// No promise reports gold, because the quorums do not overlap.
+    Misses,
+    /// A promise reports gold, but the rule `adopt` is switched off.
+    Ignores,
+}
+
+impl Cause {
+    fn find(settings: &Settings, mia: &Round, tom: &Round) -> Option<Cause> {
+        if tom.adopted.is_some() {
+            return Some(Cause::Adopts);
+        }
+        if !tom.witnesses().is_empty() {
+            return Some(Cause::Ignores);
+        }
+        let choosers = mia.accepted.between(0, mia.painted?).acceptors();
+        let is_disjoint = tom.heard().intersection(&choosers).next().is_none();
+        (is_disjoint && !settings.quorums_overlap()).then_some(Cause::Misses)
+    }
+}
+
+fn tell(run: &Run, story: &mut Telling) -> Option<()> {
+    let Paxos(settings) = run.settings;
+    if !settings.is_paxos() {
+        return one_phase::tell(run, story, ["numbered-attempts", "second-half"]);
+    }
+    story.part("numbered-attempts", 0, "Numbered attempts").say(
+        "In Paxos, the robots are proposers. Each attempt is a ballot, with its own number and two \
+         phases.",
+    );
+
+    let mia = Round::numbered(run.end, 1).filter(|mia| mia.witnesses().is_empty())?;
+    prepare(settings, story, &mia)?;
+    accept(settings, story, mia.asked?);
+    accepts_arrive(settings, story, &mia)?;
+    replies_return(settings, story, mia.painted?);
+
+    let tom = Round::numbered(run.end, 2)?;
+    let asked = tom.asked?;
+    let promised = tom_starts(settings, story, &tom)?;
+    late_accept(settings, story, &mia, &tom, promised)?;
+    let cause = Cause::find(settings, &mia, &tom)?;
+    match cause {
+        Cause::Adopts => {
+            tom_adopts(settings, story, &tom, asked);
+            could_he_miss(settings, story, asked);
+        }
+        Cause::Misses => tom_misses(settings, story, asked),
+        Cause::Ignores => tom_ignores(story, &tom, asked),
+    }
+    second_half(settings, story, tom.painted?, cause);
+    Some(())
+}
+
+/// Returns acceptors with a regular verb: "B reports", or "B and C report".
+fn with_verb(acceptors: &SortedSet<NodeId>, verb: &str) -> String {
+    format!("{} {verb}{}", codes(acceptors), if acceptors.len() == 1 { "s" } else { "" })
+}
+
+fn prepare(settings: &Settings, story: &mut Telling, mia: &Round) -> Option<()> {
+    let promised = mia.promised.between(0, mia.asked?);
+    let who = match settings.n {
+        1 => "The acceptor",
+        n if promised.0.len() == usize::from(n) => "Each acceptor",
+        _ => "Each acceptor that gets it",
+    };
+    story
+        .part("prepare", promised.last_event()?, "Phase 1: Prepare")
+        .focus(&["robot-Mia"])
+        .say(format!(
+            "[[Mia]] sends Prepare for ballot 1. {who} promises to reject lower ballots, and \
+             reports any color it has accepted."
+        ))
+        .detail(
+            "The locked bar in a row is that acceptor's promise, and the ballots to its left are \
+             closed. Mia's ballots are odd and Tom's are even, so they never share a number.",
+        );
+    Some(())
+}
+
+fn accept(settings: &Settings, story: &mut Telling, asked: u32) {
+    let promises = pluralize(settings.q1, "promise");
+    let no_report = match settings.q1 {
+        1 => "It reports no color",
+        2 => "Neither reports a color",
+        _ => "None reports a color",
+    };
+    story.part("accept", asked, "Phase 2: Accept").focus(&["robot-Mia"]).say(format!(
+        "[[Mia]] has the {promises} she needs, a quorum (Q1). {no_report}, so she sends Accept \
+         with her own, [[gold]]."
+    ));
+}
+
+fn accepts_arrive(settings: &Settings, story: &mut Telling, mia: &Round) -> Option<()> {
+    let q2 = settings.q2;
+    let (chosen, _) = *mia.accepted.0.get(usize::from(q2) - 1)?;
+    let finality = if settings.is_safe() { " for good" } else { "" };
+    let part = story.part("accepts-arrive", chosen, "The Accepts arrive").focus(&["choice"]);
+    if q2 == 1 {
+        part.say(format!(
+            "With Q2 = 1, a single acceptor is a quorum. It accepts [[gold]], so that color is \
+             chosen{finality}, although [[Mia]] does not know it yet."
+        ));
+    } else {
+        part.say(format!(
+            "A quorum of {q2} (Q2) accepts [[gold]] in the same ballot, so it is chosen{finality}. \
+             You can see that, but no node knows it yet."
+        ));
+    }
+    if settings.is_safe() {
+        let right = format!("When it is accepted by {}", pluralize(q2, "acceptor"));
+        let last = if q2 < settings.n { "When it is accepted by all" } else { "When Tom agrees" };
+        let options = labels([right.as_str(), "When Mia hears back", last]);
+        let question = Question { text: "When is gold final?", options };
+        part.answers(question, &right, "From then on, every later quorum finds it.");
+    }
+    Some(())
+}
+
+fn replies_return(settings: &Settings, story: &mut Telling, painted: u32) {
+    let q2 = settings.q2;
+    let replies = if q2 == 1 { "reply" } else { "replies" };
+    story
+        .part("replies-return", painted, "The replies return")
+        .focus(&["robot-Mia"])
+        .say(format!("With {q2} {replies}, [[Mia]] learns that [[gold]] is chosen, and paints."));
+}
+
+/// Returns the part's event.
+fn tom_starts(settings: &Settings, story: &mut Telling, tom: &Round) -> Option<u32> {
+    let promised = tom.promised.between(0, tom.asked?);
+    let event = promised.last_event()?;
+    let reached = promised.acceptors();
+    let only = if reached.len() < settings.n.into() { "only " } else { "" };
+    let promise = if reached.len() == 1 { "promises" } else { "promise" };
+    story.part("tom-starts", event, "Tom starts ballot 2").focus(&["robot-Tom"]).say(format!(
+        "[[Tom]] has heard nothing, and plans [[purple]]. His Prepare reaches {only}{}, which \
+         {promise} ballot 2.",
+        codes(&reached)
+    ));
+    Some(event)
+}
+
+/// Tells of Mia's Accept if it meets a promise to Tom before he has read his promises.
+fn late_accept(
+    settings: &Settings,
+    story: &mut Telling,
+    mia: &Round,
+    tom: &Round,
+    promised: u32,
+) -> Option<()> {
+    let is_checked = settings.is_on(Line::CheckAccept);
+    let arrivals = if is_checked { &mia.rejected } else { &mia.accepted };
+    let mut late = arrivals.between(promised, tom.asked?);
+    late.0.retain(|(_, acceptor)| tom.promised.acceptors().contains(acceptor));
+    let Some(event) = late.last_event() else { return Some(()) };
+    let part = story.part("late-accept", event, "A late Accept");
+    let late = late.acceptors();
+    let it = if late.len() == 1 { "it" } else { "each" };
+    if is_checked {
+        part.say(format!(
+            "{} [[Mia]]'s delayed Accept, because {it} has promised ballot 2. Otherwise, its \
+             report to [[Tom]] would become false.",
+            with_verb(&late, "reject")
+        ));
+    } else {
+        part.say(format!(
+            "With the rule “check-accept” switched off, {} [[Mia]]'s delayed Accept despite the \
+             promise. By luck, that changes nothing, because [[gold]] was already chosen.",
+            with_verb(&late, "take")
+        ));
+    }
+    Some(())
+}
+
+fn tom_adopts(settings: &Settings, story: &mut Telling, tom: &Round, asked: u32) {
+    let witnesses = tom.witnesses();
+    let heard = tom.heard();
+    let reports = with_verb(&witnesses, "report");
+    let part = story.part("tom-reads", asked, "Tom reads the promises").focus(&["robot-Tom"]);
+    part.say(format!("{reports} [[gold]]."));
+    let unheard: SortedSet<NodeId> =
+        acceptors(settings.n).filter(|it| !heard.contains(it)).collect();
+    if witnesses.len() >= settings.q2.into() {
+        part.say("That is a whole quorum (Q2), so [[Tom]] can see that gold is chosen.");
+    } else if !unheard.is_empty() {
+        part.say(format!(
+            "[[Tom]] has not heard from {}, so gold may be chosen, and even painted.",
+            codes(&unheard)
+        ));
+    }
+    if settings.is_on(Line::Highest) {
+        part.say("He must adopt the color of the highest reported ballot.").detail(
+            "Tom sees only his own panel, and neither the acceptors nor Mia's half. If gold is \
+             chosen, purple would ruin the car. If it is not, gold does no harm.",
+        );
+    } else {
+        part.say("He adopts it. The rule “highest” is off, but only one ballot is reported.");
+    }
+    if settings.is_safe() {
+        let empty: SortedSet<NodeId> = heard.difference(&witnesses).copied().collect();
+        let others = if empty.is_empty() {
+            String::new()
+        } else {
+            format!(", and {} nothing", codes(&empty))
+        };
+        let text = label(format!("{reports} gold{others}. What does Tom propose?"));
+        let question = Question { text, options: &["Purple", "Nothing yet", "Gold"] };
+        part.answers(question, "Gold", "Mia may have painted already.");
+    }
+}
+
+fn could_he_miss(settings: &Settings, story: &mut Telling, asked: u32) {
+    let Settings { n, q1, q2, .. } = *settings;
+    let part = story.part("overlap", asked, "Could Tom have missed it?");
+    if !settings.quorums_overlap() {
+        part.say(format!(
+            "[[Tom]] found [[gold]] by luck. With Q1 = {q1} and Q2 = {q2}, the quorums can miss \
+             each other, because Q1 + Q2 ≤ N."
+        ));
+        return;
+    }
+    part.cues(&[OVERLAP_CUE]).focus(&["overlap"]);
+    if q2 == n {
+        part.say("Every acceptor had to accept [[gold]], so any promise comes from one that did.");
+    } else if q1 == n {
+        part.say(
+            "[[Tom]] needs a promise from every acceptor, so he skips none that chose [[gold]].",
+        );
+    } else {
+        part.say(format!(
+            "Any {q1} promises include one of the {q2} acceptors that chose [[gold]]."
+        ));
+    }
+    part.say("The quorums always overlap when Q1 + Q2 > N.");
+}
+
+fn tom_misses(settings: &Settings, story: &mut Telling, asked: u32) {
+    let Settings { n, q1, q2, .. } = *settings;
+    let part = story.part("tom-reads", asked, "Tom reads the promises").focus(&["robot-Tom"]);
+    part.cues(&[OVERLAP_CUE]).say(format!(
+        "[[Tom]]'s quorum misses every acceptor that chose [[gold]], so he keeps [[purple]]. With \
+         Q1 = {q1} and Q2 = {q2}, the two quorums fit side by side among {n} acceptors."
+    ));
+}
+
+fn tom_ignores(story: &mut Telling, tom: &Round, asked: u32) {
+    story.part("tom-reads", asked, "Tom reads the promises").focus(&["robot-Tom"]).say(format!(
+        "{} [[gold]]. But with the rule “adopt” switched off, [[Tom]] keeps [[purple]].",
+        with_verb(&tom.witnesses(), "report")
+    ));
+}
+
+fn second_half(settings: &Settings, story: &mut Telling, painted: u32, cause: Cause) {
+    let part = story.part("second-half", painted, "The second half").focus(&["car"]);
+    if cause == Cause::Adopts {
+        part.say("[[Tom]]'s ballot succeeds with [[Mia]]'s color, so the halves match.");
+    } else {
+        part.say("[[Tom]]'s ballot chooses [[purple]] as a second color, so the car is ruined.");
+    }
+    part.say(match cause {
+        Cause::Adopts if settings.is_safe() => "Every later ballot would propose [[gold]] too.",
+        Cause::Adopts => "",
+        Cause::Misses => "Paxos is safe only if Q1 + Q2 > N.",
+        Cause::Ignores => {
+            "Acceptors take any color from a higher ballot, so only Tom could stop it."
+        }
+    });
+}

@@ -1,0 +1,31 @@
+//! Declares the story: the order of the chapters, the settings above the scene, the colored words
+//! and the suggested experiments. `tests/branches.txt` shows every wording of the chapters.
+
+use super::chapter_1::PROBLEM;
+use super::chapter_2::PATTERN;
+use super::chapter_3::LIMIT;
+use super::outcomes::outcomes;
+use crate::Paxos;
+use crate::engine::ballot::Paint;
+use crate::engine::cast::{MIA, TOM};
+use crate::lesson::storyboard::Word;
+use crate::lesson::telling::Story;
+use crate::scene::paint::{crew_color, ink};
+
+pub(crate) static STORY: Story<Paxos> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .settings(&[
+        ("n", "Acceptors (N)"),
+        ("q1", "Promises (Q1)"),
+        ("q2", "Accepts (Q2)"),
+        ("backoff", "Backoff"),
+    ])
+    .words(WORDS)
+    .suggested(&["no-overlap", "proposer-crashes", "majority-holds"]);
+
+const WORDS: &[Word] = &[
+    Word::node("Mia", crew_color(MIA), "M"),
+    Word::node("Tom", crew_color(TOM), "T"),
+    Word::new("gold", ink(Paint::Gold)),
+    Word::new("purple", ink(Paint::Purple)),
+    Word::new("Purple", ink(Paint::Purple)),
+];

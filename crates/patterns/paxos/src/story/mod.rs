@@ -1,0 +1,14 @@
+//! The story. Each chapter is a function of its run: `facts/` finds what happened, and the
+//! chapter's file has the words for it.
+
+mod chapter_1;
+mod chapter_2;
+mod chapter_3;
+pub(crate) mod chapters;
+pub(crate) mod facts;
+mod further_runs;
+mod one_phase;
+mod outcomes;
+pub(crate) mod script;
+
+type Run<'r> = crate::lesson::telling::Run<'r, crate::Paxos>;

@@ -1,0 +1,41 @@
+//! The wording of notes and messages that depends on the run. It hides the ballots of the naive
+//! protocols, and adds what no node can see.
+
+use crate::Paxos;
+use crate::engine::ballot::{Vote, for_car};
+use crate::engine::message::{Message, Note};
+use crate::lesson::{Phrase, phrase};
+use crate::settings::Settings;
+use crate::sim::World;
+
+/// The narrator's wording for the flagged notes.
+pub const FACTS: &[Phrase] = &[
+    phrase("accepted", "An Accept arrives", ""),
+    phrase("adopted", "A robot changes its color", "The reported color may already be chosen."),
+    phrase("painted", "A robot paints", ""),
+    phrase("rejected", "A ballot comes too late", ""),
+    phrase("backs-off", "A robot backs off", ""),
+    phrase("gave-up", "A robot gives up", ""),
+    phrase("forgot", "A restart erases state", ""),
+];
+
+pub fn tell_note(settings: &Settings, world: &World<Paxos>, note: Note) -> String {
+    let car = |vote: Vote| world.history().car(vote.ballot.car);
+    let is_naive = !settings.is_paxos();
+    match note {
+        Note::Started(..) if is_naive => "It starts an attempt.".to_string(),
+        Note::Abandoned(_) if is_naive => "It abandons the attempt.".to_string(),
+        Note::Accepted(vote) if is_naive => format!("It holds {}.", vote.color),
+        Note::Accepted(vote) if car(vote).votes[&vote].len() == usize::from(settings.q2) => {
+            format!("{note} A quorum has done so, which means that {} is chosen.", vote.color)
+        }
+        Note::Painted(vote) if car(vote).is_ruined() => format!("{note} The car is ruined."),
+        _ => note.to_string(),
+    }
+}
+
+/// Returns the name of a naive protocol's message, such as "Accept gold".
+pub fn message_title(settings: &Settings, message: Message) -> Option<String> {
+    let vote = message.vote().filter(|_| !settings.is_paxos())?;
+    Some(format!("{} {}{}", message.describe().name, vote.color, for_car(vote.ballot.car)))
+}

@@ -1,0 +1,8 @@
+//! The captions, the cards, the pseudocode, About, and the failures for the shared narrator's
+//! ending.
+
+pub(crate) mod about;
+pub(crate) mod captions;
+pub(crate) mod cards;
+pub(crate) mod failures;
+pub(crate) mod pseudocode;

@@ -1,0 +1,129 @@
+//! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
+
+use lesson::link::Link;
+use lesson::run::Trace;
+use testing::stories::{Asked, CatalogEntry, Subject};
+use testing::{metric, times_of};
+
+/// Returns the query of a chapter or a further run, with these settings and added faults.
+macro_rules! changed {
+    ($note:literal, $toms_start:literal, $settings:literal, $faults:literal) => {
+        concat!(
+            $settings,
+            "&skip=all&do=100ms.propose.M.gold~",
+            $toms_start,
+            ".propose.T.purple",
+            $faults,
+            "&note=chapter.",
+            $note
+        )
+    };
+}
+
+const OTHER_RUNS: &[&str] = &[
+    // Settings from the drawer
+    changed!("1", "300ms", "protocol=first", ""),
+    changed!("1", "300ms", "protocol=paxos", ""),
+    changed!("1.4", "300ms", "protocol=paxos", "~0.crash.B~0.drop.M-C.1"),
+    "protocol=latest&note=chapter.2",
+    "protocol=first&note=chapter.2",
+    "off=adopt&note=chapter.2",
+    "off=highest&note=chapter.2",
+    "off=check-accept&note=chapter.2",
+    changed!("3", "130ms", "off=check-accept", ""),
+    changed!("3", "130ms", "off=adopt&backoff=on", ""),
+    // Faults that the chapters have words for
+    "do=0.drop.M-C.1&note=chapter.2",
+    "q1=1&do=200ms.deliver.M-C.2&note=chapter.2",
+    changed!("3", "130ms", "n=3", "~0.crash.A"),
+    // Faults that end a chapter
+    changed!("1", "300ms", "protocol=first", "~0.crash.A~0.drop.M-C.1"),
+    "do=120ms.crash.M&note=chapter.2",
+    "do=200ms.crash.T&note=chapter.2",
+    "do=200ms.pause.T&note=chapter.2",
+    "do=200ms.crash.B&note=chapter.2",
+    "do=200ms.crash.A~200ms.crash.B&note=chapter.2",
+    "off=save-accepted&do=200ms.crash.B~250ms.restart.B&note=chapter.2",
+    changed!("3", "130ms", "n=3", "~450ms.crash.T"),
+];
+
+const SUBJECT: Subject = Subject {
+    entry: || CatalogEntry::lazy::<paxos::Paxos>(paxos::guide::lesson),
+    folder: env!("CARGO_MANIFEST_DIR"),
+    other_runs: OTHER_RUNS,
+    is_true,
+    has_problem,
+};
+
+testing::story_tests!(SUBJECT);
+
+fn is_true(asked: &Asked, option: &str) -> bool {
+    let trace = asked.trace;
+    match asked.part {
+        "mia-asks" => toms_first(trace, "painted").contains(&option.to_lowercase()),
+        "accept" => {
+            let is_final = metric(trace, "purple_halves") == Some(0.0);
+            is_final && option.contains(&format!("by {} ", holders_when_chosen(trace)))
+        }
+        "tom-starts" | "late-accept" => toms_first(trace, "asked").contains(&option.to_lowercase()),
+        "between-phases" => {
+            let is_rejected = trace.letters.iter().any(|it| it.label.starts_with("Reject 2 "));
+            is_rejected == option.contains("rejected")
+        }
+        part => panic!("no oracle for the question of {part}"),
+    }
+}
+
+fn has_problem(trace: &Trace, further_run: &str) -> bool {
+    match further_run {
+        "keep-first" => {
+            ["gold_halves", "purple_halves"].map(|it| metric(trace, it)) == [Some(1.0); 2]
+        }
+        "with-backoff" => times_of(trace, "rejected").len() > 2,
+        _ => panic!("no oracle for {further_run}"),
+    }
+}
+
+/// Returns the sentence of Tom's first note with this fact.
+fn toms_first<'t>(trace: &'t Trace, fact: &str) -> &'t str {
+    let mut notes = trace.records.iter().flat_map(|record| &record.notes);
+    let note = notes.find(|note| note.fact == fact && Some(note.node) == trace.node("T"));
+    note.map_or("nothing yet", |note| &note.text)
+}
+
+/// Counts the acceptors that hold gold at the first event whose caption calls it chosen.
+fn holders_when_chosen(trace: &Trace) -> usize {
+    let is_chosen = |event: &u32| {
+        trace.record(*event).notes.iter().any(|note| note.text.contains("gold is chosen"))
+    };
+    let event = (0..=trace.last()).find(is_chosen).expect("a chosen color");
+    trace.stage().cards(event).iter().filter(|card| card.badge == "gold").count()
+}
+
+fn run(query: &str) -> Trace {
+    paxos::guide::lesson().run(&Link::parse(&format!("paxos?{query}")))
+}
+
+fn results(query: &str) -> Vec<String> {
+    let outcomes = paxos::guide::lesson().story().expect("a story").outcomes(&run(query));
+    outcomes.into_iter().map(|outcome| outcome.result).collect()
+}
+
+#[test]
+fn chapter_2_drops_the_parts_and_questions_that_its_quorums_make_false() {
+    let story = paxos::guide::lesson().story().expect("a story");
+    for (query, parts, questions) in [("", 10, 2), ("q2=3", 9, 2), ("q1=1", 9, 0)] {
+        let told = story.tell((1, None), &run(query)).parts;
+        assert_eq!(told.len(), parts, "{query}");
+        assert_eq!(told.iter().filter(|part| part.quiz.is_some()).count(), questions, "{query}");
+    }
+}
+
+#[test]
+fn a_fault_changes_the_outcomes_only_if_mia_or_tom_notices_it() {
+    assert_eq!(results("do=200ms.crash.A"), results(""));
+    for fault in ["do=200ms.crash.B", "do=200ms.crash.T", "do=200ms.pause.T", "do=320ms.pause.T"] {
+        assert_ne!(results(fault), results(""), "{fault}");
+        assert_eq!(results(fault).len(), 2, "{fault}");
+    }
+}

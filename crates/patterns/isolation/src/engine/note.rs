@@ -121,11 +121,11 @@ describe! {
             "{tx} has to wait for {holder}'s lock on {row}.";
         Note(tx, Step::Doomed) => fact("dooms").flag("doomed", Tone::Warn),
             "It finds a chain of two missed writes, so {tx} may not commit.";
-        Note(tx, Step::Ended(End::Committed)) => fact("commits").flag("commit", Tone::Good),
+        Note(tx, Step::Ended(End::Committed)) => fact("db-commit").flag("commit", Tone::Good),
             "It commits {tx}'s transaction.";
-        Note(tx, Step::Ended(End::RolledBack)) => fact("undoes").flag("rollback", Tone::Plain),
+        Note(tx, Step::Ended(End::RolledBack)) => fact("db-rollback").flag("rollback", Tone::Plain),
             "It undoes {tx}'s transaction.";
-        Note(tx, Step::Ended(End::Aborted(cause))) => fact("aborts").flag("abort", Tone::Bad),
+        Note(tx, Step::Ended(End::Aborted(cause))) => fact("db-abort").flag("abort", Tone::Bad),
             "{tx}'s transaction is aborted, because {cause}.";
     }
 }
@@ -140,7 +140,7 @@ pub const FACTS: &[Phrase] = &[
     phrase("writes", "A new version", "A write locks its row until its transaction ends."),
     phrase("waits", "A row is locked", ""),
     phrase("dooms", "A cycle could form", ""),
-    phrase("commits", "A commit", ""),
-    phrase("undoes", "A rollback", ""),
-    phrase("aborts", "An abort", ""),
+    phrase("db-commit", "A commit", ""),
+    phrase("db-rollback", "A rollback", ""),
+    phrase("db-abort", "An abort", ""),
 ];

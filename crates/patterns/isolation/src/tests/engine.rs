@@ -18,7 +18,7 @@ fn a_restart_keeps_commits_and_aborts_open_transactions() {
     let restart =
         run("100ms.add.A.kids.1~100ms.commit.A~200ms.add.B.adults.1~300ms.crash.D~400ms.restart.D\
          ~500ms.commit.B");
-    restart.times("aborts", &[400]).metrics(&[("kids", 2), ("adults", 4)]);
+    restart.times("db-abort", &[400]).metrics(&[("kids", 2), ("adults", 4)]);
     restart.with("retry=off").metrics(&[("kids", 2), ("adults", 3)]);
 }
 
@@ -26,7 +26,7 @@ fn a_restart_keeps_commits_and_aborts_open_transactions() {
 fn a_newer_transaction_aborts_the_open_one_and_its_waiters_go_first() {
     run("100ms.set.A.kids.7~150ms.set.B.kids.2~200ms.crash.A~300ms.restart.A~400ms.add.A.kids.1\
          ~500ms.commit.B~600ms.commit.A&level=read-committed")
-    .times("aborts", &[410])
+    .times("db-abort", &[410])
     .metrics(&[("kids", 3), ("waits", 2)]);
 }
 

@@ -44,7 +44,7 @@ fn the_lock_of_a_crashed_clerk_lasts_until_the_idle_timeout() {
 #[test]
 fn serializable_aborts_a_schedule_that_was_serializable() {
     let chain = experiment("needless-abort");
-    chain.times("aborts", &[510]);
+    chain.times("db-abort", &[510]);
     chain.with("retry=off").shows(&["No cycle yet"]);
     chain.with("level=snapshot").metrics(&[("aborts", 0)]).shows(&["Ana, Ben, Cy"]).breaks(&[]);
 }

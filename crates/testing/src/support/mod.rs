@@ -155,6 +155,9 @@ fn random_message(trace: &Trace, rng: &mut Pcg32) -> String {
     format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)
 }
 
+/// The labels of the arguments that accept only their suggested words.
+const KEYWORD_ARGS: [&str; 1] = ["Color"];
+
 /// Returns a command with random arguments that `spec` allows, addressed to a node of the right
 /// kind.
 pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
@@ -166,6 +169,9 @@ pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> Str
     for (at, arg) in (1..).zip(spec.args) {
         text.push('.');
         match arg.kind {
+            ArgKind::Word(words) if KEYWORD_ARGS.contains(&arg.label) => {
+                text.push_str(pick::<&str>(rng, words));
+            }
             // The last argument may contain anything, including dots.
             ArgKind::Word(_) if at == spec.args.len() && below(rng, 4) == 0 => {
                 text.push_str(pick::<&str>(

@@ -37,6 +37,8 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
         "P1 is down; before committed at B; parcels = 0; holds once; breaks handled",
         &["The lag is 0, but Ana 1 is lost", "my parcel?"],
     ),
+    ("keep-first", "counted at M; B is down; never painted", &["The vote is split."]),
+    ("with-backoff", "painted at M; before adopted at M; purple_halves = 2", &["one color"]),
     ("copy-or-split", "cache-hit at R; unanswered = 0", &["The cache answers the fans"]),
     ("safe-merge", "finds-concurrent at S2; S2 likes = 3; holds no_more", &["D counts once"]),
     (

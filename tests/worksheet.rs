@@ -235,7 +235,7 @@ fn unknown_patterns_and_exercises_are_reported() {
         Item::new("", Kind::of_link(Link::parse(link))).unknown_target(&catalog).is_none()
     };
     assert!(is_known("dynamo") && is_known("quorum?exercise=stale-read.assigned"));
-    assert!(!is_known("paxos?n=3") && !is_known("quorum?exercise=none") && !is_known("glossary"));
+    assert!(!is_known("pbft?n=3") && !is_known("quorum?exercise=none") && !is_known("glossary"));
 }
 
 #[test]

@@ -55,7 +55,7 @@ const WEEKS: [(&[&str], &str); 10] = [
     (&["quorum", "version-vector"], "Merkle trees"),
     (&["consistency"], "Sequential consistency, the proof of CAP"),
     (&["lease"], "Coordination services such as ZooKeeper"),
-    (&["state-machine-replication"], "Paxos, FLP, Byzantine faults"),
+    (&["state-machine-replication", "paxos"], "The proof of FLP, Byzantine faults"),
     (&["two-phase-commit"], "Isolation levels, MVCC"),
     (&["sharding", "federated-query"], "MapReduce, stream processing"),
 ];

@@ -25,6 +25,18 @@ fn check_endings(pattern: &str, cases: &[(&str, &str)]) {
 }
 
 #[test]
+fn paxos_tells_each_proposal_without_paint() {
+    check_endings(
+        "paxos",
+        &[
+            ("0.split.M~100ms.propose.M.gold", "Mia's proposal failed in every try"),
+            ("100ms.propose.T.gold~120ms.crash.T.1", "Tom's proposal ended when the robot crashed"),
+            ("0.propose.M.gold~1s.order.M.gold.2~1.01s.pause.M", "1 of Mia's proposals still had"),
+        ],
+    );
+}
+
+#[test]
 fn caching_tells_each_kind_of_failed_read_and_write() {
     let outage = "100ms.read.A~150ms.crash.A~200ms.restart.A~1s.read.B~10s.read.B\
                   &leases=on&off=lease-expiry";
@@ -76,6 +88,7 @@ fn all_is_well_only_if_every_request_was_served() {
     const EVENTS: u32 = 2_000;
     for (pattern, begun, served) in [
         ("caching", &["reads", "writes"][..], &["shown", "confirmed"][..]),
+        ("paxos", &["proposes"], &["painted"]),
         ("message-queue", &["ordered"], &["shipped"]),
     ] {
         let lesson = catalog().get(pattern).unwrap();

@@ -10,6 +10,7 @@ mod idempotency;
 mod leader_follower;
 mod lease;
 mod message_queue;
+mod paxos;
 mod quorum;
 mod settings;
 mod sharding;
@@ -31,6 +32,7 @@ fn scoreboard_check(pattern: &str) -> fn(&Board<'_>) {
         "leader-follower" => leader_follower::check,
         "lease" => lease::check,
         "message-queue" => message_queue::check,
+        "paxos" => paxos::check,
         "quorum" => quorum::check,
         "sharding" => sharding::check,
         "state-machine-replication" => state_machine_replication::check,

@@ -20,6 +20,7 @@ const QUESTIONS: &[(&str, u32)] = &[
     ("leader-follower", 6),
     ("caching", 7),
     ("message-queue", 12),
+    ("paxos", 21),
 ];
 
 /// Returns the height of the scene's smallest text, in CSS pixels.

@@ -31,7 +31,7 @@ fn the_search_forgives_spelling_and_names_topics_that_are_not_taught() {
         ("circuit breakers", "Circuit breakers: not taught"),
         ("circuit", "Circuit breakers: not taught"),
         ("load balancer", "Load balancing: not taught"),
-        ("paxso", "Paxos: not taught"),
+        ("paxso", "Paxos"),
     ] {
         search(&page, text);
         page.wait_text(SELECTED, first);

@@ -26,6 +26,10 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ),
     ("fill-with-leases", "rejected at C; before revoked; holds no_stale_set", &["Set rejected"]),
     ("crowd-with-leases", "queued at D; before waits; db_queries = 1; hits = 7", &["1 query"]),
+    ("one-level-up", "committed at B; D adults = 5; breaks no_lost_update", &["2 too many"]),
+    ("one-moment", "saw at A; D kids = 3; read_sum = 4", &["I counted 4 tickets."]),
+    ("strictest-level", "failed at B; before dooms; holds serializable", &["Cycle prevented"]),
+    ("locks-instead", "sold-out at B; wait_ms = 300; aborts = 0", &["the boat is full"]),
     ("idempotent", "repeat at D; parcels = 2; holds once", &["Ana 1"]),
     (
         "at-least-once",

@@ -56,7 +56,7 @@ const WEEKS: [(&[&str], &str); 10] = [
     (&["consistency"], "Sequential consistency, the proof of CAP"),
     (&["lease"], "Coordination services such as ZooKeeper"),
     (&["state-machine-replication", "paxos"], "The proof of FLP, Byzantine faults"),
-    (&["two-phase-commit"], "Isolation levels, MVCC"),
+    (&["isolation", "two-phase-commit"], "Two-phase locking with shared locks"),
     (&["sharding", "federated-query"], "MapReduce, stream processing"),
 ];
 

@@ -75,6 +75,21 @@ fn the_queue_tells_each_order_without_a_parcel() {
 }
 
 #[test]
+fn isolation_tells_each_unfinished_transaction_and_each_ticket_without_a_seat() {
+    check_endings(
+        "isolation",
+        &[
+            ("0.sell.A.kids.2", "Ana's transaction was never committed"),
+            ("0.sell.A.kids.2~1s.crash.A", "was lost in a crash"),
+            ("0.sell.A.kids.2~6s.commit.A&retry=off", "ended with an error"),
+            ("0.crash.D~1s.read.B.all", "Ben's transaction timed out"),
+            ("0.drop.D-A.2~1s.add.A.kids.1~2s.commit.A", "committed, but not confirmed"),
+            ("0.add.A.kids.4~1s.commit.A", "2 tickets had no seat"),
+        ],
+    );
+}
+
+#[test]
 fn a_run_that_is_cut_off_says_so() {
     let link = Link::parse("message-queue?skip=all&do=100ms.rush.S.8");
     let text = ending(&catalog().get(&link.pattern).unwrap().run_within(&link, 20));
@@ -89,6 +104,7 @@ fn all_is_well_only_if_every_request_was_served() {
     for (pattern, begun, served) in [
         ("caching", &["reads", "writes"][..], &["shown", "confirmed"][..]),
         ("paxos", &["proposes"], &["painted"]),
+        ("isolation", &["begins"], &["committed", "rolled-back"]),
         ("message-queue", &["ordered"], &["shipped"]),
     ] {
         let lesson = catalog().get(pattern).unwrap();
@@ -100,6 +116,7 @@ fn all_is_well_only_if_every_request_was_served() {
             let is_served = count(begun) == count(served);
             let mut told = trace.stage().failed_outcomes(&trace);
             told.retain(|(_, sentence)| !sentence.contains("never started"));
+            told.retain(|(_, sentence)| !sentence.contains("had no seat"));
             assert_eq!(told.is_empty(), is_served, "{link}");
 
             let mut requests = trace.records.iter().filter(|it| it.kind == RecordKind::Command);

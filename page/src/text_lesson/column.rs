@@ -8,6 +8,7 @@ use crate::story::paragraph::Paragraph;
 use crate::story::question::{prediction, verdict};
 use crate::widgets::icon::icon;
 use patternscope::guide::text_lessons::Part;
+use patternscope::link::Link;
 use patternscope::session::trade_offs::Phase;
 use yew::prelude::*;
 
@@ -71,6 +72,9 @@ pub(super) fn telling(reader: &Reader, part: &Part) -> Html {
             { question }
             if is_told {
                 { more_detail(part.title, part.detail) }
+                if let Some((text, link)) = part.further {
+                    <p><a href={href(&Link::parse(link))} data-test="further">{ text }</a></p>
+                }
             }
         </section>
     }

@@ -51,6 +51,8 @@ pub struct Part {
     /// The text that appears at the stop.
     pub text: &'static str,
     pub detail: &'static str,
+    /// The text and the link of a pattern that goes deeper.
+    pub further: Option<(&'static str, &'static str)>,
     /// The words for which the search and the glossary lead here.
     pub teaches: Vec<&'static str>,
     /// The details that its pictures add, separated by commas.
@@ -204,6 +206,7 @@ impl Part {
             prediction,
             text: field(section, "text"),
             detail: field(section, "detail"),
+            further: lines(section, "further").next().map(|it| (it.part(1), it.part(2))),
             teaches: field(section, "teaches").split(", ").filter(|it| !it.is_empty()).collect(),
             show: field(section, "show"),
             sides: lines(section, "side").filter_map(side).collect(),

@@ -12,8 +12,16 @@ fn consistency() -> &'static TextLesson {
 }
 
 #[test]
+fn the_last_part_of_consistency_leads_to_the_start_of_isolation() {
+    let (_, link) = consistency().parts.last().and_then(|part| part.further).expect("a link");
+    let entry = crate::guide::home::entries().into_iter().find(|it| it.pattern == "isolation");
+    assert_eq!(Link::parse(link), entry.expect("a card").start());
+}
+
+#[test]
 fn every_line_of_a_lesson_is_understood() {
-    let keys = ["setup", "predict", "option", "text", "detail", "teaches", "show", "side"];
+    let keys =
+        ["setup", "predict", "option", "text", "detail", "further", "teaches", "show", "side"];
     for lesson in all() {
         assert!(lesson.card("minutes").parse::<u32>().is_ok(), "{}", lesson.name);
         assert!((0..lesson.chapters.len()).all(|it| lesson.chapter(it).count() > 0));

@@ -7,6 +7,7 @@ mod cuts;
 mod failure_detector;
 mod federated_query;
 mod idempotency;
+mod isolation;
 mod leader_follower;
 mod lease;
 mod message_queue;
@@ -29,6 +30,7 @@ fn scoreboard_check(pattern: &str) -> fn(&Board<'_>) {
         "failure-detector" => failure_detector::check,
         "federated-query" => federated_query::check,
         "idempotency" => idempotency::check,
+        "isolation" => isolation::check,
         "leader-follower" => leader_follower::check,
         "lease" => lease::check,
         "message-queue" => message_queue::check,

@@ -18,6 +18,7 @@ const QUESTIONS: &[(&str, u32)] = &[
     ("two-phase-commit", 7),
     ("federated-query", 20),
     ("leader-follower", 6),
+    ("isolation", 11),
     ("caching", 7),
     ("message-queue", 12),
     ("paxos", 21),

@@ -23,6 +23,8 @@ macro_rules! with_patterns {
             idempotency,
             caching,
             message_queue,
+            paxos,
+            isolation,
         }
     };
 }

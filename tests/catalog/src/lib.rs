@@ -40,7 +40,7 @@ pub fn is_complete(pattern: &str) -> bool {
 /// Whether the pattern must give the shared tests a minimum of cases, such as golden files and
 /// faults that take effect. A new pattern may be too small for that.
 pub fn has_quotas(pattern: &str) -> bool {
-    is_complete(pattern) || ["caching", "message-queue"].contains(&pattern)
+    is_complete(pattern) || ["caching", "message-queue", "paxos", "isolation"].contains(&pattern)
 }
 
 /// Whether the pattern with this name is the tutorial's example, or a reader's renamed copy of it.

@@ -98,7 +98,9 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
 
 /// A written story tells the reader's fault in one part, which also says if the fault lasts.
 fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str])) -> Vec<String> {
-    let told = told_at(changed, event).to_lowercase();
+    // A fault before the chapter's opening is told once the opening has introduced the nodes.
+    let opening = changed.stops()[0].at;
+    let told = told_at(changed, event.max(opening)).to_lowercase();
     let mut expected = vec![words];
     for stretch in changed.trace.stretches.iter().filter(|it| it.from == event && it.to.is_none()) {
         expected.push(match stretch.kind {

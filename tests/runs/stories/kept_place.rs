@@ -16,6 +16,11 @@ const SHARES: (usize, usize) = (90, 80);
 fn steps(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let value = match (param.kind, values.get(param.name)) {
+        // The isolation levels are the only choice with an order.
+        (Kind::Choice(levels), Value::Choice(now)) if param.name == "level" => {
+            let pairs = levels.windows(2).filter(|pair| pair.iter().any(|it| it.0 == now));
+            return pairs.flatten().filter(|it| it.0 != now).map(|it| it.0.to_string()).collect();
+        }
         (Kind::Choice(_), _) => return Vec::new(),
         (_, Value::Number(number)) => number,
         (_, Value::Span(span)) => span.0 as i64,

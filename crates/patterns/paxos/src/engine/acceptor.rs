@@ -81,8 +81,11 @@ impl Slot {
             Variant::Latest => {}
         }
         io.line(Line::Accept);
-        self.accepted = Some(vote);
+        let previous = self.accepted.replace(vote);
         io.note(Note::Accepted(vote));
+        if let Some(old) = previous.filter(|old| old.color != vote.color) {
+            io.note(Note::Overwrote(old.color));
+        }
         Message::Accepted(vote)
     }
 

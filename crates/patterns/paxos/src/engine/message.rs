@@ -91,6 +91,8 @@ pub enum Note {
     CountedAccepted(Ballot, Reply, u16),
     Outdated,
     Repeated,
+    /// The promises report both colors, and this report prevails.
+    Compared(Vote),
     /// The ballot takes the color of this report, which differs from the robot's own.
     Adopted(Ballot, Vote),
     Asked(Vote),
@@ -103,6 +105,8 @@ pub enum Note {
     // At an acceptor
     Promised(Ballot),
     Accepted(Vote),
+    /// The new vote replaces one of this other color.
+    Overwrote(Paint),
     /// The number is that of the promised ballot.
     Rejected(Message, u32),
     ForgotPromises,
@@ -124,6 +128,8 @@ describe! {
             "It has {count} replies with that color.";
         Note::Outdated => fact("outdated"), "It is no longer waiting for this reply.";
         Note::Repeated => fact("repeated"), "It has already counted this acceptor.";
+        Note::Compared(report) => fact("compared").flag("compares", Tone::Plain),
+            "They report both colors, and {report} prevails.";
         Note::Adopted(_, report) => fact("adopted").flag("adopts", Tone::Good),
             "A promise reports {report}, so it adopts that color.";
         Note::Asked(vote) => fact("asked").sending(&["sends"]),
@@ -142,6 +148,8 @@ describe! {
         Note::Promised(ballot) => fact("promised"), "It promises ballot {}.", ballot.number;
         Note::Accepted(vote) => fact("accepted").flag(vote.color.name(), Tone::Plain),
             "It accepts {vote}.";
+        Note::Overwrote(color) => fact("overwrote").flag("overwrites", Tone::Warn),
+            "That overwrites {color}.";
         Note::Rejected(message, promised) => fact("rejected").flag("rejects", Tone::Warn),
             "It rejects the {}, because it has promised ballot {promised}.",
             message.describe().name;

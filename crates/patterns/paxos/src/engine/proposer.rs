@@ -209,6 +209,11 @@ impl Attempt {
     fn pick_color(&self, io: &mut Io<'_>) -> Paint {
         io.line(Line::OnQuorum);
         let report = if io.line(Line::Highest) { self.votes().max() } else { self.votes().min() };
+        if let Some(report) = report
+            && self.votes().any(|other| other.color != report.color)
+        {
+            io.note(Note::Compared(report));
+        }
         if io.line(Line::Adopt)
             && let Some(report) = report
             && report.color != self.own_color

@@ -36,6 +36,8 @@ fn a_majority_from_different_ballots_chooses_nothing() {
     let run = experiment("majority-holds");
     let votes = ["A", "B", "C"].map(|code| vote(&run, code, 450));
     assert_eq!(votes, ["gold in ballot 1", "purple in ballot 2", "gold in ballot 3"]);
+    assert!(testing::sentences_of(run.trace(), "accepted")[2].contains("not chosen"));
+    run.times("compared", &[640, 740]);
     run.metrics(&[("chosen_ms", 650), ("purple_halves", 2)]).breaks(&[]);
 }
 
@@ -49,7 +51,7 @@ fn a_forgotten_promise_reopens_a_closed_ballot() {
 #[test]
 fn late_gold_overwrites_chosen_purple_unless_accept_raises_the_promise() {
     let run = experiment("raise-promise");
-    run.metrics(&[("chosen_ms", 350)]).metrics(RUINED_CAR);
+    run.times("overwrote", &[360]).metrics(&[("chosen_ms", 350)]).metrics(RUINED_CAR);
     assert_eq!(
         [359, 360].map(|ms| vote(&run, "A", ms)),
         ["purple in ballot 2", "gold in ballot 1"]

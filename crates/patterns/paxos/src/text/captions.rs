@@ -3,7 +3,9 @@
 
 use crate::Paxos;
 use crate::engine::ballot::{Vote, for_car};
+use crate::engine::cast::acceptors;
 use crate::engine::message::{Message, Note};
+use crate::engine::protocol::slot;
 use crate::lesson::{Phrase, phrase};
 use crate::settings::Settings;
 use crate::sim::World;
@@ -11,6 +13,8 @@ use crate::sim::World;
 /// The narrator's wording for the flagged notes.
 pub const FACTS: &[Phrase] = &[
     phrase("accepted", "An Accept arrives", ""),
+    phrase("overwrote", "An acceptor changes its color", ""),
+    phrase("compared", "The reports disagree", "Ballots decide this, not the number of reports."),
     phrase("adopted", "A robot changes its color", "The reported color may already be chosen."),
     phrase("painted", "A robot paints", ""),
     phrase("rejected", "A ballot comes too late", ""),
@@ -29,9 +33,22 @@ pub fn tell_note(settings: &Settings, world: &World<Paxos>, note: Note) -> Strin
         Note::Accepted(vote) if car(vote).votes[&vote].len() == usize::from(settings.q2) => {
             format!("{note} A quorum has done so, which means that {} is chosen.", vote.color)
         }
+        Note::Accepted(vote) if only_seems_chosen(settings, world, vote) => {
+            format!(
+                "{note} A quorum holds that color, but from different ballots: it is not chosen."
+            )
+        }
         Note::Painted(vote) if car(vote).is_ruined() => format!("{note} The car is ruined."),
         _ => note.to_string(),
     }
+}
+
+/// Whether Q2 acceptors hold the color of `vote`, although no ballot has chosen it.
+fn only_seems_chosen(settings: &Settings, world: &World<Paxos>, vote: Vote) -> bool {
+    let car = vote.ballot.car;
+    let held = acceptors(settings.n).filter_map(|id| slot(world, id, car).accepted);
+    held.filter(|other| other.color == vote.color).count() >= settings.q2.into()
+        && world.history().car(car).choice(vote.color, settings.q2).is_none()
 }
 
 /// Returns the name of a naive protocol's message, such as "Accept gold".

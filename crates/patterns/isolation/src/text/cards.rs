@@ -24,14 +24,19 @@ fn clerk_rows(clerk: &Clerk) -> Vec<Row> {
         Phase::AwaitingReply => "awaiting a reply",
         Phase::Skipping => "failed",
     };
-    let seen = (clerk.seen != Counts::default()).then(|| clerk.seen.to_string());
-    vec![
+    let mut card = vec![
         Row::durable("transactions", clerk.latest.tx.number),
         Row::durable("attempt", clerk.latest.tx.attempt),
         Row::volatile("state", state),
-        Row::volatile("seen", recent(seen)),
         Row::volatile("commands", clerk.queue.len()),
-    ]
+    ];
+    // The form of the command `read` offers these rows.
+    let seen = |name: &str, value: Option<u8>| {
+        Row::volatile(&format!("seen {name}"), value.map_or("not read".into(), |it| it.to_string()))
+    };
+    card.push(seen("all", clerk.seen.unknown().is_empty().then(|| clerk.seen.total())));
+    card.extend(rows::Row::ALL.map(|row| seen(row.name(), clerk.seen.values[row.index()])));
+    card
 }
 
 fn database_rows(database: &Database) -> Vec<Row> {

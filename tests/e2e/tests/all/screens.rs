@@ -153,9 +153,11 @@ fn an_exercise_and_free_play_announce_only_the_outcomes_of_actions() {
     assert_eq!(announcements(&page), [""; 0], "Traffic is silent");
     page.click("[data-test=press-crash]");
     page.wait_until("the address", "location.hash.includes('crash')");
+    page.wait_text("[data-test=live-news]", "You crashed");
     let heard = announcements(&page);
     assert!(heard.len() == 1 && !heard[0].contains("leads"), "{heard:#?}");
     skip_to(4);
+    page.wait_text("[data-test=live-news]", "leads");
     let heard = announcements(&page);
     assert!(heard.len() == 1 && heard[0].contains("leads"), "{heard:#?}");
 }

@@ -99,7 +99,7 @@ pub fn snippet() -> Markup {
 /// Renders the last card of the home page.
 pub(super) fn home_card(standings: &Standings) -> Markup {
     html! {
-        section.answers.build {
+        section.answers data-width="1" {
             h2 { "Can you build one?" }
             a.entry href=(UrlContext::Lab.page(Page::CHALLENGES.name())) data-test="challenges" {
                 span.poster { (snippet()) }

@@ -6,6 +6,7 @@ mod cards;
 mod flipbook;
 mod live;
 mod footer_links;
+mod rows;
 
 pub use cards::{Entry, entries, hook};
 pub use live::{LIVE, LIVE_PATTERN, live_scene};
@@ -18,6 +19,7 @@ use crate::link::Link;
 use crate::run::Trace;
 use cards::Card;
 use maud::{Markup, PreEscaped, html};
+use rows::Section;
 
 #[doc(hidden)]
 pub use crate::compat::renamed::guide_home::*;
@@ -95,17 +97,10 @@ pub fn home_with_challenges(
     let cards = entries().into_iter().map(card).chain(lessons.iter().map(lesson_card));
     let cards: Vec<Card> = cards.collect();
     let (patterns, others) = cards.split_at(cards.len() - lessons.len());
-    let columns = patterns.chunk_by(|one, next| one.entry.question == next.entry.question);
-    let columns: Vec<&[Card]> = columns.collect();
-    // The challenges complete the first row that has one question. Later questions lie flat too.
-    let first_row = columns.iter().position(|column| column.len() > 2);
-    let (upper, lower) = columns.split_at(first_row.map_or(columns.len(), |index| index + 1));
-    let answers = |column: &[Card]| {
-        html! {
-            h2 { (column[0].entry.question) }
-            @for card in column { (card.markup(&picture(card.entry.pattern))) }
-        }
-    };
+    let questions = patterns.chunk_by(|one, next| one.entry.question == next.entry.question);
+    let path = questions.map(|cards| question_section(cards, &picture)).collect();
+    let mut fillers = vec![Section { width: 1, content: home_card(standings) }];
+    fillers.extend(others.iter().zip(lessons).map(|(card, lesson)| lesson_section(card, lesson)));
     html! {
         div.hero {
             h1 { (HEADLINE) }
@@ -113,20 +108,33 @@ pub fn home_with_challenges(
             div.live data-picture=(LIVE) data-test="live" { (PreEscaped(picture(LIVE))) }
         }
         div.catalog data-test="catalog" {
-            @for column in upper { section.answers.across[column.len() > 2] { (answers(column)) } }
-            (home_card(standings))
-            @for column in lower {
-                section.answers.across.half[column.len() <= 2] { (answers(column)) }
-            }
-            @for (card, lesson) in others.iter().zip(lessons) {
-                section.answers.across.half.alone {
-                    h2 { (card.entry.question) }
-                    (card.markup(&poster(lesson).into_string()))
-                }
-            }
+            @for section in rows::arranged(path, fillers) { (section) }
         }
         (footer_links::links(catalog))
     }
+}
+
+/// Renders the cards of the patterns that answer one question.
+fn question_section(cards: &[Card], picture: &impl Fn(&str) -> String) -> Section<Markup> {
+    let width = cards.len();
+    let content = html! {
+        section.answers data-width=(width) {
+            h2 { (cards[0].entry.question) }
+            @for card in cards { (card.markup(&picture(card.entry.pattern))) }
+        }
+    };
+    Section { width, content }
+}
+
+fn lesson_section(card: &Card, lesson: &TextLesson) -> Section<Markup> {
+    let width = 2;
+    let content = html! {
+        section.answers.alone data-width=(width) {
+            h2 { (card.entry.question) }
+            (card.markup(&poster(lesson).into_string()))
+        }
+    };
+    Section { width, content }
 }
 
 /// Renders the main button. It continues the first story that is in progress, or else starts the

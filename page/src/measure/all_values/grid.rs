@@ -81,9 +81,15 @@ impl Layout<'_> {
         [cell % self.size[0], cell / self.size[0]]
     }
 
+    /// Returns the label of an axis. Of one such as "Promises (Q1)", only the symbol fits.
+    fn symbol(&self, axis: usize) -> &'static str {
+        let label = self.labels[axis];
+        label.split(['(', ')']).nth(1).unwrap_or(label)
+    }
+
     fn name(&self, cell: usize, axis: usize) -> String {
         let value = &self.figures.sheet.cells[cell].settings[axis].1;
-        format!("{}\u{a0}=\u{a0}{value}", self.labels[axis])
+        format!("{}\u{a0}=\u{a0}{value}", self.symbol(axis))
     }
 
     fn heading(&self) -> Html {
@@ -250,7 +256,7 @@ impl Layout<'_> {
             <div class={if axis == 0 { "by-columns" } else { "by-rows" }}>
                 { for (0..self.size[axis]).map(value) }
                 if is_short {
-                    <b class="axis" style={label} aria-hidden="true">{ self.labels[axis] }</b>
+                    <b class="axis" style={label} aria-hidden="true">{ self.symbol(axis) }</b>
                 }
                 { for self.along[axis].iter().enumerate().map(line) }
             </div>

@@ -8,7 +8,7 @@ use crate::engine::proposer::TRIES_MAX;
 use crate::engine::protocol::attempt;
 use crate::lesson::{Arg, Moment, Shot, Tone};
 use crate::live::{
-    Act, Button, Click, Dice, Journal, Play, ScoreName, Setup, Style, Task, duration,
+    Act, Button, Click, Dice, EntryId, Journal, Play, ScoreName, Setup, Style, Task, duration,
 };
 use crate::sim::{Intervention, MessageFault, NodeId, Span, Status, Time, World};
 use crate::text::captions::message_title;
@@ -39,11 +39,13 @@ const RUIN: Task = Task {
            Tom propose.",
 };
 
+const WAITING: &str = "Waiting for a quorum";
+
 const WORDING: Wording<Paxos> = Wording {
     crash,
     recovery,
     message_fault,
-    waiting: |_| "Waiting for a quorum",
+    waiting: |_| WAITING,
     result,
     lost: |now, request| {
         let is_down = now.world.slot(request.at).status == Status::Down;
@@ -91,6 +93,8 @@ pub struct FreePlay {
     observer: Observer,
     /// The car of the learner's latest proposal. Only that car completes tasks.
     own_car: Option<Car>,
+    /// The car and the feed's entry of each robot's latest proposal, until it adopts a color.
+    entries: [Option<(Car, EntryId)>; 2],
     /// Traffic's second proposal for its latest car, with its delay, until it is scheduled.
     rival: Option<(Span, Act)>,
 }
@@ -161,10 +165,19 @@ impl FreePlay {
         match note {
             Note::Proposes(request, _) if journal.action().is_some() => {
                 self.own_car = Some(request.number);
+                self.entries[at.index()] = journal.action().map(|entry| (request.number, entry));
             }
             Note::Busy | Note::AlreadyPainted => journal.tell(journal.action(), &note.to_string()),
             Note::Adopted(ballot, report) if is_own(ballot.car) => {
                 journal.task(ADOPT, at == TOM && report.color == Paint::Gold);
+                if let Some((_, entry)) = self.entries[at.index()].take_if(|it| it.0 == ballot.car)
+                {
+                    journal.tell(
+                        entry,
+                        &format!("A promise reports {report}, so the robot adopts it."),
+                    );
+                    journal.pend(entry, WAITING);
+                }
             }
             Note::Rejected(request, _) => journal.task(REJECT, is_own(request.ballot().car)),
             Note::Painted(Vote { ballot, .. }) if is_own(ballot.car) => {

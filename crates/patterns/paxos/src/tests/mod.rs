@@ -108,6 +108,13 @@ fn the_tasks_of_free_play_can_be_completed_and_chaos_breaks_no_promise() {
 }
 
 #[test]
+fn the_feed_says_why_tom_paints_gold() {
+    let mut game = Game::open(lesson(), "");
+    let entry = game.press("mia").wait(3.0).press("tom").wait(3.0).feed().pop().unwrap();
+    assert!(entry.contains("reports gold in ballot 1") && entry.ends_with("80 ms."), "{entry}");
+}
+
+#[test]
 fn each_setting_changes_the_scoreboard() {
     const OUTAGE: &str = "press crash; press mia; wait 3; press tom; wait 10";
     free_play::check_settings(

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 /// Returns the event at which `link` opens its run.
 fn opening_event(trace: &Trace, link: &Link) -> u32 {
-    link.at.as_deref().and_then(|at| at.parse().ok()).unwrap_or(trace.opening)
+    link.at.as_deref().and_then(|at| at.split('.').next()?.parse().ok()).unwrap_or(trace.opening)
 }
 
 /// Returns the file name and contents of every guide text that contains links.

@@ -64,7 +64,7 @@ impl Play<Isolation> for FreePlay {
     fn buttons(Isolation(settings): &Isolation, shot: &Shot<'_, Isolation>) -> Vec<Button> {
         let sale = |id, label, seller, row| {
             let button = Button::new(id, label, Style::Request);
-            let button = button.does(sell(seller, row), format!("to 2 {row}"));
+            let button = button.does(sell(seller, row), format!("2 {row}"));
             unless_down(button, shot.status(seller), name(seller))
         };
         let commit = Button::new("commit", "Commit", Style::Request);
@@ -73,8 +73,8 @@ impl Play<Isolation> for FreePlay {
         let running = settings.clerk_ids().iter().find(|id| shot.world.is_up(**id));
         vec![
             sale("ana-sells", "Ana sells", ANA, Row::Adults),
-            sale("ben-adults", "Ben sells adults", BEN, Row::Adults),
-            sale("ben-kids", "Ben sells kids", BEN, Row::Kids),
+            sale("ben-adults", "Ben sells to adults", BEN, Row::Adults),
+            sale("ben-kids", "Ben sells to kids", BEN, Row::Kids),
             match oldest {
                 Some(id) => commit.does(command(id, "commit"), format!("for {}", name(id))),
                 None => commit.unavailable("nothing is open"),

@@ -81,8 +81,10 @@ impl Clerk {
 
     fn on_command(&mut self, command: Command, io: &mut Io<'_>) {
         io.line(Line::OnCommand);
-        if self.phase == Phase::AwaitingReply {
-            self.note(Step::Queued, io);
+        match self.phase {
+            Phase::Open => self.note(Step::Continues, io),
+            Phase::AwaitingReply => self.note(Step::Queued, io),
+            Phase::Closed | Phase::Skipping => {}
         }
         if command == Command::Reset && self.phase != Phase::Skipping {
             self.note(Step::NextBoat, io);

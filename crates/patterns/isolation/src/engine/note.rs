@@ -20,6 +20,7 @@ pub enum Step {
     NothingToEnd,
     NextBoat,
     Begins,
+    Continues,
     Saw(Counts),
     Sells(Party),
     /// The party does not fit beside this many tickets.
@@ -91,6 +92,7 @@ describe! {
         Note(tx, Step::NextBoat) => fact("next-boat"), "{tx} will restore the starting counts.";
         Note(tx, Step::Begins) => fact("begins").begins(tx.request()),
             "{tx} begins a transaction.";
+        Note(tx, Step::Continues) => fact("continues"), "{tx} is still in the same transaction.";
         Note(tx, Step::Saw(counts)) => fact("saw"), "{tx} sees {counts}.";
         Note(tx, Step::Sells(party)) => fact("sells"), "{tx} counts enough seats for {party}.";
         Note(tx, Step::SoldOut(party, total)) => fact("sold-out").flag("sold out", Tone::Warn),

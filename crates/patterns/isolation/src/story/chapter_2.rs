@@ -52,6 +52,10 @@ fn same_sales(run: &Run, story: &mut Telling, ana: &Attempt, ben: &Attempt) -> O
     if run.settings.0.level.has_snapshots() {
         part.say(
             "Each transaction now reads a snapshot: the rows as committed at its first statement.",
+        )
+        .detail(
+            "For that, the database keeps several versions of each row, which is called \
+             multi-version concurrency control (MVCC). A plain read then never waits.",
         );
     } else {
         part.say(format!("{}, a transaction gets no snapshot,", with_level(run)))
@@ -79,11 +83,7 @@ fn two_writers(run: &Run, story: &mut Telling, ana: &Attempt, ben: &Attempt) -> 
         .part("two-writers", ben.write_waits?, "Two writers, one row")
         .focus(&["database"])
         .say("[[Ana]]'s write adds a version and locks the row.")
-        .say(format!("{readers}, but [[Ben]]'s write waits."))
-        .detail(
-            "Keeping several versions of a row is called multi-version concurrency control \
-             (MVCC). A plain read then never waits for a writer.",
-        );
+        .say(format!("{readers}, but [[Ben]]'s write waits."));
     Some(())
 }
 

@@ -4,6 +4,10 @@
 use crate::engine::algorithm::{both, sharing_b};
 use pieces::{Experiment, Experiments, experiments};
 
+/// Three ballots each reach one acceptor, so the next one hears of both colors.
+pub const REPORTS_DIFFER: &str =
+    both!("~120ms.cut.M-B~0.drop.M-C.2~0.drop.T-A.1~0.drop.T-A.2", "~320ms.cut.T-C~0.drop.M-A.4");
+
 pub const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         1,
@@ -28,10 +32,7 @@ pub const EXPERIMENTS: Experiments = experiments![
         "A majority holds gold. Is it chosen?",
         "Watch A and C at 450\u{a0}ms. Both hold gold, but from different ballots, so nothing is \
          chosen. Tom then hears from A and B, where purple has the higher ballot, and purple wins.",
-        both!(
-            "~120ms.cut.M-B~0.drop.M-C.2~0.drop.T-A.1~0.drop.T-A.2",
-            "~320ms.cut.T-C~0.drop.M-A.4"
-        ),
+        REPORTS_DIFFER,
     ),
     Experiment::mistake(
         "forgotten-promise",

@@ -1,6 +1,7 @@
 //! Free play: its buttons, clicks and Traffic, and its feed, scoreboard and tasks.
 
 use crate::Paxos;
+use crate::checks::guarantees::has_overlap;
 use crate::engine::ballot::{Car, FIRST_CAR, LAST_CAR, Paint, Vote};
 use crate::engine::cast::{MIA, ROBOTS, TOM, acceptors, is_robot, person};
 use crate::engine::message::{Message, Note};
@@ -83,7 +84,8 @@ fn result(now: &Moment<'_, Paxos>, note: &Note, wait: Span) -> Verdict {
         return Verdict::bad(format!("The robot gives up after {TRIES_MAX} tries and {wait}."));
     };
     if now.world.history().car(ballot.car).is_ruined() {
-        return Verdict::bad(format!("The robot paints {color}, which ruins the car."));
+        let cause = has_overlap(now.protocol).err().unwrap_or("a rule is switched off".into());
+        return Verdict::bad(format!("The robot paints {color}, which ruins the car: {cause}."));
     }
     Verdict::good(format!("The robot paints {color} after {wait}."))
 }

@@ -118,6 +118,12 @@ fn n(change: &Change<'_>) -> Effects {
     let effects = Effects::of([agreement(change), outage, messages]);
     if spare_before != spare_now {
         effects
+    } else if count == 0 {
+        effects
+            .or_gain(
+                "Nothing yet: a quorum needs every acceptor, so one crash still stops the robots.",
+            )
+            .or_price("Nothing new: a single crash stops the robots, as it did before.")
     } else if change.is_raised("n") {
         effects.or_gain("Nothing: the quorum grows too, so no more acceptors may crash.")
     } else {

@@ -40,7 +40,7 @@ pub const GUARANTEES: Guarantees<Paxos> = guarantees![
     .checked(|id| guarantee(id, Always, check_progress).of_history().given(never)),
 ];
 
-fn has_overlap(Paxos(settings): &Paxos) -> Finding {
+pub fn has_overlap(Paxos(settings): &Paxos) -> Finding {
     match settings.protocol {
         Variant::Paxos => {
             require(settings.quorums_overlap(), "with Q1 + Q2 ≤ N, two quorums can miss each other")

@@ -173,7 +173,8 @@ impl Row<'_> {
             Shape::path(top, "M0 1v2").stroke(Color::Panel, 1.8),
         ];
         let item = Item::new("lock", bar).shape(Shape::rect(bar, 1.0).solid(Color::Ink)).backdrop();
-        Some(if self.frame.height >= TALL { item.shapes(padlock) } else { item })
+        let has_room = self.frame.height >= TALL || !self.view.layout.is_narrow();
+        Some(if has_room { item.shapes(padlock) } else { item })
     }
 
     fn cell(&self, index: usize) -> Item {

@@ -8,7 +8,7 @@ use crate::draw::{
     Capsule, CapsuleContent, Color, Form, Item, Progress, Scene, Shape, Sign, Track,
 };
 use crate::engine::cast::ROBOTS;
-use crate::engine::message::Message;
+use crate::engine::message::{Message, Note};
 use crate::engine::protocol::attempt;
 use crate::run::trace::Ending;
 use crate::sim::MessageName;
@@ -24,10 +24,15 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
             connection.draw(scene, view.shot, |message| content(view, *message));
         }
     }
+    let is_ignored =
+        matches!(view.shot.note_now(|_, note| Some(*note)), Some(Note::Outdated | Note::Repeated));
     scene.capsules.retain(|capsule| !is_old_loss(view, capsule));
     for capsule in scene.capsules.iter_mut().filter(|capsule| !capsule.is_hidden()) {
         if view.layout.is_narrow() {
             capsule.fraction = NARROW_POSITION;
+        }
+        if capsule.flight.progress == Progress::Arrived && is_ignored {
+            capsule.content = CapsuleContent::new("not counted", "extra").colored(Color::Soft);
         }
         if !matches!(capsule.flight.progress, Progress::Moving(_)) {
             continue;
@@ -65,6 +70,9 @@ fn content(view: &View<'_>, message: Message) -> CapsuleContent {
     content.cells.extend(color.map(|color| (color.to_string(), ink(color))));
     match message {
         Message::Promise(_, None) => content.cells.push(("none".into(), Color::Soft)),
+        Message::Promise(_, Some(report)) if !view.layout.is_narrow() => {
+            content.cells[0].0 = format!("{} {}", report.color, report.ballot.number);
+        }
         Message::Reject(..) => content.color = Some(Color::Bad),
         // A narrow capsule has no room to name its color.
         _ if view.layout.is_narrow() => content.color = color.map(ink),

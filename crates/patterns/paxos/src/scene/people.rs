@@ -5,7 +5,7 @@ use super::paint::crew_color;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point};
 use crate::engine::ballot::Paint;
-use crate::engine::cast::{MIA, person};
+use crate::engine::cast::{MIA, codes, person};
 use crate::engine::protocol::attempt;
 use crate::kit::words::capitalize;
 use crate::sim::{NodeId, Status};
@@ -41,6 +41,14 @@ fn speech(view: &View<'_>, robot: NodeId) -> Option<Speech> {
     if view.shot.status(robot) == Status::Down {
         return Some(("My robot\nhas crashed.".into(), Color::Bad));
     }
+    if view.history.proposed.is_empty() {
+        let words = if robot == MIA {
+            "Our halves\nmust match."
+        } else {
+            "But I can't see\npast the wall."
+        };
+        return Some((words.into(), Color::Ink));
+    }
     let round = view.round(robot)?;
     let is_retry = attempt(view.shot.world, robot, view.car).is_some_and(|it| it.tries > 1);
     let (words, color) = if round.was_last_try {
@@ -74,6 +82,13 @@ fn reason_for_color(round: &Round) -> String {
 
 fn after_painting(view: &View<'_>, round: &Round, color: Paint) -> Option<Speech> {
     if view.history.is_ruined() {
+        let is_later = round.ballot.number == view.highest_ballot();
+        if view.settings.is_paxos() && is_later && round.witnesses().is_empty() {
+            return Some((
+                format!("But {}\nreported no color!", codes(&round.heard())),
+                Color::Bad,
+            ));
+        }
         return Some((
             format!("I got a {}\nfor {color}!", view.settings.quorum_word()),
             Color::Bad,

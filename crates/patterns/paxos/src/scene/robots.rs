@@ -8,7 +8,6 @@ use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{code, person};
 use crate::engine::message::Reply;
-use crate::lesson::pluralize;
 use crate::sim::NodeId;
 use crate::story::facts::round::Round;
 use pieces::scene::casing;
@@ -17,6 +16,7 @@ const SWATCH_WIDTH: f64 = 52.0;
 
 pub(super) fn items(view: &View<'_>, robot: NodeId) -> Vec<Item> {
     let mut items = vec![machine(view, robot).node(robot)];
+    items.extend(view.layout.is_narrow().then(|| name_tag(view, robot)));
     if let Some(round) = view.round(robot) {
         items.extend(view.acceptors().filter_map(|acceptor| band(view, round, acceptor)));
         items.extend((!view.layout.is_narrow()).then(|| tally(view, round)));
@@ -45,6 +45,13 @@ fn machine(view: &View<'_>, robot: NodeId) -> Item {
     };
     let replies = view.acceptors().map(|id| reply_row(view, round, id));
     machine.children(plan(view, round, line)).children(replies)
+}
+
+/// Returns the name above a robot that is too narrow for a title bar.
+fn name_tag(view: &View<'_>, robot: NodeId) -> Item {
+    let center = view.layout.on_side_of(robot, Point::new(24.0, 41.0));
+    let name = Shape::label(center, "Robot", MIN_SIZE).fill(crew_color(robot));
+    Item::of_text(format!("name-{}", person(robot)), name)
 }
 
 /// Returns text at the left end of `line`.
@@ -142,16 +149,24 @@ fn tally(view: &View<'_>, round: &Round) -> Item {
     let robot = round.ballot.owner();
     let settings = view.settings;
     let accepts = round.accepts_of(Paint::Gold).max(round.accepts_of(Paint::Purple));
-    let (short, symbol) = if round.was_last_try {
-        ("gave up".to_string(), "")
-    } else if round.abandoned.is_some() {
-        ("backing off".to_string(), "")
-    } else if view.shows_promises(round) {
-        (format!("{} of {}", round.promises.len(), pluralize(settings.q1, "promise")), " (Q1)")
+    let (heard, symbol, needed) = if view.shows_promises(round) {
+        (round.promises.len(), "Q1", settings.q1)
     } else {
-        let symbol = if settings.is_paxos() { " (Q2)" } else { "" };
-        (format!("{accepts} of {}", pluralize(settings.q2, "accept")), symbol)
+        (accepts, "Q2", settings.q2)
     };
-    let label = paint::label(view.layout.tally(robot), &[&format!("{short}{symbol}"), &short]);
+    let long = format!("heard {heard}, needs {symbol} = {needed}");
+    let short = format!("heard {heard}, needs {needed}");
+    let wordings: &[&str] = if round.was_last_try {
+        &["gave up"]
+    } else if round.abandoned.is_some() {
+        &["backing off"]
+    } else if round.is_split() && round.painted.is_none() {
+        &["heard both colors"]
+    } else if settings.is_paxos() {
+        &[&long, &short]
+    } else {
+        &[&short]
+    };
+    let label = paint::label(view.layout.tally(robot), wordings);
     Item::of_text(format!("tally-{}", person(robot)), label.fill(crew_color(robot)))
 }

@@ -34,15 +34,17 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 
 fn one_car(settings: &Settings, story: &mut Telling) {
     let part = story.part("one-car", 0, "One car, two robots").focus(&["car"]);
-    part.say("[[Mia]] and [[Tom]] each paint half a car, with a wall between them.");
+    part.say(
+        "[[Mia]] and [[Tom]] each run a robot that paints half a car. The halves must match, \
+         despite the wall.",
+    );
     match settings.n {
         1 => part.say(
-            "With N = 1, they ask a single server to settle the color, although it might crash. It \
-             is called an acceptor.",
+            "With N = 1, a single server, called an acceptor, settles the color, but it might \
+             crash.",
         ),
         n => part.say(format!(
-            "One server could settle the color, but it might crash. So they ask {n}, called \
-             acceptors."
+            "One server might crash, so {n} servers, called acceptors, vote on the color."
         )),
     };
 }

@@ -3,6 +3,7 @@
 use super::facts::round::Round;
 use super::{Run, one_phase};
 use crate::Paxos;
+use crate::activities::experiments::REPORTS_DIFFER;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{acceptors, codes};
 use crate::lesson::pluralize;
@@ -44,7 +45,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     story.part("numbered-attempts", 0, "Numbered attempts").say(
         "In Paxos, the robots are proposers. Each attempt is a ballot, with its own number and two \
-         phases.",
+         phases. Each ballot will fill one column: odd numbers are [[Mia]]'s, and even ones \
+         [[Tom]]'s.",
     );
 
     let mia = Round::numbered(run.end, 1).filter(|mia| mia.witnesses().is_empty())?;
@@ -82,17 +84,13 @@ fn prepare(settings: &Settings, story: &mut Telling, mia: &Round) -> Option<()> 
         n if promised.0.len() == usize::from(n) => "Each acceptor",
         _ => "Each acceptor that gets it",
     };
-    story
-        .part("prepare", promised.last_event()?, "Phase 1: Prepare")
-        .focus(&["robot-Mia"])
-        .say(format!(
+    story.part("prepare", promised.last_event()?, "Phase 1: Prepare").focus(&["robot-Mia"]).say(
+        format!(
             "[[Mia]] sends Prepare for ballot 1. {who} promises to reject lower ballots, and \
-             reports any color it has accepted."
-        ))
-        .detail(
-            "The locked bar in a row is that acceptor's promise, and the ballots to its left are \
-             closed. Mia's ballots are odd and Tom's are even, so they never share a number.",
-        );
+             reports any color it has accepted. The locked bar shows that promise: it closes \
+             every column to its left."
+        ),
+    );
     Some(())
 }
 
@@ -105,7 +103,7 @@ fn accept(settings: &Settings, story: &mut Telling, asked: u32) {
     };
     story.part("accept", asked, "Phase 2: Accept").focus(&["robot-Mia"]).say(format!(
         "[[Mia]] has the {promises} she needs, a quorum (Q1). {no_report}, so she sends Accept \
-         with her own, [[gold]]."
+         with her own, [[gold]]. A pink band marks each reply that she has counted."
     ));
 }
 
@@ -122,7 +120,7 @@ fn accepts_arrive(settings: &Settings, story: &mut Telling, mia: &Round) -> Opti
     } else {
         part.say(format!(
             "A quorum of {q2} (Q2) accepts [[gold]] in the same ballot, so it is chosen{finality}. \
-             You can see that, but no node knows it yet."
+             The green rings show you that, but no node knows it yet."
         ));
     }
     if settings.is_safe() {
@@ -177,8 +175,8 @@ fn late_accept(
     let it = if late.len() == 1 { "it" } else { "each" };
     if is_checked {
         part.say(format!(
-            "{} [[Mia]]'s delayed Accept, because {it} has promised ballot 2. Otherwise, its \
-             report to [[Tom]] would become false.",
+            "{} [[Mia]]'s delayed Accept, because {it} has promised ballot 2. [[Tom]] will rely \
+             on its report of no color, so that report must stay true.",
             with_verb(&late, "reject")
         ));
     } else {
@@ -203,17 +201,20 @@ fn tom_adopts(settings: &Settings, story: &mut Telling, tom: &Round, asked: u32)
         part.say("That is a whole quorum (Q2), so [[Tom]] can see that gold is chosen.");
     } else if !unheard.is_empty() {
         part.say(format!(
-            "[[Tom]] has not heard from {}, so gold may be chosen, and even painted.",
+            "[[Tom]] has not heard from {}, so for all he knows, gold is already on the car.",
             codes(&unheard)
         ));
     }
     if settings.is_on(Line::Highest) {
-        part.say("He must adopt the color of the highest reported ballot.").detail(
+        part.say("He must adopt the reported color.");
+        part.detail(
             "Tom sees only his own panel, and neither the acceptors nor Mia's half. If gold is \
-             chosen, purple would ruin the car. If it is not, gold does no harm.",
+             chosen, purple would ruin the car. If it is not, gold does no harm. If reports \
+             differ, the highest ballot wins, because it has adopted any color chosen before it.",
         );
+        part.button("See what happens if reports differ", REPORTS_DIFFER);
     } else {
-        part.say("He adopts it. The rule “highest” is off, but only one ballot is reported.");
+        part.say("He adopts it. With one reported ballot, “highest” makes no difference.");
     }
     if settings.is_safe() {
         let empty: SortedSet<NodeId> = heard.difference(&witnesses).copied().collect();
@@ -284,4 +285,5 @@ fn second_half(settings: &Settings, story: &mut Telling, painted: u32, cause: Ca
             "Acceptors take any color from a higher ballot, so only Tom could stop it."
         }
     });
+    part.say("An acceptor keeps only its latest vote, so older ones fade.");
 }

@@ -7,7 +7,7 @@ use super::script::split_vote;
 use super::{Run, chapter_3, one_phase};
 use crate::Paxos;
 use crate::engine::algorithm::both;
-use crate::engine::ballot::{FIRST_CAR, Paint};
+use crate::engine::ballot::{FIRST_CAR, Paint, Vote};
 use crate::engine::cast::{MIA, TOM, acceptors, codes};
 use crate::lesson::telling::{Further, Telling};
 use crate::settings::Variant;
@@ -61,7 +61,11 @@ fn keep_first(run: &Run, story: &mut Telling) -> Option<()> {
 fn vote_splits(run: &Run, story: &mut Telling) -> Option<()> {
     let Paxos(settings) = run.settings;
     // Mia sees both colors only in her second try.
-    let event = Round::numbered(run.end, 3).filter(Round::is_split)?.last_counted?;
+    let retry = Round::numbered(run.end, 3).filter(Round::is_split)?;
+    let event = retry.last_counted?;
+    let is_purple = |vote: Vote| vote.color == Paint::Purple;
+    let purple = retry.accepts.iter().filter(|reply| reply.vote.is_some_and(is_purple));
+    let missed = codes(&purple.map(|reply| reply.from).collect());
     let down: SortedSet<NodeId> = run.at(event, |shot| {
         acceptors(settings.n).filter(|id| shot.status(*id) == Status::Down).collect()
     });
@@ -71,7 +75,8 @@ fn vote_splits(run: &Run, story: &mut Telling) -> Option<()> {
         _ => format!(" while {} are down", codes(&down)),
     };
     story.part(KEEP_FIRST, event, KEEP_FIRST_TITLE).focus(&["choice"]).say(format!(
-        "Now acceptors never change color. The vote splits{outage}, so no retry can reach a {}.",
+        "Now acceptors never change color. But {missed} missed [[Mia]]'s first Accept, and took \
+         [[Tom]]'s [[purple]]. The vote is split{outage}, so no retry can reach a {}.",
         settings.quorum_word()
     ));
     Some(())

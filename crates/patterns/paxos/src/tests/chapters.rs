@@ -23,11 +23,11 @@ fn one_phase_ruins_the_car_or_blocks_the_vote() {
 
 #[test]
 fn gold_is_chosen_before_any_node_knows() {
-    part("prepare").stops_at("promised", 3, 110).shows(&["Promise 1", "0 of 2 promises (Q1)"]);
+    part("prepare").stops_at("promised", 3, 110).shows(&["Promise 1", "heard 0, needs Q1 = 2"]);
     part("accept").stops_at("asked", 1, 140).shows(&["no color yet", "nothing is chosen"]);
     part("accepts-arrive").stops_at("accepted", 2, 150).shows(&[
         "gold is chosen, but no node knows",
-        "0 of 2 accepts (Q2)",
+        "heard 0, needs Q2 = 2",
         "delayed",
     ]);
     part("replies-return").stops_at("painted", 1, 180).shows(&["gold is chosen"]);
@@ -36,7 +36,10 @@ fn gold_is_chosen_before_any_node_knows() {
 #[test]
 fn tom_finds_gold_where_the_quorums_overlap() {
     part("tom-starts").stops_at("promised", 5, 310).shows(&["promised 1", "promised 2"]);
-    part("late-accept").stops_at("rejected", 1, 320).shows(&["Reject 1"]).hides(&["Accept 2"]);
+    part("late-accept")
+        .stops_at("rejected", 1, 320)
+        .shows(&["Reject 1", "gold 1"])
+        .hides(&["Accept 2"]);
     part("tom-reads").stops_at("adopted", 1, 340).shows(&["gold in ballot 1", "no color yet"]);
     part("overlap").stops_at("adopted", 1, 340).shows(&["2 + 2 > 3: B is in both"]);
     part("second-half").stops_at("painted", 2, 380).shows(&["one color"]).breaks(&[]);

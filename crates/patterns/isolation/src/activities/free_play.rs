@@ -80,7 +80,9 @@ impl Play<Isolation> for FreePlay {
                 None => commit.unavailable("nothing is open"),
             },
             match (oldest, running) {
-                (Some(_), _) => next.unavailable("commit first"),
+                // The boat cannot leave during a sale, which frees its button.
+                (Some(id), _) => Button::new("rollback", "Roll back", Style::Request)
+                    .does(command(id, "rollback"), format!("for {}", name(id))),
                 (None, Some(id)) => next.does(command(*id, "reset"), "3 adults, 1 kid"),
                 (None, None) => next.unavailable("no clerk is running"),
             },

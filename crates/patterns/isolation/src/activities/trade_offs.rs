@@ -86,6 +86,10 @@ fn write_skew() -> Effect {
 
 fn level(change: &Change<'_>) -> Effects {
     let effects = Effects::of([
+        named("dirty-read", undone_sale().metric("turned_away"))
+            .better("No dirty reads: a sale that is rolled back **costs no customers**.")
+            .worse("Dirty reads: a sale that is rolled back **can turn customers away**.")
+            .answering(&["last-seats"]),
         write_skew(),
         named("lost-update", two_sales("adults", "adults").metric("overbooked"))
             .better("No lost updates: two sales in one row **no longer overbook** the boat.")
@@ -94,15 +98,11 @@ fn level(change: &Change<'_>) -> Effects {
         named("phantom", two_sales("dogs", "cats").metric("overbooked"))
             .better("Two sales in new rows **no longer overbook** the boat.")
             .worse("Two sales in new rows, which no lock covers, **can overbook** the boat."),
-        named("dirty-read", undone_sale().metric("turned_away"))
-            .better("No dirty reads: a sale that is rolled back **costs no customers**.")
-            .worse("Dirty reads: a sale that is rolled back **can turn customers away**.")
-            .answering(&["last-seats"]),
         named("repeatable", repeated_count().metric("read_sum"))
             .better("A repeated read finds **the same rows**.")
             .worse("A repeated read can find **new rows**."),
         (two_additions().metric("aborts"))
-            .better("The second writer of a row waits, and then **goes on**.")
+            .better("The second writer of a row **goes on** without an abort.")
             .worse("The second writer of a row **is aborted** when the first commits.")
             .answering(&["two-writers"]),
         named("needless", harmless_chain().metric("aborts"))
@@ -146,7 +146,7 @@ fn retry(change: &Change<'_>) -> Effects {
         more_is_better(commits)
             .better("An aborted transaction runs again, and **can still commit**.")
             .worse("An aborted transaction **ends with an error**, and its work is not done."),
-        messages.either("A test run with a deadlock takes **{now}**, not {before}."),
+        messages.either("A test run with one abort takes **{now}**, not {before}."),
     ]);
     unless_rule_is_off(change, effects)
 }

@@ -67,7 +67,9 @@ fn boat(desk: &Desk, area: Rect, status: Status) -> Item {
     let pitch = area.width / 7.0;
     let scale = pitch / PITCH;
     let hull = "M-8 35h232q-4 11-20 11H12q-16 0-20-11z";
-    let mut boat = Item::new("boat", area);
+    // A boat that has not been read must not look like an empty one.
+    let opacity = if desk.tickets.is_empty() { 0.3 } else { 1.0 };
+    let mut boat = Item { opacity, ..Item::new("boat", area) };
     for index in 0..SEATS {
         let left = pitch * (f64::from(index) + 0.5) + scale;
         let seat = area.part(left, 0.0, 34.0 * scale, 35.0 * scale);

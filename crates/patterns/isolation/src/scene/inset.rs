@@ -9,6 +9,7 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, Track};
 use crate::engine::message::TxId;
+use crate::engine::protocol::{ANA, name};
 
 /// The height of the two lines that explain an arrow.
 const SENTENCE_HEIGHT: f64 = 38.0;
@@ -57,37 +58,46 @@ fn ends(arrow: &Dependency) -> [TxId; 2] {
 fn sentences(order: &Order, body: Rect) -> Vec<Item> {
     let top = Rect { height: SENTENCE_HEIGHT, ..body };
     let bottom = Rect { y: body.bottom() - SENTENCE_HEIGHT, ..top };
+    if order.arrows.is_empty() {
+        let hint = ["An arrow will show who", "has to go first, and why."];
+        return vec![two_lines(hint.map(String::from), top, Color::Soft)];
+    }
     let starts_left = order.arrows.first().is_some_and(|it| ends(it)[0] == order.members[0]);
     let frames = if starts_left { [top, bottom] } else { [bottom, top] };
-    order
-        .arrows
-        .iter()
-        .zip(frames)
-        .map(|(arrow, frame)| sentence(order.title, arrow, frame))
-        .collect()
+    order.arrows.iter().zip(frames).map(|(arrow, frame)| sentence(order, arrow, frame)).collect()
 }
 
 /// Returns the answer that `arrow` gives to the inset's title.
-fn sentence(title: &str, arrow: &Dependency, frame: Rect) -> Item {
+fn sentence(order: &Order, arrow: &Dependency, frame: Rect) -> Item {
     let Dependency { first, then, row, reason } = *arrow;
-    let because = |verb| {
-        let wordings = ["because", "as"].map(|word| format!("{first}, {word} {then} {verb}"));
-        let opening = text::first_fitting(&wordings, MIN_SIZE, frame.width);
-        [opening.to_string(), format!("{first}'s write to {row}")]
-    };
-    let lines = match reason {
-        Reason::Replaced => because("replaced"),
-        Reason::Saw => because("saw"),
-        Reason::Missed => {
-            let who = if title == WHO_FIRST { ", who" } else { "" };
-            [format!("{first}{who} missed"), format!("{then}'s write to {row}")]
+    // Among three, one arrow does not decide who is first.
+    let names_first = order.title == WHO_FIRST && order.members.len() == 2;
+    let claim = |who: &str, verb| {
+        if !names_first {
+            return format!("{who} {verb}");
         }
+        let wordings = ["is first", "first"].map(|words| format!("{first} {words}: {who} {verb}"));
+        text::first_fitting(&wordings, MIN_SIZE, frame.width).to_string()
+    };
+    let write_of = |writer| format!("{writer}'s write to {row}");
+    let pronoun = if first.clerk == ANA { "she" } else { "he" };
+    let lines = match reason {
+        Reason::Replaced => [claim(name(then.clerk), "replaced"), write_of(first)],
+        Reason::Saw => [claim(name(then.clerk), "saw"), write_of(first)],
+        Reason::Missed if names_first => [claim(pronoun, "missed"), write_of(then)],
+        Reason::Missed => [format!("{first} missed"), write_of(then)],
         Reason::Locked => [format!("{then} needs {first}'s"), format!("lock on {row}")],
     };
+    two_lines(lines, frame, Color::Ink)
+}
+
+fn two_lines(lines: [String; 2], frame: Rect, color: Color) -> Item {
     let line = |(words, y)| {
-        Shape::text(frame.at(frame.width / 2.0, y), words, MIN_SIZE).anchor(Anchor::Middle)
+        Shape::text(frame.at(frame.width / 2.0, y), words, MIN_SIZE)
+            .anchor(Anchor::Middle)
+            .fill(color)
     };
-    Item::new(arrow.to_string(), frame).shapes(lines.into_iter().zip([14.0, 32.0]).map(line))
+    Item::new(lines.join(" "), frame).shapes(lines.into_iter().zip([14.0, 32.0]).map(line))
 }
 
 /// The faces of an order on an ellipse.

@@ -11,10 +11,11 @@ mod order;
 mod table;
 
 use crate::Isolation;
-use crate::checks::history::History;
+use crate::checks::history::{Disorder, History};
 use crate::draw::things::{self, Tail};
 use crate::draw::{CapsuleContent, Color, Flight, Item, POSTER, Point, Progress, Room, Scene};
 use crate::engine::message::{Message, Reply};
+use crate::engine::note::Step;
 use crate::engine::protocol::{ANA, BEN, DATABASE, database};
 use crate::lesson::{Shot, pluralize};
 use crate::settings::Settings;
@@ -56,6 +57,7 @@ pub fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scen
             scene.send(flight, view.layout.track(index), capsule(&shot.payloads[id as usize]));
         }
     }
+    show_abort_before_retry(shot, &mut scene);
     scene.add(table::item(&view));
     scene.add(inset::item(&order, &view.layout));
     scene.verdict = Some(view.verdict());
@@ -74,11 +76,28 @@ pub fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Item> {
     items
 }
 
+/// A retry leaves in the step in which Aborted arrives, and would take its place on the track.
+fn show_abort_before_retry(shot: &Shot<'_, Isolation>, scene: &mut Scene) {
+    let retry = shot.note_now(|_, note| (note.1 == Step::Retries).then_some(()));
+    if retry.is_none() || shot.has_cue(crate::live::CUE) {
+        return;
+    }
+    let record = shot.trace.record(shot.event);
+    scene.capsules.retain(|capsule| !record.sent.contains(&capsule.flight.id));
+    for capsule in scene.capsules.iter_mut().filter(|it| Some(it.flight.id) == record.message) {
+        capsule.opacity = 1.0;
+    }
+}
+
 fn capsule(message: &Message) -> CapsuleContent {
     let kind = message.describe();
     match message {
         Message::Reply(_, Reply::Rows(counts)) => kind.capsule(counts),
         Message::Reply(_, Reply::Aborted) => kind.capsule(message).colored(Color::Warn),
+        Message::Reply(_, Reply::Saved(row, value)) => {
+            CapsuleContent::new(format!("Wrote {row} = {value}"), format!("Wrote {value}"))
+        }
+        Message::Reply(_, Reply::RolledBack) => CapsuleContent::new("Rolled back", "Undone"),
         _ => kind.capsule(message),
     }
 }
@@ -107,7 +126,12 @@ impl<'s> View<'s> {
         let aborts = pluralize(tally.aborts, "abort");
         let is_wrong = boat.overbooked() > 0 || anomalies.disorder.is_some();
         let color = if is_wrong { Color::Bad } else { Color::Soft };
-        (format!("{commits}, {aborts}, {} overbooked", boat.overbooked()), color)
+        let harm = match (boat.overbooked(), &anomalies.disorder) {
+            (0, Some(Disorder::UndoneRead(_))) => "but a dirty read".to_string(),
+            (0, Some(Disorder::Cycle(_))) => "but no order fits".to_string(),
+            (count, _) => format!("{count} overbooked"),
+        };
+        (format!("{commits}, {aborts}, {harm}"), color)
     }
 
     /// Describes the scene for screen readers.

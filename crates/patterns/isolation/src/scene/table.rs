@@ -1,5 +1,5 @@
 //! Draws the database: each row's last versions, who has read them, and who holds its lock. A
-//! phone shows only the newest version that is not undone.
+//! phone shows no readers, and two versions, or one if there are over two rows.
 
 use super::{View, color_of, figures};
 use crate::checks::versions::{Fate, VERSIONS_SHOWN};
@@ -20,15 +20,17 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let top = TITLE_HEIGHT + 2.0;
     let body = frame.part(4.0, top, frame.width - 8.0, frame.height - top - 2.0);
     let exists = |row: Row| view.history.versions.of(row).iter().any(|it| it.0.value.is_some());
+    let has_pets = exists(Row::Dogs) || exists(Row::Cats);
+    let columns = if has_pets { 4 } else { 2 };
     for row in Row::ALL.into_iter().filter(|row| exists(*row)) {
         item.children.push(if view.layout.is_narrow() {
-            column(view, row, Grid::new(body, 4, 1, 0.0).cell(row.index()))
+            column(view, row, Grid::new(body, columns, 1, 0.0).cell(row.index()))
         } else {
             line(view, row, Grid::new(body, 1, 4, 0.0).cell(row.index()))
         });
     }
     // The legend fills the room of the last two rows until one of them is inserted.
-    if !view.layout.is_narrow() && !exists(Row::Dogs) && !exists(Row::Cats) {
+    if !view.layout.is_narrow() && !has_pets {
         item.children.push(legend(body.part(10.0, body.height - 78.0, 180.0, 72.0)));
     }
     item
@@ -58,13 +60,22 @@ fn line(view: &View<'_>, row: Row, frame: Rect) -> Item {
 }
 
 fn column(view: &View<'_>, row: Row, frame: Rect) -> Item {
-    let newest = view.history.versions.of(row).iter().rfind(|(_, fate)| *fate != Fate::Undone);
-    let cell = frame.part(3.0, 29.0, frame.width - 6.0, 30.0);
+    let is_wide = frame.width > 100.0;
+    let count = if is_wide { 2 } else { 1 };
+    let mut versions = view.history.versions.of(row).to_vec();
+    if versions.len() > count {
+        versions.retain(|(_, fate)| *fate != Fate::Undone);
+    }
+    let cells = Grid::new(frame.part(3.0, 29.0, frame.width - 6.0, 30.0), count, 1, 3.0);
+    let divider = [frame.at(0.0, 0.0), frame.at(0.0, frame.height)];
+    let name = Shape::text(frame.at(37.0, 20.0), row.name(), MIN_SIZE).fill(Color::Soft);
     let holder = database(view.shot.world).locks.holder(row);
     Item::new(row.name(), frame)
-        .shapes(figures::head(frame.at(20.0, 15.0), 0.72, row, Mood::Plain))
-        .children(newest.map(|&(version, fate)| tile(cell, version, fate)))
-        .children(holder.map(|_| things::padlock("lock", frame.at(43.0, 15.0), 0.75)))
+        .shapes(figures::head(frame.at(18.0, 15.0), 0.72, row, Mood::Plain))
+        .shapes(is_wide.then_some(name))
+        .shapes((row != Row::Adults).then(|| Shape::line(&divider).stroke(Color::Edge, 1.0)))
+        .children(cells.latest(&versions).map(|(cell, &(version, fate))| tile(cell, version, fate)))
+        .children(holder.map(|_| things::padlock("lock", frame.at(frame.width - 10.0, 15.0), 0.75)))
 }
 
 fn tile(frame: Rect, version: Version, fate: Fate) -> Item {
@@ -119,7 +130,7 @@ fn legend(frame: Rect) -> Item {
     let dashes = Shape::rect(Rect::around(uncommitted, 22.0, 16.0), 4.0).dash(Dash::Dashed);
     Item::new("legend", frame)
         .shapes(figures::eye(read, Color::Soft))
-        .shape(words(read, "read this version"))
+        .shape(words(read, "who has read it"))
         .shapes([dashes.stroke(Color::Soft, 1.5), words(uncommitted, "not committed")])
         .shape(words(locked, "locked"))
         .child(things::padlock("lock", locked, 0.8))

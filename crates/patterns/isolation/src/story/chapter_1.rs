@@ -53,8 +53,8 @@ fn dirty_read(story: &mut Telling, ana: &Attempt, ben: &Attempt) -> Option<()> {
         .say("Read uncommitted shows Ana's unfinished sale, so he turns 2 customers away.")
         .answers(DIRTY_COUNT, "6 tickets", "He reads the newest versions.");
     card_declined(story, ana, ben.sold_out?)?.say(
-        "[[Ana]] rolls back, so 2 seats stay empty. [[Ben]] counted tickets that were never \
-         committed, which is a dirty read.",
+        "Her customers cannot pay, so [[Ana]] rolls back, and 2 seats stay empty. [[Ben]] counted \
+         tickets that were never committed, which is a dirty read.",
     );
     story.offer(ONE_LEVEL_UP);
     Some(())
@@ -102,5 +102,5 @@ fn card_declined<'s>(
 ) -> Option<&'s mut ToldPart> {
     let undone = ana.ended_as(End::RolledBack)?;
     let at = ana.told.unwrap_or(undone).max(bens_result);
-    Some(story.part("card-declined", at, "The card is declined").focus(&["view-B"]))
+    Some(story.part("card-declined", at, "The payment fails").focus(&["view-B"]))
 }

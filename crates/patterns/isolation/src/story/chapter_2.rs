@@ -18,7 +18,7 @@ const BENS_WRITE: Question = Question {
 };
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
-    story.part("four-customers", 0, "Four customers, two seats").focus(&["view-A", "view-B"]).say(
+    story.part("two-clerks", 0, "Two clerks, two free seats").focus(&["view-A", "view-B"]).say(
         "[[Ana]] and [[Ben]] each expect 2 adults who want the last 2 seats. Each bubble will \
          show the boat as that clerk's transaction reads it.",
     );

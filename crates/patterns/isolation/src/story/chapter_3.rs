@@ -56,6 +56,9 @@ fn different_rows(run: &Run, story: &mut Telling) -> Option<()> {
         part.say(
             "This time [[Ana]] sells to kids and [[Ben]] to adults, so neither waits for a lock.",
         );
+        part.say(
+            "Each arrow between their faces says who would have to go first if they took turns.",
+        );
     }
     Some(())
 }

@@ -34,6 +34,11 @@ pub(super) const AFTER_PATTERN: &[Further<Isolation>] = &[Further::new(
     one_moment,
 )];
 
+/// The run of [`ONE_MOMENT`] at read committed, at Ana's second read.
+const READ_SKEW: &str = "level=read-committed&skip=all\
+    &do=100ms.read.A.adults~200ms.add.B.adults.-2~300ms.add.B.kids.2~400ms.commit.B\
+    ~500ms.read.A.kids~600ms.commit.A&note=chapter.2.6&at=15";
+
 pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
     Further::new(
         STRICTEST_LEVEL,
@@ -111,6 +116,9 @@ fn one_moment(run: &Run, story: &mut Telling) -> Option<()> {
     };
     let is_skewed = ana.saw_free_seats().is_none();
     let title = if is_skewed { "Two reads, two moments" } else { "One moment for all reads" };
-    story.part(ONE_MOMENT, at, title).focus(&["view-A"]).say(text);
+    let part = story.part(ONE_MOMENT, at, title).focus(&["view-A"]).say(text);
+    if !is_skewed {
+        part.button("See read skew", READ_SKEW);
+    }
     Some(())
 }

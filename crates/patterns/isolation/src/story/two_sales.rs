@@ -6,6 +6,7 @@ use super::facts::{Race, RaceResult, Reaction};
 use crate::lesson::telling::{Telling, ToldPart};
 use crate::live::duration;
 use crate::settings::Level;
+use crate::sim::Span;
 
 pub(super) const NEXT_STEP: &str = "Ben's next step";
 pub(super) const ROW_HAS_CHANGED: &str =
@@ -35,17 +36,24 @@ pub(super) fn result(run: &Run, part: &mut ToldPart, race: &Race) {
             "Serializable allows only results that taking turns could give. The database tracks \
              reads, finds both missed writes, and aborts [[Ben]]'s transaction.",
         ),
-        RaceResult::Waited(wait) => part.focus(&["view-B"]).say(format!(
-            "At {}, SELECT FOR UPDATE (“Lock reads”) locks the rows it reads. [[Ben]] waits {}, \
-             then finds the boat full.",
-            run.settings.0.level.name(),
-            duration(wait)
-        )),
+        RaceResult::Waited(wait) => waited(run, part, wait),
         RaceResult::LuckyDirtyRead => part
             .focus(&["view-B"])
             .say(format!("{}, [[Ben]] counts Ana's unfinished sale", with_level(run)))
             .say("and turns 2 customers away. That is right only by luck: this time she commits."),
     };
+}
+
+fn waited<'p>(run: &Run, part: &'p mut ToldPart, wait: Span) -> &'p mut ToldPart {
+    let level = run.settings.0.level;
+    part.focus(&["view-B"])
+        .say("SELECT FOR UPDATE (“Lock reads”) locks the rows it reads.")
+        .say(format!("[[Ben]] waits {}, then finds the boat full.", duration(wait)));
+    if level.has_snapshots() {
+        return part;
+    }
+    part.say(format!("At {}, he may see Ana's new sale.", level.name()))
+        .say("With a snapshot, he would be aborted.")
 }
 
 fn lost_update<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
@@ -55,7 +63,8 @@ fn lost_update<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
         part.say(why_overwritten(run)).say("Both");
     }
     part.focus(&["database"])
-        .say("clerks read 3 adults, sell 2 and write 5. This lost update overbooks the boat.")
+        .say("clerks read 3 adults, sell 2 and write 5.")
+        .say("The database counts 6 tickets, but 8 are sold. This is a lost update.")
 }
 
 pub(super) fn why_overwritten(run: &Run) -> String {
@@ -68,19 +77,19 @@ pub(super) fn why_overwritten(run: &Run) -> String {
 }
 
 fn write_skew<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
-    part.focus(&["order"]).say(
-        "Both commit, which makes 8 tickets. Each missed the other's sale, so neither can have \
-         come second. This cycle is write skew.",
-    );
+    part.focus(&["order"]).say("Both counted 4 tickets but wrote different rows, so");
     match run.settings.0.level {
-        Level::Snapshot => part.say("Snapshot isolation allows it, as they wrote different rows."),
-        Level::Serializable => part.say("With the rule “pivot” switched off, nothing stops it."),
-        _ => part.say(format!("{}, nothing looks for it.", with_level(run))),
+        Level::Snapshot => part.say("snapshots let"),
+        Level::Serializable => part.say("without the rule “pivot”,"),
+        level => part.say(format!("{} lets", level.name())),
     };
+    part.say(
+        "both commit: 8 tickets. Taking turns, one clerk would have seen the other's sale, but \
+         neither did. This cycle is write skew.",
+    );
     part.detail(
-        "Each clerk counted 4 tickets, and the other's sale then made that count wrong. The \
-         database noticed nothing, because no row had two writers. Had they taken turns, the \
-         second clerk would have counted 6.",
+        "A clerk who missed a sale has to come before it. That is true of both, so the arrows form \
+         a cycle, and no order fits. The database noticed nothing, because no row had two writers.",
     )
 }
 

@@ -33,7 +33,7 @@ fn read_committed_loses_an_update() {
 fn a_snapshot_aborts_the_second_writer_and_gives_all_reads_one_moment() {
     part("same-sales").stops_at("saw", 2, 220).shows(&["I counted 4 tickets."]);
     part("two-writers").stops_at("waits", 1, 410).shows(&["Ben waits", "Set adults = 5"]);
-    part("ana-commits").stops_at("failed", 1, 520).shows(&["aborted"]);
+    part("ana-commits").stops_at("failed", 1, 520).shows(&["aborted", "Aborted"]);
     let end = part("next-step");
     end.stops_at("sold-out", 1, 540).shows(&["attempt 2", "Ana, then Ben"]).breaks(&[]);
     end.with("level=read-uncommitted").metrics(&[("overbooked", 2)]);
@@ -49,7 +49,12 @@ fn write_skew_overbooks_unless_reads_are_tracked_or_locked() {
     part("different-rows").stops_at("saved", 2, 420).metrics(&[("waits", 0)]);
     part("both-finish")
         .stops_at("committed", 2, 620)
-        .shows(&["Ana, who missed", "Ben, who missed", "No order fits", "2 too many"])
+        .shows(&[
+            "Ana is first: she missed",
+            "Ben is first: he missed",
+            "No order fits",
+            "2 too many",
+        ])
         .breaks(&["serializable"]);
     part("strictest-level").stops_at("failed", 1, 620).shows(&["Cycle prevented"]).breaks(&[]);
     let locks = part("locks-instead");

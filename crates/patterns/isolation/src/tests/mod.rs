@@ -63,6 +63,15 @@ fn every_control_of_free_play_works_and_chaos_breaks_no_promise() {
 }
 
 #[test]
+fn the_buttons_can_repeat_the_dirty_read_of_chapter_1() {
+    let mut game = Game::open(lesson(), "level=read-uncommitted");
+    for button in ["ana-sells", "ben-adults", "rollback", "commit"] {
+        game.press(button).wait(1.0);
+    }
+    assert!(testing::assert_violated(&game.trace, "serializable").contains("never committed"));
+}
+
+#[test]
 fn the_feed_tells_that_a_retried_commit_lost_its_sale() {
     let mut game = Game::open(lesson(), "level=serializable");
     for button in ["ana-sells", "ben-kids", "commit", "commit"] {

@@ -39,7 +39,7 @@ impl Explanation {
 /// Returns a link that plays `run` from its start to its event `at=`, with the reason `id`.
 pub fn explained_run(id: &str, run: &str) -> String {
     let mut link = Link::parse(run);
-    let event = link.at.take().and_then(|at| at.parse().ok()).unwrap_or(0);
+    let event = link.at.take().and_then(|at| at.split('.').next()?.parse().ok()).unwrap_or(0);
     link.notes.push(Reason { id, event }.typed());
     link.to_string()
 }

@@ -21,7 +21,7 @@ const QUESTIONS: &[(&str, u32)] = &[
     ("isolation", 11),
     ("caching", 7),
     ("message-queue", 12),
-    ("paxos", 21),
+    ("paxos", 18),
 ];
 
 /// Returns the height of the scene's smallest text, in CSS pixels.

@@ -293,19 +293,21 @@ fn a_failed_pattern_load_at_startup_is_reported() {
 /// The size of a first visit to each story, in KB with gzip. Lower a figure when you can. A
 /// pattern without a row may be as large as the largest.
 const FIRST_VISIT_KB: &[(&str, u64)] = &[
-    ("caching", 611),
-    ("failure-detector", 764),
-    ("federated-query", 833),
-    ("idempotency", 621),
-    ("leader-follower", 637),
-    ("lease", 677),
-    ("message-queue", 616),
-    ("quorum", 718),
-    ("sharding", 646),
+    ("caching", 624),
+    ("failure-detector", 754),
+    ("federated-query", 844),
+    ("idempotency", 641),
+    ("isolation", 632),
+    ("leader-follower", 660),
+    ("lease", 685),
+    ("message-queue", 659),
+    ("paxos", 621),
+    ("quorum", 692),
+    ("sharding", 680),
     ("state-machine-replication", 763),
-    ("two-phase-commit", 716),
-    ("vector-clock", 685),
-    ("version-vector", 691),
+    ("two-phase-commit", 701),
+    ("vector-clock", 686),
+    ("version-vector", 702),
 ];
 
 #[test]

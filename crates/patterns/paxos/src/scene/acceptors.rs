@@ -49,7 +49,7 @@ fn heading(view: &View<'_>, columns: &[Column]) -> Item {
     let title = Item::of_text("title", title);
     let mut item = Item::new("ballots", frame.union(title.bounds)).child(title);
     for (index, Column { ballot, .. }) in columns.iter().enumerate() {
-        let number = ballot.number.to_string();
+        let number = format!("#{}", ballot.number);
         let with_owner = format!("{number} {}", person(ballot.owner()));
         let label = paint::label(view.layout.cell(frame, index), &[&with_owner, &number]);
         item = item.child(Item::of_text(number, label.fill(crew_color(ballot.owner()))));
@@ -95,12 +95,16 @@ impl Row<'_> {
         let width = self.view.layout.label_width;
         if let Some(Vote { ballot, color }) = self.hidden_vote() {
             let frame = self.frame.part(20.0, middle - 9.5, width - 27.0, 19.0);
-            let numbered = format!("{color} {}", ballot.number);
+            let numbered = format!("{color} #{}", ballot.number);
             items.push(paint::swatch("earlier", frame, color, &[&numbered, color.name()]));
         }
         if has_promise_line {
             let promised = self.slot.promised;
-            let wordings = [format!("promised {promised}"), format!("≥ {promised}")];
+            let wordings = [
+                format!("promised #{promised}"),
+                format!("promised {promised}"),
+                format!("≥ {promised}"),
+            ];
             let words = first_fitting(&wordings, MIN_SIZE, width - 9.0);
             let line = Shape::text(self.frame.at(7.0, middle + 23.0), words, MIN_SIZE);
             items.push(Item::of_text("promised", line.fill(Color::Soft)));

@@ -59,7 +59,7 @@ fn content(view: &View<'_>, message: Message) -> CapsuleContent {
     let name = message.describe().name;
     let color = message.vote().map(|vote| vote.color);
     let label =
-        if view.settings.is_paxos() { format!("{name} {}", ballot.number) } else { name.into() };
+        if view.settings.is_paxos() { format!("{name} #{}", ballot.number) } else { name.into() };
     let short = match (message, color) {
         (Message::Accepted(_), _) if view.layout.is_narrow() => "OK".to_string(),
         _ if view.layout.is_narrow() => name.to_string(),
@@ -70,9 +70,6 @@ fn content(view: &View<'_>, message: Message) -> CapsuleContent {
     content.cells.extend(color.map(|color| (color.to_string(), ink(color))));
     match message {
         Message::Promise(_, None) => content.cells.push(("none".into(), Color::Soft)),
-        Message::Promise(_, Some(report)) if !view.layout.is_narrow() => {
-            content.cells[0].0 = format!("{} {}", report.color, report.ballot.number);
-        }
         Message::Reject(..) => content.color = Some(Color::Bad),
         // A narrow capsule has no room to name its color.
         _ if view.layout.is_narrow() => content.color = color.map(ink),

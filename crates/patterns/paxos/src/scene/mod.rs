@@ -5,6 +5,7 @@ mod acceptors;
 mod booth;
 mod headline;
 mod layout;
+mod legend;
 mod messages;
 pub(crate) mod paint;
 mod people;
@@ -50,6 +51,7 @@ pub fn draw(settings: &Settings, shot: &Shot<'_, Paxos>, room: Room) -> Scene {
     }
     scene.items.extend(acceptors::items(&view));
     scene.items.extend(headline::items(&view));
+    legend::draw(&view, &mut scene);
     scene.verdict = Some(headline::status_line(settings));
     scene.summary = summary::text(&view);
     messages::draw(&view, &mut scene);

@@ -99,6 +99,9 @@ fn reply_row(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
     let frame = line.part(18.0, 0.0, line.width - 18.0, line.height);
     let outline = Shape::rect(frame, 6.0);
     let content = match reply(view, round, acceptor) {
+        None if round.painted.is_some() => {
+            Item::of_text("spare", paint::label(frame, &["not needed"]).fill(Color::Soft))
+        }
         None => Item::new("unknown", frame)
             .shape(outline.hollow().stroke(Color::Edge, 1.3).dash(Dash::Dashed))
             .shape(Shape::label(frame.center(), "?", 18.0).fill(Color::Soft)),
@@ -123,6 +126,7 @@ fn reply_mark(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
     let frame = reply_frame(view, round, acceptor);
     let center = frame.center();
     let (kind, shape) = match reply(view, round, acceptor) {
+        None if round.painted.is_some() => ("spare", paint::label(frame, &["−"]).fill(Color::Soft)),
         None => ("unknown", paint::label(frame, &["?"]).fill(Color::Soft)),
         Some(Reply { vote: None, .. }) => ("empty", Sign::Check.shape(center, Color::Answer, 0.8)),
         Some(Reply { vote: Some(vote), .. }) => ("color", paint::droplet(center, vote.color)),

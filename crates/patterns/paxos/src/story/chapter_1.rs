@@ -35,8 +35,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 fn one_car(settings: &Settings, story: &mut Telling) {
     let part = story.part("one-car", 0, "One car, two robots").focus(&["car"]);
     part.say(
-        "[[Mia]] and [[Tom]] each run a robot that paints half a car. The halves must match, \
-         despite the wall.",
+        "[[Mia]] and [[Tom]] each run a robot that paints half a car. A wall separates them, but \
+         the halves must match.",
     );
     match settings.n {
         1 => part.say(

@@ -206,11 +206,11 @@ fn tom_adopts(settings: &Settings, story: &mut Telling, tom: &Round, asked: u32)
         ));
     }
     if settings.is_on(Line::Highest) {
-        part.say("He must adopt the reported color.");
+        part.say("He must adopt it. If reports differ, the highest ballot wins.");
         part.detail(
             "Tom sees only his own panel, and neither the acceptors nor Mia's half. If gold is \
-             chosen, purple would ruin the car. If it is not, gold does no harm. If reports \
-             differ, the highest ballot wins, because it has adopted any color chosen before it.",
+             chosen, purple would ruin the car. If it is not, gold does no harm. The highest \
+             ballot wins because it has adopted any color chosen before it.",
         );
         part.button("See what happens if reports differ", REPORTS_DIFFER);
     } else {

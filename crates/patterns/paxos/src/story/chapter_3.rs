@@ -85,9 +85,12 @@ pub(super) fn mia_gives_up(run: &Run, story: &mut Telling, id: &'static str) -> 
     }
     let part = story.part(id, tom.ended, "After six tries").focus(&["car"]);
     if id == WITH_BACKOFF {
-        part.say("With “Backoff” off, the duel is back.");
+        part.say("With “Backoff” off, no robot waits.");
     }
-    part.say("[[Tom]] finishes only because [[Mia]] gives up, so her half stays bare.");
+    part.say(
+        "The duel repeats until [[Mia]] gives up after 6 tries. Only then can [[Tom]] finish, and \
+         her half stays bare.",
+    );
     if run.settings.0.is_safe() {
         part.say("Paxos guarantees agreement, but not progress.");
     } else {

@@ -75,7 +75,7 @@ fn vote_splits(run: &Run, story: &mut Telling) -> Option<()> {
         _ => format!(" while {} are down", codes(&down)),
     };
     story.part(KEEP_FIRST, event, KEEP_FIRST_TITLE).focus(&["choice"]).say(format!(
-        "Now acceptors never change color. But {missed} missed [[Mia]]'s first Accept, and took \
+        "Now acceptors never change color. But {missed} missed [[Mia]]'s first message, and took \
          [[Tom]]'s [[purple]]. The vote is split{outage}, so no retry can reach a {}.",
         settings.quorum_word()
     ));

@@ -63,6 +63,6 @@ fn one_acceptor_can_finish_a_ballot_but_not_start_one() {
     let run = experiment("one-acceptor");
     run.metrics(&[("chosen_ms", 150)]).times("painted", &[180]).breaks(&["progress"]);
     // Tom's retries have scrolled ballot 1 out, so the vote stands beside the name.
-    run.shows(&["12 Tom", "gold 1"]);
+    run.shows(&["#12 Tom", "gold #1"]);
     run.with("q1=2&q2=2").metrics(BARE_CAR);
 }

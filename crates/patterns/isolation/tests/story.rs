@@ -80,7 +80,7 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
         "one-level-up" => *property_status(trace, "no_dirty_read") != PropertyStatus::Held,
         // This is no remedy. It shows a second use of the snapshot that has caused an abort.
         "one-moment" => metric(trace, "aborts") > Some(0.0),
-        "strictest-level" | "locks-instead" => metric(trace, "overbooked") > Some(0.0),
+        "strictest-level" | "locks-instead" | "new-rows" => metric(trace, "overbooked") > Some(0.0),
         _ => panic!("no oracle for {further_run}"),
     }
 }

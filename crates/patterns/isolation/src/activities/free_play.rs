@@ -31,12 +31,14 @@ const MAKE_WAIT: Task = Task {
 const OVERBOOK: Task = Task {
     id: "overbook",
     title: "Overbook the boat",
-    hint: "On a new boat, let Ana sell, and let Ben sell to kids. Only then commit both.",
+    hint: "Use snapshot with “Lock reads” off. On a new boat, let Ana sell, and let Ben sell to \
+           kids. Only then commit both.",
 };
 const LOSE_UPDATE: Task = Task {
     id: "lost-update",
     title: "Lose an update",
-    hint: "Set “Level” to read committed. Let both clerks sell to adults, and then commit both.",
+    hint: "Use read committed with “Lock reads” off. On a new boat, let both clerks sell to \
+           adults, and then commit both.",
 };
 
 #[derive(Clone, Default)]

@@ -79,8 +79,8 @@ fn more_is_better(effect: Effect) -> Effect {
 
 fn write_skew() -> Effect {
     named("write-skew", two_sales("kids", "adults").metric("overbooked"))
-        .better("No write skew: two sales in different rows **no longer overbook** the boat.")
-        .worse("Write skew: two sales in different rows **can overbook** the boat.")
+        .better("Two sales in different rows **no longer overbook** the boat.")
+        .worse("Two sales in different rows **can overbook** the boat.")
         .answering(&["different-rows"])
 }
 

@@ -1,5 +1,5 @@
 //! Draws the inset: a face for each transaction, and an arrow from each to those that have to come
-//! after it, or that it waits for. Up to two arrows get a sentence, except on a phone.
+//! after it, or that wait for it. Up to two arrows get a sentence, except on a phone.
 
 use super::figures;
 use super::layout::Layout;
@@ -46,14 +46,6 @@ pub(super) fn item(order: &Order, layout: &Layout) -> Item {
     inset.children(Ring::new(order, body).items())
 }
 
-/// Returns the transactions at the tail and at the head of an arrow.
-fn ends(arrow: &Dependency) -> [TxId; 2] {
-    match arrow.reason {
-        Reason::Locked => [arrow.then, arrow.first],
-        _ => [arrow.first, arrow.then],
-    }
-}
-
 /// An arrow from the left bends upward, so its sentence stands at the top.
 fn sentences(order: &Order, body: Rect) -> Vec<Item> {
     let top = Rect { height: SENTENCE_HEIGHT, ..body };
@@ -62,12 +54,12 @@ fn sentences(order: &Order, body: Rect) -> Vec<Item> {
         let hint = ["An arrow will show who", "has to go first, and why."];
         return vec![two_lines(hint.map(String::from), top, Color::Soft)];
     }
-    let starts_left = order.arrows.first().is_some_and(|it| ends(it)[0] == order.members[0]);
+    let starts_left = order.arrows.first().is_some_and(|it| it.first == order.members[0]);
     let frames = if starts_left { [top, bottom] } else { [bottom, top] };
     order.arrows.iter().zip(frames).map(|(arrow, frame)| sentence(order, arrow, frame)).collect()
 }
 
-/// Returns the answer that `arrow` gives to the inset's title.
+/// Returns the reason for `arrow`, worded to follow the inset's title.
 fn sentence(order: &Order, arrow: &Dependency, frame: Rect) -> Item {
     let Dependency { first, then, row, reason } = *arrow;
     // Among three, one arrow does not decide who is first.
@@ -76,7 +68,8 @@ fn sentence(order: &Order, arrow: &Dependency, frame: Rect) -> Item {
         if !names_first {
             return format!("{who} {verb}");
         }
-        let wordings = ["is first", "first"].map(|words| format!("{first} {words}: {who} {verb}"));
+        let wordings =
+            ["goes first", "first"].map(|words| format!("{first} {words}: {who} {verb}"));
         text::first_fitting(&wordings, MIN_SIZE, frame.width).to_string()
     };
     let write_of = |writer| format!("{writer}'s write to {row}");
@@ -171,7 +164,7 @@ impl Ring<'_> {
     }
 
     fn arrow(&self, arrow: &Dependency) -> Item {
-        let [from, to] = ends(arrow);
+        let Dependency { first: from, then: to, .. } = *arrow;
         let curve = self.curve(self.place(from), self.place(to));
         let along = curve.direction(1.0);
         let corner = |ahead: f64, aside: f64| {

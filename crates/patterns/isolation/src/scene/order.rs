@@ -12,7 +12,7 @@ use crate::engine::protocol::{database, name};
 use crate::sim::sorted::sort_by_key;
 use std::fmt::{self, Display};
 
-pub const WHO_FIRST: &str = "Who came first?";
+pub const WHO_FIRST: &str = "If they took turns";
 
 pub struct Order {
     pub title: &'static str,

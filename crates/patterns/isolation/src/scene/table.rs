@@ -31,7 +31,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
     }
     // The legend fills the room of the last two rows until one of them is inserted.
     if !view.layout.is_narrow() && !has_pets {
-        item.children.push(legend(body.part(10.0, body.height - 78.0, 180.0, 72.0)));
+        item.children.push(legend(body.part(10.0, body.height - 96.0, 220.0, 92.0)));
     }
     item
 }
@@ -124,11 +124,13 @@ fn readers(view: &View<'_>, row: Row, version: Version, cell: Rect) -> Vec<Item>
 }
 
 fn legend(frame: Rect) -> Item {
-    let [read, uncommitted, locked] = [12.0, 36.0, 60.0].map(|y| frame.at(16.0, y));
+    let [order, read, uncommitted, locked] = [12.0, 34.0, 56.0, 78.0].map(|y| frame.at(16.0, y));
     let words =
         |icon: Point, words| Shape::text(icon.offset(22.0, 5.0), words, MIN_SIZE).fill(Color::Soft);
     let dashes = Shape::rect(Rect::around(uncommitted, 22.0, 16.0), 4.0).dash(Dash::Dashed);
     Item::new("legend", frame)
+        .shape(Shape::path(order, "M-9 0H9M4-5l5 5-5 5").stroke(Color::Soft, 1.5))
+        .shape(words(order, "older to newer versions"))
         .shapes(figures::eye(read, Color::Soft))
         .shape(words(read, "who has read it"))
         .shapes([dashes.stroke(Color::Soft, 1.5), words(uncommitted, "not committed")])

@@ -51,6 +51,7 @@ fn dirty_read(story: &mut Telling, ana: &Attempt, ben: &Attempt) -> Option<()> {
     ben_counts(story, ben.sold_out?)
         .say("The isolation level decides what [[Ben]] sees.")
         .say("Read uncommitted shows Ana's unfinished sale, so he turns 2 customers away.")
+        .say("The arrow between their faces shows who would go first if they took turns.")
         .answers(DIRTY_COUNT, "6 tickets", "He reads the newest versions.");
     card_declined(story, ana, ben.sold_out?)?.say(
         "Her customers cannot pay, so [[Ana]] rolls back, and 2 seats stay empty. [[Ben]] counted \

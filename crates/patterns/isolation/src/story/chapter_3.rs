@@ -1,7 +1,7 @@
 //! Chapter 3: two sales write different rows, so snapshots let both commit (write skew).
 
 use super::facts::{Attempt, Race, RaceResult};
-use super::further_runs::{AFTER_LIMIT, LOCKS_INSTEAD, STRICTEST_LEVEL};
+use super::further_runs::{AFTER_LIMIT, LOCKS_INSTEAD, NEW_ROWS, STRICTEST_LEVEL};
 use super::{Run, two_sales};
 use crate::Isolation;
 use crate::engine::protocol::{ANA, BEN};
@@ -34,6 +34,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         part.answers(SALES, "Both", reason);
         story.offer(STRICTEST_LEVEL);
         story.offer(LOCKS_INSTEAD);
+        story.offer(NEW_ROWS);
         return Some(());
     }
     part.answers(SALES, "Only Ana's", "She commits first, and then the boat is full.");

@@ -1,5 +1,5 @@
-//! The runs that follow the chapters: a lost update, a snapshot without read skew, and the two
-//! remedies for write skew. The reader can change their settings too.
+//! The runs that follow the chapters: a lost update, a snapshot without read skew, the two remedies
+//! for write skew, and a phantom. The reader can change their settings too.
 
 use super::Run;
 use super::facts::{Attempt, Race, RaceResult, Reaction};
@@ -15,6 +15,7 @@ pub(super) const ONE_LEVEL_UP: &str = "one-level-up";
 pub(super) const ONE_MOMENT: &str = "one-moment";
 pub(super) const STRICTEST_LEVEL: &str = "strictest-level";
 pub(super) const LOCKS_INSTEAD: &str = "locks-instead";
+pub(super) const NEW_ROWS: &str = "new-rows";
 
 pub(super) const AFTER_PROBLEM: &[Further<Isolation>] = &[Further::new(
     ONE_LEVEL_UP,
@@ -56,6 +57,14 @@ pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
          ~300ms.sell.A.kids.2~400ms.sell.B.adults.2~500ms.commit.A~600ms.commit.B",
         locks_instead,
     ),
+    Further::new(
+        NEW_ROWS,
+        18,
+        "See what locks miss",
+        "level=read-committed&for_update=on&skip=all&do=100ms.read.A.all~200ms.read.B.all\
+         ~300ms.sell.A.dogs.2~400ms.sell.B.cats.2~500ms.commit.A~600ms.commit.B",
+        new_rows,
+    ),
 ];
 
 fn one_level_up(run: &Run, story: &mut Telling) -> Option<()> {
@@ -70,6 +79,35 @@ fn strictest_level(run: &Run, story: &mut Telling) -> Option<()> {
 
 fn locks_instead(run: &Run, story: &mut Telling) -> Option<()> {
     race(run, story, LOCKS_INSTEAD, run.settings.0.for_update.then_some("Locks instead"))
+}
+
+fn new_rows(run: &Run, story: &mut Telling) -> Option<()> {
+    let race = Race::find(run)?;
+    let part = story.part(NEW_ROWS, race.at, "Rows that do not exist yet").focus(&["database"]);
+    part.say("Pets need seats too, in new rows.");
+    let has_waited = Attempt::first(run, BEN).read_waits.is_some();
+    part.say(match race.result {
+        RaceResult::WriteSkew if has_waited => {
+            "[[Ben]]'s read waits, but covers only rows that existed when it began. He misses \
+             [[Ana]]'s dogs, a phantom, and overbooks."
+        }
+        RaceResult::WriteSkew if !run.settings.0.for_update => {
+            "With “Lock reads” off, neither clerk waits. [[Ben]] misses [[Ana]]'s dogs, a phantom \
+             row, and overbooks."
+        }
+        RaceResult::CyclePrevented => {
+            "Serializable also tracks the rows that a read did not find. It notices that [[Ben]] \
+             missed [[Ana]]'s dogs, and aborts his transaction."
+        }
+        _ => return None,
+    });
+    if run.settings.0.level != Level::Serializable {
+        part.say("Serializable would abort him.");
+    }
+    if let Some(Reaction::GivesUp(_)) = Reaction::find(run) {
+        part.say(two_sales::WITHOUT_RETRY);
+    }
+    Some(())
 }
 
 /// Tells two sales in one part. `title` is `None` if the reader has taken away what it names.

@@ -52,8 +52,8 @@ fn waited<'p>(run: &Run, part: &'p mut ToldPart, wait: Span) -> &'p mut ToldPart
     if level.has_snapshots() {
         return part;
     }
-    part.say(format!("At {}, he may see Ana's new sale.", level.name()))
-        .say("With a snapshot, he would be aborted.")
+    part.say(format!("At {}, he sees Ana's sale.", level.name()))
+        .say("A snapshot would be outdated, forcing an abort.")
 }
 
 fn lost_update<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
@@ -64,7 +64,7 @@ fn lost_update<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
     }
     part.focus(&["database"])
         .say("clerks read 3 adults, sell 2 and write 5.")
-        .say("The database counts 6 tickets, but 8 are sold. This is a lost update.")
+        .say("The rows total 5 + 1, but 8 tickets are sold. This is a lost update.")
 }
 
 pub(super) fn why_overwritten(run: &Run) -> String {

@@ -50,8 +50,8 @@ fn write_skew_overbooks_unless_reads_are_tracked_or_locked() {
     part("both-finish")
         .stops_at("committed", 2, 620)
         .shows(&[
-            "Ana is first: she missed",
-            "Ben is first: he missed",
+            "Ana goes first: she missed",
+            "Ben goes first: he missed",
             "No order fits",
             "2 too many",
         ])
@@ -60,4 +60,13 @@ fn write_skew_overbooks_unless_reads_are_tracked_or_locked() {
     let locks = part("locks-instead");
     locks.stops_at("sold-out", 1, 520).metrics(&[("wait_ms", 300), ("aborts", 0)]).breaks(&[]);
     locks.with("level=snapshot").metrics(&[("aborts", 1), ("overbooked", 0)]);
+}
+
+#[test]
+fn locks_miss_a_new_row() {
+    let pets = part("new-rows");
+    pets.stops_at("committed", 2, 620).metrics(&[("waits", 1), ("overbooked", 2)]);
+    for settings in ["level=serializable", "level=serializable&for_update=off"] {
+        pets.with(settings).metrics(&[("aborts", 1), ("overbooked", 0)]);
+    }
 }

@@ -30,6 +30,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("one-moment", "saw at A; D kids = 3; read_sum = 4", &["I counted 4 tickets."]),
     ("strictest-level", "failed at B; before dooms; holds serializable", &["Cycle prevented"]),
     ("locks-instead", "sold-out at B; wait_ms = 300; aborts = 0", &["the boat is full"]),
+    ("new-rows", "committed at B; before waits; breaks serializable", &["dogs", "2 too many"]),
     ("idempotent", "repeat at D; parcels = 2; holds once", &["Ana 1"]),
     (
         "at-least-once",

@@ -33,6 +33,9 @@ pub(super) fn at_most_once(run: &Run, story: &mut Telling, told: u32) -> Option<
         );
     }
     let part = story.part("one-charge", event, "At most once").focus(&["inset"]).cues(&[CHOICES]);
+    if second.began.is_some() && Payment::of_ana(run, 1).charges.len() == 1 {
+        part.say("Only the first of [[Ana]]'s two purchases is charged.");
+    }
     part.say("Without retries, a purchase is charged at most once, but perhaps never.");
     part.say(if run.settings.keys {
         "A [[key]] makes a request safe to repeat (idempotent), but only a retry makes up for a \

@@ -11,11 +11,11 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::build;
-use crate::chunks::WASM_OPT;
 use crate::cli::BenchOptions;
 use crate::screenshots::e2e_program;
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
+use crate::wasm_opt;
 
 /// Cargo arguments for the command, as graders build it.
 const COMMAND: &str =
@@ -79,8 +79,7 @@ fn engine_page(toolbox: &Toolbox, wasm: &Path) -> Result<PathBuf> {
     let mut command = toolbox.shell.command("wasm-bindgen", args);
     shell::run(command.arg(&folder).arg(wasm))?;
     if toolbox.has_wasm_opt {
-        let mut command = toolbox.shell.command("wasm-opt", WASM_OPT);
-        shell::run(command.arg(&module).arg(&module))?;
+        wasm_opt::optimize(&toolbox.shell, &module)?;
     }
     let page = toolbox.shell.root().join("benches/engine/index.html");
     fs::copy(&page, folder.join("index.html"))

@@ -1,6 +1,6 @@
 //! `cargo xtask build`: builds the release page with trunk, the bundler. Other commands can start
 //! the compilation early, in the background. The optimization levels are in `Cargo.toml`, trunk's
-//! options in `Trunk.toml`, and wasm-opt's in `chunks.rs`.
+//! options in `Trunk.toml`, and wasm-opt's in `wasm_opt.rs`.
 //!
 //! At the end, trunk calls `cargo xtask seal` (`seal.rs`), which makes the page self-contained and
 //! usable offline.

@@ -1,6 +1,6 @@
 //! Turns the release page's wasm binary into chunks that load on demand, by running the splitter,
-//! wasm-bindgen and wasm-opt. The chunks' file names and wasm-opt's options are here. The splitter,
-//! `xtask/split`, decides which code goes into which chunk.
+//! wasm-bindgen and wasm-opt. The chunks' file names are here. The splitter, `xtask/split`, decides
+//! which code goes into which chunk.
 //!
 //! Each chunk is a wasm module. Below, `NAME` is the name that trunk gave the unsplit binary:
 //!
@@ -23,21 +23,10 @@ use serde_json::Value;
 
 use crate::shell::{self, Result, Shell};
 use crate::tools::{Tool, Toolbox};
+use crate::wasm_opt;
 
 /// The file name suffix of the engine, which is the page's main wasm module.
 pub const ENGINE: &str = "_bg.wasm";
-
-/// Arguments for wasm-opt. Inlining into a function's only caller is off, because it doubles the
-/// running time and saves nothing after compression. Sorting by name puts similar functions
-/// together, where they compress 10 KB better. The lowest addresses are the far end of the stack,
-/// so additions can be folded into the offsets of loads, which saves 5 KB. `-Oz` is no smaller.
-pub const WASM_OPT: [&str; 5] = [
-    "-O",
-    "--one-caller-inline-max-function-size=0",
-    "--low-memory-unused",
-    "--reorder-functions-by-name",
-    "--output",
-];
 
 /// Replaces the wasm binary of the page in `folder` with split modules.
 pub fn split_engine(folder: &Path) -> Result {
@@ -156,8 +145,7 @@ fn optimize(shell: &Shell, modules: &[PathBuf]) -> Result {
     let next = || queue.lock().ok().and_then(|mut queue| queue.next());
     let work = || {
         while let Some(module) = next() {
-            let mut command = shell.command("wasm-opt", WASM_OPT);
-            shell::run(command.arg(module).arg(module))?;
+            wasm_opt::optimize(shell, module)?;
         }
         Ok(())
     };

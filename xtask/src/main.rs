@@ -23,6 +23,7 @@ mod shell;
 mod test_run;
 mod test_steps;
 mod tools;
+mod wasm_opt;
 
 use std::process::ExitCode;
 

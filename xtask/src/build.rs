@@ -8,7 +8,7 @@
 use std::process::{Child, Command, Stdio};
 
 use crate::shell::{self, Result};
-use crate::tools::{Tool, Toolbox};
+use crate::tools::{Tool, Toolbox, report};
 use crate::{code_files, seal};
 
 pub const BUILD_TOOLS: &[Tool] = &[
@@ -41,6 +41,9 @@ impl BackgroundBuild {
     }
 
     pub fn wait(mut self) {
+        if matches!(self.0.try_wait(), Ok(None)) {
+            report("Waiting for the release page, which is compiling in the background.");
+        }
         let _ = self.0.wait();
     }
 }

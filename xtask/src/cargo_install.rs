@@ -1,12 +1,12 @@
 //! Installs a tool such as trunk, unless an accepted version is present. It comes from conda-forge
 //! if micromamba is there, and otherwise from `cargo install`. That uses settings that shorten the
-//! compile time, and announces the wait ("about 3 minutes"). The versions are in `tools.rs`.
+//! compile time, and announces the wait. The versions are in `tools.rs`.
 
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::thread;
 
+use crate::estimate;
 use crate::install::install;
 use crate::shell::{self, Result, Shell};
 use crate::tools::report;
@@ -37,7 +37,7 @@ pub struct Program {
     pub optimized_crates: &'static [&'static str],
     /// Flags for the C compiler, which are added to the user's `CFLAGS`.
     pub c_flags: &'static [&'static str],
-    /// Estimated compile time, in CPU seconds.
+    /// Compile time on a fast machine, in CPU seconds.
     pub seconds: u32,
 }
 
@@ -101,7 +101,7 @@ impl Program {
         let Self { package, version, .. } = self;
         report(&format!(
             "{package} {version} is missing. Compiling it takes {}.",
-            estimate(self.seconds)
+            estimate::minutes(self.seconds)
         ));
         let line = format!("install {package} --version {version} --locked");
         let mut command = shell.cargo(&line);
@@ -121,16 +121,6 @@ impl Program {
             command.env("CFLAGS", flags);
         }
         install(&format!("{package} {version}"), &mut command)
-    }
-}
-
-/// Formats the estimated wall-clock time for `seconds` of CPU time.
-pub fn estimate(seconds: u32) -> String {
-    // Beyond four cores, the compile jobs mostly wait for each other.
-    let processors = thread::available_parallelism().map_or(1, usize::from).clamp(1, 4) as u32;
-    match seconds.div_ceil(60 * processors) {
-        0 | 1 => "about a minute".to_owned(),
-        minutes => format!("about {minutes} minutes"),
     }
 }
 

@@ -37,7 +37,7 @@ pub fn split_engine(folder: &Path) -> Result {
     let target = target_folder(shell)?;
     let program = target.join("wasm32-unknown-unknown/page/page.wasm");
     let split_dir = target.join("parts");
-    let mut split = shell.cargo("run --quiet --profile tool --package split --");
+    let mut split = shell.cargo("run --profile tool --package split --");
     shell::run(split.arg(&program).arg(&split_dir))?;
     let main = split_dir.join("main.wasm");
     // The split modules import the function table. The linker exports it, and `--keep-lld-exports`

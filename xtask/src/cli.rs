@@ -69,6 +69,9 @@ pub enum Command {
     Preflight,
     /// Make a built page work offline; trunk calls this, see Trunk.toml
     Seal,
+    /// Build the challenges' engine and editor; the server of `serve` calls this
+    #[command(hide = true)]
+    CodeFiles,
 }
 
 impl Command {

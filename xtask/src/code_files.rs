@@ -5,13 +5,14 @@
 //! The engine and the editor need tools that may be missing. A release build then fails, unless the
 //! user has opted out of the challenges. A development build goes on with a warning.
 
+pub mod deferred;
+
 use std::env;
 use std::fs::{self, File};
 use std::hash::{DefaultHasher, Hasher};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use serde_json::{Map, Value};
 use walkdir::WalkDir;
 
 use crate::editor::EDITOR;
@@ -28,10 +29,6 @@ pub const PREFIX: &str = "code-";
 /// Environment variable that leaves the engine and the editor out of the page.
 /// `--without-challenges` sets it.
 pub const OPT_OUT: &str = "PATTERNSCOPE_WITHOUT_CHALLENGES";
-
-/// Environment variable with the errors at the start of `cargo xtask serve`, as a JSON object by
-/// product name. Rebuilds repeat the error, because a download can take minutes to fail again.
-const FAILURES: &str = "PATTERNSCOPE_FAILED_CODE_FILES";
 
 const CACHE: &str = "target/code";
 /// `page/src/code/drawer.rs` links to this name.
@@ -61,12 +58,6 @@ impl Product {
 
     pub fn is_cached(&self, toolbox: &Toolbox) -> bool {
         is_up_to_date(toolbox.shell.root(), self.name, self.sources)
-    }
-
-    /// Returns why the running `cargo xtask serve` could not build this file at its start.
-    fn earlier_failure(&self) -> Option<String> {
-        let failures: Value = serde_json::from_str(&env::var(FAILURES).ok()?).ok()?;
-        failures[self.name].as_str().map(str::to_owned)
     }
 }
 
@@ -98,24 +89,10 @@ pub fn prepare(toolbox: &mut Toolbox) -> Result {
     crate_notices(toolbox).map(drop)
 }
 
-/// Like [`prepare`], but goes on after a failure, and passes it on to the server's builds.
-pub fn prepare_for_server(toolbox: &mut Toolbox) {
-    let mut failures = Map::new();
-    for product in wanted(toolbox) {
-        if let Err(why) = provide(toolbox, product) {
-            eprintln!("warning: {why}\nThe rest of the lab is built anyway.");
-            failures.insert(product.name.to_owned(), why.into());
-        }
-    }
-    toolbox.shell.set(FAILURES, Value::Object(failures).to_string());
-    // The server's first build reports an error.
-    let _ = crate_notices(toolbox);
-}
-
 /// Builds `product` unless it is up to date, and returns its path. The error says what to install.
 pub fn provide(toolbox: &mut Toolbox, product: &Product) -> Result<PathBuf> {
     let Product { loss, tools, .. } = product;
-    if let Some(why) = product.earlier_failure().filter(|_| !product.is_cached(toolbox)) {
+    if let Some(why) = deferred::failure(product).filter(|_| !product.is_cached(toolbox)) {
         return Err(why);
     }
     if let Some(tool) = product.prerequisite(toolbox) {
@@ -132,7 +109,7 @@ pub fn provide(toolbox: &mut Toolbox, product: &Product) -> Result<PathBuf> {
 }
 
 /// Returns the notices for the Rust code in the page.
-fn crate_notices(toolbox: &Toolbox) -> Result<String> {
+pub fn crate_notices(toolbox: &Toolbox) -> Result<String> {
     let sources = ["Cargo.lock", "Cargo.toml", "LICENSE", "xtask/src/licenses.rs"];
     let file = cached(toolbox.shell.root(), "crates.txt", &sources, |_, output| {
         let notices = licenses::of_package(&toolbox.shell, "page", "wasm32-unknown-unknown", &[])?;
@@ -157,7 +134,10 @@ fn cached(
     let lock =
         File::options().create(true).append(true).read(true).open(file.with_extension("lock"));
     let lock = lock.map_err(io_error(&cache))?;
-    lock.lock().map_err(io_error(&cache))?;
+    if lock.try_lock().is_err() {
+        eprintln!("-- Waiting for another build, which holds the lock on {}.", file.display());
+        lock.lock().map_err(io_error(&cache))?;
+    }
     if !is_up_to_date(root, name, sources) {
         let work = file.with_extension("");
         let _ = fs::remove_dir_all(&work);
@@ -174,7 +154,14 @@ fn cached(
 pub fn add_to_page(toolbox: &mut Toolbox, folder: &Path, profile: Profile) -> Result {
     let mut notices = profile.tolerate(crate_notices(toolbox))?.unwrap_or_default();
     let mut tags = String::new();
+    let is_pending = deferred::is_pending();
+    if is_pending {
+        tags += deferred::PENDING_TAG;
+    }
     for product in wanted(toolbox) {
+        if is_pending && !product.is_cached(toolbox) {
+            continue;
+        }
         let mut provided = provide(toolbox, product);
         if profile == Profile::Release {
             provided = provided.map_err(|why| format!("{why}\n{}", way_out()));

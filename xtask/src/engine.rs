@@ -84,7 +84,7 @@ fn build(toolbox: &mut Toolbox, work: &Path, output: &Path) -> Result<String> {
     let mut link = shell.command(&linker(shell)?.to_string_lossy(), options.split_whitespace());
     shell::run(link.arg(sys.join("vendor/wasi-libc/lib/libc.a")).current_dir(work))?;
 
-    let mut meter = shell.cargo("run --quiet --profile tool --package meter --");
+    let mut meter = shell.cargo("run --profile tool --package meter --");
     shell::run(meter.arg(work.join("linked.wasm")).arg(output).arg(STACK_BYTES.to_string()))?;
     notices(shell, &sys)
 }

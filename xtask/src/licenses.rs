@@ -57,7 +57,7 @@ pub fn of_package(
     platform: &str,
     features: &[&str],
 ) -> Result<String> {
-    let line = format!("metadata --quiet --format-version=1 --filter-platform {platform}");
+    let line = format!("metadata --format-version=1 --filter-platform {platform}");
     let output = shell::run_for_output(shell.cargo(&line).args(features))?;
     let metadata: Value = serde_json::from_str(&output).unwrap_or_default();
     let crates = linked_crates(&metadata, package)

@@ -10,6 +10,7 @@ mod cli;
 mod code_files;
 mod editor;
 mod engine;
+mod estimate;
 mod install;
 mod licenses;
 mod lints;
@@ -63,6 +64,7 @@ fn run(command: Command) -> Result {
         Command::Screenshots { folder } => screenshots::screenshots(toolbox, folder),
         Command::Map { paths } => map::map(toolbox.shell.root(), &paths),
         Command::Preflight => seal::preflight(toolbox),
+        Command::CodeFiles => code_files::deferred::finish(toolbox),
         Command::Seal => seal::seal(toolbox),
     }
 }

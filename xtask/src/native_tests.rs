@@ -2,11 +2,12 @@
 //! which is left out if the challenges' engine could not be built.
 
 use std::env;
+use std::path::PathBuf;
 
 use crate::engine::ENGINE;
 use crate::shell::{self, Result};
-use crate::tools::Toolbox;
-use crate::{chunks, seal};
+use crate::tools::{Toolbox, report};
+use crate::{chunks, estimate, seal};
 
 /// The product and xtask. Cargo unifies features over the selected packages, so any other selection
 /// would compile dependencies again.
@@ -20,13 +21,33 @@ pub const NEEDS_ENGINE: &str = "quickjs";
 /// lacks [`NEEDS_ENGINE`] by mistake thus fails on every machine.
 const WITHHELD: &str = "PATTERNSCOPE_TEST_WITHOUT_ENGINE";
 
+/// CPU seconds to compile the tests and run them at quick effort, on a fast machine.
+const FIRST_RUN_SECONDS: u32 = 1_000;
+
+/// Says how long the tests take, if they have never been compiled.
+pub fn announce_first_run(toolbox: &Toolbox) -> Result {
+    if !native_command(toolbox)?.is_file() {
+        let time = estimate::minutes(FIRST_RUN_SECONDS);
+        report(&format!(
+            "At quick effort, the first run of the native tests takes {time}, and 3 GB of disk \
+             space."
+        ));
+    }
+    Ok(())
+}
+
+fn native_command(toolbox: &Toolbox) -> Result<PathBuf> {
+    let command = format!("debug/patternscope{}", env::consts::EXE_SUFFIX);
+    Ok(chunks::target_folder(&toolbox.shell)?.join(command))
+}
+
 pub fn run(toolbox: &mut Toolbox) -> Result {
     let test = |filter: &str| {
         toolbox.shell.cargo(&format!("test --no-fail-fast {MAIN} {filter} {NEEDS_ENGINE}"))
     };
     let others = shell::run(test("-- --skip").env(WITHHELD, "1"));
     if ENGINE.is_cached(toolbox) {
-        shell::run(&mut test("--quiet --tests"))?;
+        shell::run(test("--tests").args(["--", "--quiet"]))?;
     }
     others?;
     reuse_native_command(toolbox)
@@ -34,9 +55,8 @@ pub fn run(toolbox: &mut Toolbox) -> Result {
 
 /// Lets the `page` step use the native command that is compiled with the native tests.
 pub fn reuse_native_command(toolbox: &mut Toolbox) -> Result {
-    shell::run(&mut toolbox.shell.cargo(&format!("test --quiet --no-run {MAIN}")))?;
-    let command = format!("debug/patternscope{}", env::consts::EXE_SUFFIX);
-    let command = chunks::target_folder(&toolbox.shell)?.join(command);
+    shell::run(&mut toolbox.shell.cargo(&format!("test --no-run {MAIN}")))?;
+    let command = native_command(toolbox)?;
     if command.is_file() {
         toolbox.shell.set(seal::COMMAND, command);
     }

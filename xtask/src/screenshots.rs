@@ -20,7 +20,7 @@ pub fn screenshots(toolbox: &mut Toolbox, folder: Option<PathBuf>) -> Result {
 
 /// Runs a program of the end-to-end harness on the page in dist/.
 pub fn e2e_program(toolbox: &Toolbox, name: &str, args: &[&Path]) -> Result {
-    let mut command = toolbox.shell.cargo(&format!("run --quiet --package e2e --bin {name} --"));
+    let mut command = toolbox.shell.cargo(&format!("run --package e2e --bin {name} --"));
     command.args(args).env("E2E_DIST", toolbox.shell.root().join("dist"));
     CHROMIUM.share_temp_folder(&toolbox.shell, &mut command)?;
     shell::run(&mut command)

@@ -116,7 +116,7 @@ fn compress(folder: &Path) -> Result {
         return Ok(());
     }
     let toolbox = Toolbox::open()?;
-    shell::run(toolbox.shell.cargo("run --quiet --profile tool --package compress --").arg(folder))
+    shell::run(toolbox.shell.cargo("run --profile tool --package compress --").arg(folder))
 }
 
 /// Returns whether the page in `folder` has trunk's auto-reload script. Slow steps are skipped for
@@ -136,9 +136,7 @@ fn write_documents(folder: &Path) -> Result {
         Ok(program) => toolbox.shell.command(&program, ["--pages"]),
         // Use the unoptimized `tool` profile: the command runs for only a few seconds, and
         // optimizing it would take minutes to compile.
-        Err(_) => {
-            toolbox.shell.cargo("run --quiet --profile tool --package patternscope -- --pages")
-        }
+        Err(_) => toolbox.shell.cargo("run --profile tool --package patternscope -- --pages"),
     };
     shell::run(command.arg(folder).args(env::var_os(SITE_URL).filter(|url| !url.is_empty())))
 }

@@ -6,12 +6,13 @@ use std::env::consts::EXE_SUFFIX;
 use std::net::{Ipv4Addr, TcpListener};
 
 use crate::cli::ServeOptions;
+use crate::code_files::{self, deferred};
 use crate::shell::{self, Result, Shell};
 use crate::tools::{Tool, Toolbox, report};
-use crate::{cargo_install, chunks, code_files};
+use crate::{chunks, estimate};
 
-/// Estimated CPU seconds for the first compilation of the page and its server.
-const FIRST_BUILD_SECONDS: u32 = 700;
+/// CPU seconds for the first compilation of the page and its server, on a fast machine.
+const FIRST_BUILD_SECONDS: u32 = 620;
 
 /// The cargo options with which the server and Trunk.toml build the development page.
 const PAGE: &str = "--profile serve --target wasm32-unknown-unknown --package page";
@@ -21,23 +22,29 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     toolbox.need(&[Tool::WasmTarget])?;
     let target = chunks::target_folder(&toolbox.shell)?;
     if !target.join("wasm32-unknown-unknown/serve/page.wasm").is_file() {
-        let time = cargo_install::estimate(FIRST_BUILD_SECONDS);
-        report(&format!("The first start takes {time} to compile the page."));
+        let time = estimate::minutes(FIRST_BUILD_SECONDS);
+        report(&format!("The first start takes {time}, and 2.5 GB of disk space."));
     }
     compile(toolbox)?;
     let program = target.join(format!("tool/devserver{EXE_SUFFIX}"));
     // Each port has its own folder, so that two servers do not delete each other's files.
     let folder = target.join(format!("site-{}", options.port));
+    let lacks_code_files = deferred::is_needed(toolbox);
+    if lacks_code_files {
+        deferred::begin(toolbox, &folder)?;
+    }
     let mut server = toolbox.shell.command(&program.to_string_lossy(), [folder]);
     server.arg(options.port.to_string());
     server.args(options.open.then_some("--open")).args(options.poll.then_some("--poll"));
+    server.args(lacks_code_files.then_some("--code-files"));
     shell::replace_process(&mut server)
 }
 
-fn compile(toolbox: &mut Toolbox) -> Result {
+fn compile(toolbox: &Toolbox) -> Result {
     let mut page = toolbox.shell.cargo(&format!("build {PAGE}"));
     let mut page = page.spawn().map_err(|error| format!("Cannot start cargo: {error}."))?;
-    code_files::prepare_for_server(toolbox);
+    // The server's first build reports an error.
+    let _ = code_files::crate_notices(toolbox);
     let server = compile_server(&toolbox.shell);
     if server.is_err() {
         let _ = page.kill();
@@ -50,11 +57,13 @@ fn compile(toolbox: &mut Toolbox) -> Result {
 
 /// Compiles the server at a low priority, so that it fills the cores that the page leaves idle.
 fn compile_server(shell: &Shell) -> Result {
-    let args = "cargo build --quiet --profile tool --package devserver".split(' ');
-    shell::run(&mut match shell.which("nice") {
+    let args = "cargo build --profile tool --package devserver".split(' ');
+    let mut command = match shell.which("nice") {
         Some(_) => shell.command("nice", ["-n", "7"].into_iter().chain(args)),
         None => shell.command("cargo", args.skip(1)),
-    })
+    };
+    // The page's build draws a progress bar in the same terminal.
+    shell::run(command.env("CARGO_TERM_PROGRESS_WHEN", "never"))
 }
 
 fn check_port_free(port: u16) -> Result {

@@ -8,7 +8,7 @@ use crate::build::BackgroundBuild;
 use crate::cli::TestOptions;
 use crate::code_files;
 use crate::engine::ENGINE;
-use crate::native_tests::{NEEDS_ENGINE, reuse_native_command};
+use crate::native_tests::{NEEDS_ENGINE, announce_first_run, reuse_native_command};
 use crate::shell::Result;
 use crate::test_steps::{NATIVE, PAGE, STEPS, Step, WASMTIME};
 use crate::tools::{Tool, Toolbox, report};
@@ -92,6 +92,9 @@ pub fn run(toolbox: &mut Toolbox, options: &TestOptions) -> Result {
         toolbox.shell.set(INCREMENTAL, "0");
     }
     let (start, mut times) = (Instant::now(), Times::new());
+    if steps.iter().any(|step| step.name == NATIVE) {
+        announce_first_run(toolbox)?;
+    }
     println!("== tools: find or install the tools of all steps");
     provide_tools(toolbox, &steps, options)?;
     times.push(("tools", start.elapsed()));

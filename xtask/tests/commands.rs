@@ -120,7 +120,7 @@ fn more_effort_changes_only_the_environment() {
 #[test]
 fn the_running_xtask_is_never_built_again() {
     let config = include_str!("../../.cargo/config.toml");
-    assert!(config.contains("xtask = \"run --quiet --profile tool --package xtask --\""));
+    assert!(config.contains("xtask = \"run --profile tool --package xtask --\""));
     assert!(include_str!("../../Trunk.toml").contains(r#"command_arguments = ["xtask", "seal"]"#));
     let project = Project::new("relink", CI_RUST, "");
     assert!(project.run("test clippy doc native").status.success());

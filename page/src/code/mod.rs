@@ -27,6 +27,7 @@ mod keyboard;
 mod marks;
 mod outcome;
 mod pane;
+pub(crate) mod pending;
 mod playback;
 mod result;
 mod run;

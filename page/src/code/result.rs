@@ -5,7 +5,7 @@ use super::icons::{BOOK, DOWN, HOURGLASS, outline};
 use super::outcome::{Finding, Outcome, Tried};
 use super::pane::{code_that_passed, replace_with};
 use super::screen::{Command, View};
-use super::{engine_error, number_of, task_of, with_code_spans};
+use super::{engine_error, number_of, pending, task_of, with_code_spans};
 use crate::browser::window;
 use crate::owner::tab;
 use crate::story::notices::notices;
@@ -32,7 +32,9 @@ pub fn warnings(view: &View) -> Html {
     let reload = |_: MouseEvent| drop(window().location().reload());
     html! {
         <>
-            if let Some(error) = engine_error() {
+            if let Some(notice) = pending::notice() {
+                { notice }
+            } else if let Some(error) = engine_error() {
                 <p class="notice bad" role="alert" data-test="no-engine">
                     <span>{ error }</span>
                     <button class="button small" onclick={reload}>{ "Try again" }</button>

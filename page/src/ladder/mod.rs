@@ -5,6 +5,7 @@ pub mod invitation;
 
 use crate::browser::{adopt_styles, is_present, window};
 use crate::code::engine::NOT_BUILT;
+use crate::code::pending;
 use crate::owner::tab;
 use crate::text::raw;
 use patternscope::challenges::texts::{CARDS, Card};
@@ -63,8 +64,12 @@ pub fn Ladder() -> Html {
                 </div>
                 { for button }
             </div>
-            { notice_if_missing("code-engine", NOT_BUILT) }
-            { notice_if_missing("code-editor", NO_EDITOR) }
+            if let Some(notice) = pending::notice() {
+                { notice }
+            } else {
+                { notice_if_missing("code-engine", NOT_BUILT) }
+                { notice_if_missing("code-editor", NO_EDITOR) }
+            }
             { for groups().map(group) }
         </main>
     }

@@ -33,10 +33,18 @@
     dialog.showModal();
   }
 
+  /** @returns {boolean} Whether the page shows a run that does not need the challenges' files. */
+  function showsLesson() {
+    const has = (/** @type {string} */ name) => !!document.querySelector(`[data-test=${name}]`);
+    return has('stage') && !has('code-pending');
+  }
+
   async function poll() {
     try {
       const build = await (await fetch('build.json', { cache: 'no-store' })).json();
-      if (build.version !== version) return location.reload();
+      // The challenges' files arrive minutes after the first start, and must not interrupt a story.
+      const canWait = build.completes === version && showsLesson();
+      if (build.version !== version && !canWait) return location.reload();
       show(build.error);
       setTimeout(poll, POLL_MS);
     } catch {

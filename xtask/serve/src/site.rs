@@ -50,10 +50,21 @@ impl Site {
 
     /// Builds and publishes the page. A failed build is reported and is not an error.
     pub fn rebuild(&mut self) -> Result {
+        self.build(None)
+    }
+
+    /// Like [`Site::rebuild`], but tells open pages that only the challenges' files are new.
+    pub fn rebuild_with_code_files(&mut self) -> Result {
+        self.build(Some(self.version.clone()))
+    }
+
+    /// `completes` is the version, if any, to which this build only adds the challenges' files.
+    fn build(&mut self, completes: Option<String>) -> Result {
         let (start, before) = (Instant::now(), self.version.clone());
         let error = self.assemble().and_then(|()| self.publish()).err();
         let (unfinished, status) = (self.folder.join(STATUS), self.served().join(STATUS));
-        write(&unfinished, json!({ "version": self.version, "error": error }).to_string())?;
+        let build = json!({ "version": self.version, "error": error, "completes": completes });
+        write(&unfinished, build.to_string())?;
         fs::rename(unfinished, &status).map_err(io_error(&status))?;
         match error {
             Some(error) => {

@@ -90,6 +90,11 @@ impl Project {
     fn serve_with(&self, flags: &[&str]) -> Server {
         let mut command = self.command(env!("CARGO_BIN_EXE_devserver"));
         command.args(["target/site", "0"]).args(flags);
+        if flags.contains(&"--code-files") {
+            let report = self.root.join("target/code-files.json");
+            let _ = fs::remove_file(&report);
+            command.env("PATTERNSCOPE_CODE_FILES_REPORT", report);
+        }
         let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
         let output = BufReader::new(child.stdout.take().unwrap()).lines();
         let mut server = Server { child, output, address: String::new() };
@@ -221,6 +226,22 @@ fn an_edit_replaces_the_served_files() {
     project.write("page/notes.txt", "");
     server.wait_for("has not changed");
     assert_eq!(server.status(), third);
+}
+
+#[test]
+fn only_the_build_that_adds_the_challenges_lets_a_page_put_off_its_reload() {
+    let project = Project::new();
+    let mut server = project.serve_with(&["--code-files"]);
+    let completed = |server: &Server| {
+        let status: Value = serde_json::from_str(&server.get("build.json").unwrap()).unwrap();
+        status["completes"].as_str().map(String::from)
+    };
+    server.wait_for("Built the page");
+    assert!(!server.get("").unwrap().contains("code-pending"));
+    assert!(completed(&server).is_some_and(|first| first != server.status().0));
+    project.write(MAIN, program("an edit"));
+    server.wait_for("Built the page");
+    assert_eq!(completed(&server), None);
 }
 
 #[test]

@@ -2,7 +2,8 @@
 //! `seal` adds to a page.
 
 use std::fs;
-use std::process::{Command, Output};
+use std::io::{BufRead, BufReader};
+use std::process::{Command, Output, Stdio};
 
 use super::{CI_RUST, Project, error};
 
@@ -92,6 +93,24 @@ fn cached_files_need_no_tools_and_are_named_after_their_content() {
     project.write("target/code/code-engine.wasm", "another");
     let [new_engine, new_editor] = names();
     assert!(new_engine != engine && new_editor == editor);
+}
+
+#[test]
+fn a_build_says_that_it_waits_for_a_lock() {
+    let project = without_tools("lock");
+    fill_cache(&project, &["code-engine.wasm"]);
+    assert_eq!(project.run("engine").stderr, b"");
+    let lock = fs::File::create(project.0.join("target/code/code-engine.lock")).unwrap();
+    lock.lock().unwrap();
+    let mut xtask = project.xtask("engine");
+    let mut build = xtask.stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut stderr = BufReader::new(build.stderr.take().unwrap()).lines();
+    let (sender, first_line) = std::sync::mpsc::channel();
+    std::thread::spawn(move || sender.send(stderr.next()));
+    let line = first_line.recv_timeout(std::time::Duration::from_secs(60));
+    lock.unlock().unwrap();
+    assert!(build.wait().unwrap().success());
+    assert!(line.unwrap().unwrap().unwrap().contains("Waiting"));
 }
 
 #[test]

@@ -16,15 +16,26 @@ const NO_COMPILER: [(&str, &str, &str); 5] = [
     (ZIG, "[ $1 = version ]", "does not run"),
 ];
 
-/// Returns a project with one more program, whose server builds the page twice and then exits.
+/// Returns a project with one more program. Its server builds the page into `first`, then the
+/// challenges' files if it is asked to, then the page twice into `dist`, and exits.
 fn project_with(name: &str, program: &str, script: &str) -> Project {
     let project = without_tools(name);
     fill_cache(&project, &[]);
-    let seal = format!(
-        "echo '<title>' >dist/index.html && TRUNK_STAGING_DIR=dist TRUNK_SOURCE_DIR=. '{}' seal",
-        env!("CARGO_BIN_EXE_xtask")
+    project.write("first/index.html", "");
+    let xtask = env!("CARGO_BIN_EXE_xtask");
+    let server = format!(
+        "set -e
+         seal() {{
+             echo '<title>' >$1/index.html
+             TRUNK_STAGING_DIR=$1 TRUNK_SOURCE_DIR=. '{xtask}' seal
+         }}
+         seal first
+         echo served >>log
+         case \"$*\" in *--code-files*) '{xtask}' code-files;; esac
+         seal dist
+         seal dist"
     );
-    project.add_program("target/tool/devserver", &format!("{seal} && {seal}"));
+    project.add_program("target/tool/devserver", &server);
     project.add_program(program, script);
     project
 }
@@ -39,6 +50,31 @@ fn printed(output: Output) -> String {
 fn last_warning(project: &Project) -> String {
     let text = printed(project.run("serve --port 0"));
     text.rsplit_once("warning: ").unwrap_or_default().1.to_owned()
+}
+
+#[test]
+fn the_page_is_served_before_a_missing_file_is_built_and_says_so_until_then() {
+    let project = project_with("serve-first", "npm", FAILING_NPM);
+    let is_pending = |page| read(&project, page).contains("code-pending");
+    fill_cache(&project, &["code-engine.wasm"]);
+    printed(project.run("serve --port 0"));
+    assert!(project.take_calls().ends_with(&["served".to_owned(), "npm".to_owned()]));
+    assert!(is_pending("../first/index.html") && !is_pending("index.html"));
+
+    printed(project.run("serve --port 0 --without-challenges"));
+    assert!(!is_pending("../first/index.html"));
+    fill_cache(&project, &["code-engine.wasm", "code-editor.js"]);
+    printed(project.run("serve --port 0"));
+    assert!(!is_pending("../first/index.html"));
+}
+
+#[test]
+fn a_first_run_announces_its_time_and_its_disk_space() {
+    let project = project_with("estimate", "python3", "");
+    for line in ["serve --port 0", "test"] {
+        let text = printed(project.run(line));
+        assert!(text.contains(" minutes") && text.contains(" GB"), "{text}");
+    }
 }
 
 #[test]

@@ -427,3 +427,20 @@ fn the_ladder_says_what_to_install_for_a_file_that_the_build_lacks() {
         assert_eq!(page.count(".ladder .notice"), 1);
     }
 }
+
+#[test]
+fn the_ladder_and_a_challenge_say_that_the_engine_is_still_being_built() {
+    let page = Page::open("#/exercises");
+    page.wait_for("[data-test=all-exercises]");
+    page.exec(
+        "document.querySelector('meta[name=code-engine]').name = 'code-pending';
+         delete patternscope.codeEngine",
+    );
+    page.click("[data-test=to-challenges] a");
+    page.wait_for(".ladder [data-test=code-pending]");
+    assert_eq!(page.count(".ladder .notice"), 1);
+    page.click("[data-test=open-challenge]");
+    page.wait_gone(".ladder");
+    page.wait_for("[data-test=code-pending]");
+    assert_eq!(page.count("[data-test=no-engine]"), 0);
+}

@@ -18,6 +18,9 @@ fn files(folder: &str) -> Vec<String> {
     let mut all = Vec::new();
     for entry in fs::read_dir(root().join(folder)).expect("a readable folder") {
         let entry = entry.expect("a folder entry");
+        if entry.file_name().to_string_lossy().starts_with('.') {
+            continue;
+        }
         let path = format!("{folder}/{}", entry.file_name().display());
         all.extend(if entry.path().is_dir() { files(&path) } else { vec![path] });
     }

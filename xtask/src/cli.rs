@@ -10,8 +10,8 @@ use crate::test_steps;
 
 const AFTER_HELP: &str = "\
 Missing tools are installed: rustup components with rustup, the three browsers with apt-get (on
-Debian, if that needs no password), the others into the user's cache folder, keyed by version. Tools
-already on PATH in the right version are used.
+Debian, after asking, if that needs no password), the others into the user's cache folder, keyed by
+version. Tools already on PATH in the right version are used.
 
 Environment:
   CHROME, CHROMEDRIVER   Chromium and its driver, instead of those that are found
@@ -22,7 +22,8 @@ Environment:
   PATTERNSCOPE_SITE_URL  The default for `--site-url`
   PATTERNSCOPE_WITHOUT_CHALLENGES
                          If 1, the same as `--without-challenges`; also works with trunk
-  CI                     If true, `test` fails without the challenges' engine, as with --full
+  CI                     If true, `test` fails without the challenges' engine, as with --full,
+                         and installs browsers without asking
   XDG_CACHE_HOME         Parent of the tool cache folder patternscope (default ~/.cache)
 ";
 

@@ -92,6 +92,11 @@ impl Shell {
     }
 }
 
+/// Returns whether the environment variable `CI` is set, and not to a false value.
+pub fn is_ci() -> bool {
+    !matches!(env::var("CI").unwrap_or_default().as_str(), "" | "0" | "false")
+}
+
 /// Runs a program in the foreground, showing its command line first.
 pub fn run(command: &mut Command) -> Result {
     let line = command_line(command);

@@ -9,7 +9,7 @@ use crate::cli::TestOptions;
 use crate::code_files;
 use crate::engine::ENGINE;
 use crate::native_tests::{NEEDS_ENGINE, announce_first_run, reuse_native_command};
-use crate::shell::Result;
+use crate::shell::{Result, is_ci};
 use crate::test_steps::{NATIVE, PAGE, STEPS, Step, WASMTIME};
 use crate::tools::{Tool, Toolbox, report};
 
@@ -41,8 +41,7 @@ impl TestOptions {
 
     /// Whether a missing engine fails the native tests. Only a quick run outside CI goes on.
     fn requires_engine(&self) -> bool {
-        let ci = std::env::var("CI").unwrap_or_default();
-        !matches!(ci.as_str(), "" | "0" | "false") || !matches!(self.effort().as_str(), "" | QUICK)
+        is_ci() || !matches!(self.effort().as_str(), "" | QUICK)
     }
 
     fn includes(&self, step: &Step) -> bool {

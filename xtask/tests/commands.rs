@@ -169,6 +169,21 @@ fn the_webkit_step_says_that_it_is_skipped_until_its_programs_exist() {
 }
 
 #[test]
+fn system_packages_are_installed_unasked_only_in_ci() {
+    let project = Project::new("apt", CI_RUST, "");
+    project.add_program("id", "echo 0");
+    project.add_program("apt-get", "");
+    project.add_program("env", "echo \"$*\" >>log");
+    assert!(project.run("test e2e-webkit").status.success());
+    assert_eq!(project.take_calls(), [""; 0]);
+    let system = fs::read_to_string("/etc/os-release").unwrap_or_default();
+    if system.lines().any(|line| line == "ID=debian") {
+        project.xtask("test e2e-webkit").env("CI", "true").output().unwrap();
+        assert!(project.take_calls().concat().contains("apt-get install"));
+    }
+}
+
+#[test]
 fn a_failed_install_shows_its_cause() {
     let cargo = r#"echo "cc: error: $2 got$CFLAGS" >&2; exit 101"#;
     let project = Project::new("install", CI_RUST, cargo);

@@ -1,11 +1,12 @@
-//! Handles a missing browser. On Debian, it is installed with apt-get if that needs no password.
-//! Otherwise the error says what to install on this system.
+//! Handles a missing browser. On Debian, it is installed with apt-get if that needs no password,
+//! and if the user agrees or this is CI. Otherwise the error says what to install on this system.
 
 use std::fs;
+use std::io::{self, BufRead, IsTerminal};
 
 use super::Browser;
 use crate::install::install;
-use crate::shell::{Result, Shell};
+use crate::shell::{Result, Shell, is_ci};
 use crate::tools::report;
 
 /// What to install to get a browser and its driver.
@@ -63,10 +64,14 @@ pub(super) fn install_or_advise(shell: &Shell, browser: &Browser) -> Result {
         .unwrap_or_else(|| Err(System::of_this_machine().advice(browser)))
 }
 
-/// Installs `packages`. Returns `None` on another system, or if that would need a password.
+/// Installs `packages`. Returns `None` on another system, if that would need a password, or if the
+/// user does not agree.
 pub(super) fn install_on_debian(shell: &Shell, name: &str, packages: &str) -> Option<Result> {
     let has_apt = System::of_this_machine() == System::Debian && shell.which("apt-get").is_some();
     let sudo = has_apt.then(|| root_prefix(shell)).flatten()?;
+    if !is_ci() && !confirm(&format!("{name} is missing. Install {packages} with apt-get?")) {
+        return None;
+    }
     report(&format!("{name} is missing. Installing {packages} with apt-get."));
     let apt = |words: &str| {
         let line = format!("{sudo}env DEBIAN_FRONTEND=noninteractive apt-get {words}");
@@ -76,6 +81,20 @@ pub(super) fn install_on_debian(shell: &Shell, name: &str, packages: &str) -> Op
     Some(
         apt("update").and_then(|()| apt(&format!("install -y --no-install-recommends {packages}"))),
     )
+}
+
+/// Asks the user a question. Without a terminal, the answer is no.
+fn confirm(question: &str) -> bool {
+    if !io::stdin().is_terminal() {
+        return false;
+    }
+    eprint!("{question} [y/N] ");
+    reads_yes(io::stdin().lock())
+}
+
+fn reads_yes(input: impl BufRead) -> bool {
+    let Some(Ok(answer)) = input.lines().next() else { return false };
+    matches!(answer.trim().to_lowercase().as_str(), "y" | "yes")
 }
 
 /// Returns the words that run a command as root, or `None` if that would need a password.
@@ -88,8 +107,18 @@ fn root_prefix(shell: &Shell) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use super::System;
+    use super::{System, reads_yes};
     use crate::browser::{CHROMIUM, FIREFOX};
+
+    #[test]
+    fn only_a_yes_allows_an_installation() {
+        for answer in ["y\n", " Yes\r\n"] {
+            assert!(reads_yes(answer.as_bytes()), "{answer:?}");
+        }
+        for answer in ["", "\n", "n\ny\n", "yesterday\n"] {
+            assert!(!reads_yes(answer.as_bytes()), "{answer:?}");
+        }
+    }
 
     #[test]
     fn each_system_is_told_its_own_packages() {

@@ -45,6 +45,7 @@ mod tests {
         super::copy_previews(&root, &folder).expect("copied previews");
         let crates = fs::read_dir(root.join("crates/patterns")).expect("the patterns").flatten();
         let names = crates.map(|it| it.file_name().to_string_lossy().replace('_', "-"));
+        let names = names.filter(|name| !name.starts_with('.'));
         let files = names.map(|name| format!("preview-{name}.png"));
         let files = files.chain(["preview.png".to_string()]);
         let missing: Vec<String> = files.filter(|file| !folder.join(file).is_file()).collect();

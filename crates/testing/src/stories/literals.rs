@@ -14,7 +14,7 @@ pub(super) fn sentences(story: &Path) -> Vec<String> {
     for entry in fs::read_dir(story).expect("the story's folder") {
         let path = entry.expect("a file").path();
         let name = path.file_name().expect("a name").to_string_lossy();
-        if name == "adaptive" || name.contains("script") {
+        if name.starts_with('.') || name == "adaptive" || name.contains("script") {
             continue;
         }
         if path.is_dir() {

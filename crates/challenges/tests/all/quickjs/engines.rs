@@ -66,7 +66,9 @@ impl Engine for Lockstep {
 /// Returns the files in a folder, which is relative to this crate.
 fn files(folder: &str) -> Vec<PathBuf> {
     let entries = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)).unwrap();
-    entries.map(|entry| entry.unwrap().path()).collect()
+    let entries = entries.map(Result::unwrap);
+    let visible = entries.filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    visible.map(|entry| entry.path()).collect()
 }
 
 fn compare_solutions(challenge: Challenge) {

@@ -59,7 +59,8 @@ const CASES: [(&str, End); 31] = [
 #[test]
 fn every_limit_case_ends_as_expected() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/limit-cases");
-    assert_eq!(fs::read_dir(&folder).unwrap().count(), CASES.len());
+    let names = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().file_name());
+    assert_eq!(names.filter(|name| !name.to_string_lossy().starts_with('.')).count(), CASES.len());
     let mut problems = Vec::new();
     for (name, end) in CASES {
         let program = program(&fs::read_to_string(folder.join(format!("{name}.js"))).unwrap());

@@ -50,6 +50,9 @@ fn test_all(page: &Page, files: &[&str], state: &str) -> Result<Vec<f64>, String
     let mut times = Vec::new();
     for folder in fs::read_dir(SOLUTIONS).map_err(|why| why.to_string())?.flatten() {
         let name = folder.file_name().to_string_lossy().into_owned();
+        if name.starts_with('.') {
+            continue;
+        }
         for file in files {
             times.push(test(page, &name, file, state)?);
         }

@@ -118,13 +118,16 @@ pub struct BenchOptions {
 /// The arguments of `cargo xtask test`.
 #[derive(Debug, PartialEq, Args)]
 pub struct TestOptions {
-    /// Run every step of CI, with the full number of cases in the random and exhaustive tests
+    /// Run the checks of .ci/run: also the lints, the release build and the core browser tests
+    #[arg(long, conflicts_with_all = ["full", "deep", "steps"])]
+    pub core: bool,
+    /// Run every step, with the full number of cases in the random and exhaustive tests
     #[arg(long)]
     pub full: bool,
     /// Like --full, but search for hours, and test the feature wasmtime
     #[arg(long, conflicts_with = "full")]
     pub deep: bool,
-    /// Like --full, but without running the native tests
+    /// Like --full, or like --core if that is given, but without running the native tests
     #[arg(long, conflicts_with_all = ["full", "deep", "steps"])]
     pub rest: bool,
     /// Run only these steps

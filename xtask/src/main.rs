@@ -8,6 +8,7 @@ mod cargo_install;
 mod chunks;
 mod cli;
 mod code_files;
+mod e2e_tests;
 mod editor;
 mod engine;
 mod estimate;

@@ -10,7 +10,7 @@ use crate::code_files;
 use crate::engine::ENGINE;
 use crate::native_tests::{NEEDS_ENGINE, announce_first_run, reuse_native_command};
 use crate::shell::{Result, is_ci};
-use crate::test_steps::{NATIVE, PAGE, STEPS, Step, WASMTIME};
+use crate::test_steps::{CORE, NATIVE, PAGE, STEPS, Step, WASMTIME};
 use crate::tools::{Tool, Toolbox, report};
 
 /// The variable that `crates/effort` reads.
@@ -27,7 +27,7 @@ type Times = Vec<(&'static str, Duration)>;
 
 impl TestOptions {
     fn is_quick(&self) -> bool {
-        !self.full && !self.deep && !self.rest
+        self.core || !(self.full || self.deep || self.rest)
     }
 
     /// Returns the level of effort. Without a flag, it is that of the environment.
@@ -51,6 +51,7 @@ impl TestOptions {
         match step.name {
             NATIVE => !self.rest,
             WASMTIME => self.deep,
+            name if self.core => CORE.contains(&name),
             _ => !self.is_quick(),
         }
     }
@@ -67,6 +68,8 @@ impl TestOptions {
     /// Describes what a run leaves out of `--full`, and how to run it. May be empty.
     fn left_out(&self) -> String {
         let skipped = STEPS.iter().filter(|step| step.name != WASMTIME && !self.includes(step));
+        // `--rest` follows a run of the native tests.
+        let skipped = skipped.filter(|step| !(self.rest && step.name == NATIVE));
         let mut lines: Vec<_> = skipped.map(Step::summary).collect();
         if self.effort() == QUICK {
             lines.push("  most cases of the random and exhaustive tests".to_owned());
@@ -188,6 +191,19 @@ mod tests {
         let mut all = chosen("--full").unwrap();
         all.retain(|name| *name != "native");
         assert_eq!((chosen("--rest"), options("--rest").effort()), (Ok(all), "full".to_owned()));
+    }
+
+    #[test]
+    fn the_core_is_a_fixed_list_and_names_every_other_step_as_left_out() {
+        let mut core = vec!["fmt", "eslint", "clippy", "doc", "native", "page", "e2e-core"];
+        assert_eq!(chosen("--core").unwrap(), core);
+        let left_out = options("--core --rest").left_out();
+        for name in chosen("--full").unwrap() {
+            assert_eq!(left_out.contains(&format!("\n  {name} ")), !core.contains(&name), "{name}");
+        }
+        core.retain(|name| *name != "native");
+        assert_eq!(chosen("--core --rest").unwrap(), core);
+        assert!(options("--core --rest").is_quick());
     }
 
     #[test]

@@ -19,7 +19,7 @@ const QUICK_STATES: u32 = 10_000;
 pub enum Effort {
     /// The default: a sample that takes minutes in total.
     Quick,
-    /// The level of `--full` and CI.
+    /// The level of `--full`, which gates a release.
     Full,
     /// The level of `--deep`, which takes hours.
     Deep,

@@ -41,6 +41,7 @@ mod local_file;
 mod basics;
 mod panels;
 mod panics;
+mod main_stories;
 mod mangled_links;
 mod prepare;
 mod scenes;

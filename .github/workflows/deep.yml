@@ -1,5 +1,5 @@
-# Runs the native tests of `cargo xtask test --deep` once a week. GitHub stops a job after 6 hours,
-# so the tests are divided among several jobs.
+# Once a week, checks the dependencies for advisories, and runs the native tests of
+# `cargo xtask test --deep`. GitHub stops a job after 6 hours, so the tests are divided among jobs.
 name: Deep tests
 
 on:
@@ -18,6 +18,20 @@ env:
   CARGO_PROFILE_DEV_OPT_LEVEL: '3'
 
 jobs:
+  advisories:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    env:
+      # cargo-audit may need a newer Rust than this project.
+      RUSTUP_TOOLCHAIN: stable
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/rust
+      - run: cargo install --locked cargo-audit
+      - run: cargo audit
+
   deep:
     strategy:
       fail-fast: false
@@ -37,8 +51,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
-      - run: cargo test --no-fail-fast ${{ matrix.tests }}
+      - uses: ./.github/actions/rust
+        with:
+          key: ${{ strategy.job-index }}
+      - run: cargo --locked test --no-fail-fast ${{ matrix.tests }}
 
   wasmtime:
     runs-on: ubuntu-latest
@@ -47,6 +63,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
+      - uses: ./.github/actions/rust
       - run: rustup component add clippy
-      - run: cargo xtask test --deep wasmtime
+      - run: cargo --locked xtask test --deep wasmtime

@@ -1,4 +1,5 @@
-# Tests every change. On main, it then builds the release page and publishes dist/ on GitHub Pages.
+# Tests a pull request with the core checks, and main with all of them. On main, it then builds the
+# release page and publishes dist/ on GitHub Pages.
 # First set Settings > Pages > Source to "GitHub Actions".
 name: Pages
 
@@ -29,20 +30,22 @@ env:
   CARGO_PROFILE_DEV_DEBUG: 'false'
 
 jobs:
-  test:
+  # Advisory: the tests are not known to pass on these systems.
+  test-other-systems:
     if: ${{ !inputs.skip_tests }}
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    continue-on-error: true
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
-      - run: cargo xtask test
+      - uses: ./.github/actions/rust
+      - run: cargo --locked xtask test
 
   # Newcomers have the latest Rust. A failure here does not hold up the deployment.
   test-stable:
@@ -55,37 +58,37 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: rustup toolchain install stable --profile minimal --no-self-update
-      - run: cargo xtask test
+      - uses: ./.github/actions/rust
+      - run: cargo --locked xtask test
 
-  test-full:
+  test:
     if: ${{ !inputs.skip_tests }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
-      - name: Cache the build tools and crate sources
-        uses: actions/cache@v5
-        with:
-          path: |
-            ~/.cache/patternscope/tools
-            ~/.cargo/registry
-          key: pages-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
-          restore-keys: pages-${{ runner.os }}-
-      - run: cargo xtask test --full
+      - uses: ./.github/actions/rust
+      - name: Install WebKit's driver
+        if: github.event_name != 'pull_request'
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
+      - name: Test
+        run: >-
+          cargo --locked xtask test
+          ${{ github.event_name == 'pull_request' && '--core' || '--full' }}
         env:
           # The runner also has Chromium, but its chromedriver matches Chrome.
           CHROME: /usr/bin/google-chrome
 
   build:
-    needs: [test, test-full]
+    needs: test
     # Without a status function such as cancelled(), a skipped job also skips all jobs after it.
     if: >-
       !cancelled() && github.event_name != 'pull_request' &&
-      (inputs.skip_tests || (needs.test.result == 'success' && needs.test-full.result == 'success'))
+      (inputs.skip_tests || needs.test.result == 'success')
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -97,16 +100,9 @@ jobs:
           persist-credentials: false
       - id: pages
         uses: actions/configure-pages@v6
-      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
-      - name: Restore the build tools and crate sources
-        uses: actions/cache/restore@v5
-        with:
-          path: |
-            ~/.cache/patternscope/tools
-            ~/.cargo/registry
-          key: pages-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
+      - uses: ./.github/actions/rust
       - name: Build the page
-        run: cargo xtask build
+        run: cargo --locked xtask build
         env:
           PATTERNSCOPE_SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5

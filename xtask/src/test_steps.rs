@@ -1,6 +1,5 @@
-//! The steps of `cargo xtask test`, with the tools that each needs. The steps of CI and the wasm
-//! tests' timeouts are here. The other commands are in `lints.rs`, `native_tests.rs` and
-//! `e2e_tests.rs`.
+//! The steps of `cargo xtask test`, with the tools that each needs, and the list of those that CI
+//! runs. Most commands are in `lints.rs`, `native_tests.rs` and `e2e_tests.rs`.
 
 use crate::browser::{Browser, CHROMIUM, FIREFOX};
 use crate::shell::{self, Result};
@@ -141,10 +140,6 @@ fn wasm_tests(toolbox: &Toolbox, browser: &Browser, other_driver: &str) -> Resul
     let args = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
     let mut command = toolbox.shell.cargo(args);
     command.args(["--profile", "serve"]).env_remove(other_driver);
-    // The default timeouts, 20 and 5 seconds, are too short for a browser's cold start on a busy
-    // machine.
-    command.env("WASM_BINDGEN_TEST_TIMEOUT", "120");
-    command.env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "60");
     browser.share_temp_folder(&toolbox.shell, &mut command)?;
     shell::run(&mut command)
 }

@@ -13,7 +13,7 @@
 
 mod compat;
 
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 use effort::property_test;
 
 pub mod checker;

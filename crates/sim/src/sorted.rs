@@ -22,7 +22,7 @@ use std::vec::IntoIter;
 mod stable_sort;
 mod radix;
 mod set;
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
 pub use radix::sort_numbers;

@@ -6,6 +6,7 @@ mod claims;
 mod corrections;
 mod formats;
 mod free_play;
+#[cfg(not(target_arch = "wasm32"))]
 mod relational;
 mod story;
 mod story_oracles;

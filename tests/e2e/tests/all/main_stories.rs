@@ -19,7 +19,7 @@ fn every_story_plays_on_a_first_visit() {
     }
 }
 
-/// Clicks a setting's `button` in chapter 2, and checks that its last part has `words` in the scene.
+/// Clicks a setting's `button` in chapter 2, and looks for `words` in the scene of the last part.
 fn assert_ends_with(pattern: &str, button: &str, words: &str) {
     let page = Page::open(&format!("#/{pattern}"));
     page.wait_loaded();
@@ -40,10 +40,10 @@ fn the_likes_count_a_further_user() {
 
 #[test]
 fn the_bank_commits_with_a_third_participant() {
-    assert_ends_with("two-phase-commit", "key-participants+1", "Node 3");
+    assert_ends_with("two-phase-commit", "key-participants+1", "$7,500, as before");
 }
 
 #[test]
 fn the_clinics_miss_the_allergy_with_a_smaller_read_quorum() {
-    assert_ends_with("quorum", "key-r-1", "Stale");
+    assert_ends_with("quorum", "key-r-1", "give penicillin");
 }

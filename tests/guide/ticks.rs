@@ -5,7 +5,8 @@ use patternscope::guide::read::sections;
 use patternscope::session::progress::Reply;
 use serde_json::{Value, json};
 
-/// One reply to each question of commit ae4eaf2b, with every sentence ticked in order.
+/// One reply to each question of 0.6.0, and to those on Paxos and isolation of 0.7.0, with every
+/// sentence ticked in order.
 const SAVED: &str = include_str!("saved_ticks.jsonl");
 
 /// Returns the index of the sentence at which a saved tick is shown.

@@ -35,7 +35,8 @@ pub fn run_check(
 }
 
 /// Runs all checks of these patterns. If there are several patterns, each result is prefixed with
-/// its pattern's name.
+/// its pattern's name. A pattern without checks is named on standard error, because silence would
+/// look like a pass.
 ///
 /// Each thread runs one check at a time. When no check is left to start, idle cores help with those
 /// that are still running.
@@ -44,6 +45,9 @@ pub fn run_all_checks(
     threads: NonZeroUsize,
     out: &mut impl Write,
 ) -> io::Result<()> {
+    for lesson in lessons.iter().filter(|it| it.checks().is_empty()) {
+        eprintln!("patternscope: {}", no_checks(*lesson));
+    }
     let all = lessons.iter().flat_map(|it| it.checks().iter().map(|check| (*it, check)));
     let mut checks: Vec<(usize, (&dyn AnyLesson, &Check))> = all.enumerate().collect();
     sort_by_key(&mut checks, |(_, (_, check))| longest_first(check));
@@ -134,11 +138,18 @@ fn rules(lesson: &dyn AnyLesson) -> Vec<(&'static str, Check)> {
     rules.filter_map(|rule| Some((rule.line, rule.check?))).collect()
 }
 
+fn no_checks(lesson: &dyn AnyLesson) -> String {
+    format!("{} has no model checks, so it was not checked", lesson.about().name)
+}
+
 fn unknown_check(lesson: &dyn AnyLesson, name: &str) -> String {
     let declared = (1..).zip(lesson.checks());
     let declared: Vec<String> =
         declared.map(|(number, check)| format!("  {number}  {}", check.title)).collect();
     let rules: Vec<&str> = rules(lesson).into_iter().map(|(line, _)| line).collect();
+    if declared.is_empty() && rules.is_empty() {
+        return no_checks(lesson);
+    }
     let rejected = rejected(name);
     format!(
         "--check needs a number or the name of a rule{rejected}; {ALL} stands for every \

@@ -264,14 +264,31 @@ fn checks_print_the_same_on_any_number_of_threads() {
 }
 
 #[test]
+fn a_pattern_without_checks_is_named_on_standard_error() {
+    for (name, status) in [("all", 0), ("1", 1)] {
+        let output = command(&["--check", name, "isolation"]);
+        let warning = String::from_utf8_lossy(&output.stderr);
+        assert!(warning.contains("isolation has no model checks"), "{warning}");
+        assert_eq!(output.status.code(), Some(status));
+        assert!(output.stdout.is_empty());
+    }
+}
+
+#[test]
 fn without_a_pattern_every_check_of_every_pattern_is_tried() {
-    let all = stdout(&command(&["--check", "all"]));
+    let output = command(&["--check", "all"]);
+    let warning = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{warning}");
+    let all = String::from_utf8_lossy(&output.stdout);
     let printed: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
     let catalog = catalog();
     let declared = catalog.iter().flat_map(|lesson| {
         lesson.checks().iter().map(|check| format!("{}: {}", lesson.about().name, check.title))
     });
     assert_eq!(printed, declared.collect::<Vec<String>>());
+    for lesson in catalog.iter() {
+        assert_eq!(warning.contains(lesson.about().name), lesson.checks().is_empty(), "{warning}");
+    }
 }
 
 /// Raft's default story has no standby node, so it lacks this guarantee.

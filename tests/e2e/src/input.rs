@@ -104,15 +104,6 @@ impl Page {
         });
     }
 
-    /// Scrolls the wheel while a modifier such as [`crate::Key::Control`] is held down.
-    #[track_caller]
-    pub fn wheel_with(&self, modifier: Key, css: &str, delta_x: i64, delta_y: i64) {
-        let modifier = modifier.into();
-        self.keys("hold a key", &[(modifier, true)]);
-        self.wheel(css, delta_x, delta_y);
-        self.keys("let a key go", &[(modifier, false)]);
-    }
-
     /// Returns an element's left, top, width and height in viewport coordinates.
     #[track_caller]
     pub fn rect(&self, css: &str) -> (f64, f64, f64, f64) {

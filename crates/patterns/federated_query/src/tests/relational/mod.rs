@@ -14,7 +14,7 @@ mod pushdown_cost;
 mod random;
 mod random_faults;
 mod random_queries;
+mod reports;
 mod scott;
 mod sqlite;
 mod sqllogictest;
-mod tpch;

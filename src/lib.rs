@@ -41,7 +41,7 @@
 //!
 //! In the repository, `docs/architecture.md` has the data flow, the invariants and a glossary.
 //! `docs/links.md` describes the link syntax, `docs/reference.md` each pattern's settings, and
-//! `docs/command-line.md` the fields of the [JSON document](export::json::Document).
+//! `docs/json.md` the fields of the [JSON document](export::json::Document).
 
 mod compat;
 #[doc(hidden)]

@@ -64,7 +64,7 @@ fn every_field_of_the_json_document_is_documented() {
         let document = serde_json::to_value(WithQuestions::new(&link, &trace)).expect("valid JSON");
         collect_fields(&document, &mut fields);
     }
-    assert_documented("docs/command-line.md", fields);
+    assert_documented("docs/json.md", fields);
 }
 
 #[test]

@@ -86,6 +86,7 @@ fn the_course_outline_and_the_figures_on_copying_are_current() {
     // One test writes both sections, so that two updates of the page cannot race.
     assert_current("docs/teaching.md", &outline);
     if copying::is_exact() {
-        assert_section_current("docs/teaching.md", 1, &copying::results_table());
+        assert_section_current("docs/teaching.md", 1, &code_list(copying::fit_for_grading()));
+        assert_current("docs/copying.md", &copying::results_table());
     }
 }

@@ -1,5 +1,5 @@
 //! Lessons that are one file in `texts/lessons`, and play runs of the patterns side by side.
-//! CONTRIBUTING.md describes the format.
+//! docs/changing-the-guide.md describes the format.
 //!
 //! `reading.rs` has the reader's state, and `markup.rs` the closing page and the card's picture.
 //! `pictures/` draws the runs.

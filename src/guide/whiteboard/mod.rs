@@ -1,7 +1,8 @@
 //! The whiteboard of a design question: a diagram that grows with each sentence of the answer.
 //!
-//! This file reads the `+` lines of `texts/designs.txt`, which CONTRIBUTING.md describes. `grid.rs`
-//! places the boxes, `drawing.rs` and `arrows.rs` draw, and `description.rs` serves screen readers.
+//! This file reads the `+` lines of `texts/designs.txt`, which docs/changing-the-guide.md
+//! describes. `grid.rs` places the boxes, `drawing.rs` and `arrows.rs` draw, and `description.rs`
+//! serves screen readers.
 
 mod arrows;
 mod description;

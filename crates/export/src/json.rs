@@ -3,7 +3,7 @@
 //! `cards` in `crates/lesson/src/lesson/inspect.rs`, and `costs` in
 //! `crates/lesson/src/lesson/metric.rs`.
 //!
-//! docs/command-line.md describes the JSON schema, and tests keep the schema from changing. Fields
+//! docs/json.md describes the JSON schema, and tests keep the schema from changing. Fields
 //! may be added, but are never changed or removed.
 
 use crate::lesson::inspect::Card;

@@ -10,6 +10,6 @@ pub const NODES: usize = 9;
 /// Maximum number of engine steps for one handler, or for the top level.
 pub const CALL_STEPS: u32 = 2_000_000;
 
-/// Maximum number of engine steps for a whole test. The caller enforces it with
-/// [`steps_used`](crate::steps_used).
+/// Half of the engine steps that a challenge's whole test may use. The caller sets that limit, and
+/// enforces it with [`steps_used`](crate::steps_used).
 pub const TEST_STEPS: u64 = 5_000_000_000;

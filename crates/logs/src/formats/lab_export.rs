@@ -1,4 +1,4 @@
-//! Reads a run that the lab itself exported as JSON. docs/command-line.md describes the format.
+//! Reads a run that the lab itself exported as JSON. docs/json.md describes the format.
 
 use super::json_syntax::Object;
 use crate::lesson::inspect::Tone;

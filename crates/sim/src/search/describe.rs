@@ -1,4 +1,4 @@
-//! Describes a counterexample of the model checker, as shown under "All orderings". A
+//! Describes a counterexample of the model checker, as shown under "Proofs". A
 //! counterexample is a list of moves, such as the arrival or loss of a message. Each move has a
 //! description and a short code, such as `timer.A`.
 

@@ -1,4 +1,4 @@
-//! The model checks (**All orderings** in the lab), with their bounds.
+//! The model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{NO_STALE_SET, ONE_FILL};
 use crate::kit::tables::{CRASH, Commands, breaks, holds};

@@ -1,4 +1,4 @@
-//! The model checks that **All orderings** offers, with their bounds.
+//! The model checks that **Proofs** offers, with their bounds.
 //!
 //! Time advances in ticks of 100 ms. A sub-query takes one tick, the timeout is two ticks, and
 //! messages arrive instantly in any order. Prices do not change, and the tables are small.

@@ -1,4 +1,4 @@
-//! The idempotency pattern's model checks (**All orderings** in the lab), with their bounds.
+//! The idempotency pattern's model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{ONCE, ONE_PARCEL, SHIPPED};
 use crate::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};

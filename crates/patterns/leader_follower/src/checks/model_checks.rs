@@ -1,4 +1,4 @@
-//! Defines the model checks of the **All orderings** tool. Each tries every ordering of a few
+//! Defines the model checks of the **Proofs** tool. Each tries every ordering of a few
 //! commands and their messages, within bounds on the number of faults.
 
 use super::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};

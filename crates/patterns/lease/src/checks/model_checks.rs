@@ -1,4 +1,4 @@
-//! The model checks of **All orderings**, with their bounds on time steps (ticks), clock rates,
+//! The model checks of **Proofs**, with their bounds on time steps (ticks), clock rates,
 //! delays, pauses and crashes.
 //!
 //! The model checks use discrete time, in ticks of 100 ms. The coordinator reserves a lease for six

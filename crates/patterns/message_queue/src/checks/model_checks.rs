@@ -1,4 +1,4 @@
-//! The model checks (**All orderings** in the lab), with their bounds.
+//! The model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{FORWARD, IN_ORDER, ONCE};
 use crate::kit::tables::{Commands, breaks, holds};

@@ -1,4 +1,4 @@
-//! The model checks (**All orderings** in the lab), with their bounds. All use backoff, which makes
+//! The model checks (**Proofs** in the lab), with their bounds. All use backoff, which makes
 //! each retry wait for a timer. The limit on timers then bounds the number of ballots.
 
 use super::guarantees::AGREEMENT;

@@ -1,4 +1,4 @@
-//! The model checks that **All orderings** offers. The last argument of each is its expected
+//! The model checks that **Proofs** offers. The last argument of each is its expected
 //! result: the number of states for `holds`, or the length of the counterexample for `breaks`.
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};

@@ -1,4 +1,4 @@
-//! The model checks that **All orderings** offers, with their titles and bounds.
+//! The model checks that **Proofs** offers, with their titles and bounds.
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::kit::tables::{Commands, breaks, holds};

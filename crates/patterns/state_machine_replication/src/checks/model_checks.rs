@@ -1,4 +1,4 @@
-//! The model checks that **All orderings** offers, each with its bounds, its starting state and its
+//! The model checks that **Proofs** offers, each with its bounds, its starting state and its
 //! expected result.
 //!
 //! Some checks show that a guarantee holds, and the others find the shortest counterexample when a

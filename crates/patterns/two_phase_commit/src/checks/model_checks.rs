@@ -1,4 +1,4 @@
-//! The model checks that **All orderings** offers, each with its expected result and its limits on
+//! The model checks that **Proofs** offers, each with its expected result and its limits on
 //! crashes, lost messages and timeouts. The searches for the shortest counterexample when a rule is
 //! switched off are in `engine/algorithm.rs`.
 //!

@@ -1,4 +1,4 @@
-//! The model checks that **All orderings** offers. Each check tests a guarantee in every order of
+//! The model checks that **Proofs** offers. Each check tests a guarantee in every order of
 //! events, with its own commands and limits on faults.
 
 use super::guarantees::{

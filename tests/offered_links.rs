@@ -114,7 +114,7 @@ fn follow_in_worksheet(link: &Link) -> Session {
 fn follow_exercises(lesson: &dyn AnyLesson) {
     let pattern = lesson.about().name;
     let text = lesson.exercises();
-    for exercise in declared(pattern, text) {
+    for exercise in effort::thin(1, declared(pattern, text)) {
         let id = exercise.id.as_str();
         let plain = follow(&offered_links::exercise(pattern, id));
         follow_header(&plain);

@@ -114,7 +114,7 @@ fn every_moment_of_every_chapter_is_laid_out_and_draws_what_its_part_names() {
     for (lesson, storyboard) in storyboards() {
         for chapter in storyboard.chapters {
             let stops = stops(lesson.about().name, chapter);
-            let events = 0..=stops[0].trace.last();
+            let events = effort::thin(10, 0..=stops[0].trace.last()).into_iter();
             let between = events.map(|event| stops[0].update(&catalog, Action::Go(event)));
             for session in stops.iter().cloned().chain(between) {
                 for room in Room::ALL {
@@ -188,7 +188,7 @@ fn a_panel_about_a_named_node_never_switches_to_an_unnamed_one() {
 fn every_moment_of_every_experiment_is_laid_out() {
     let mut problems = Problems::default();
     for (lesson, _) in storyboards() {
-        for link in support::stories(lesson) {
+        for link in effort::thin(6, support::stories(lesson)) {
             problems.check_run(lesson, &link, EVENTS.into());
         }
     }

@@ -68,6 +68,9 @@ static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
         exercises.retain(|exercise| variant_count(text, &exercise.id) > 0);
         all.extend(exercises.into_iter().map(|exercise| (entry.pattern, exercise.id)));
     }
+    if !is_exact() {
+        all = effort::thin(10, all);
+    }
     crate::parallel_map(&all, |(pattern, name)| {
         let catalog = catalog();
         measure(&catalog, catalog_entry(&catalog, pattern), name.clone())

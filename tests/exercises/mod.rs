@@ -193,7 +193,7 @@ fn variants_can_be_solved() {
         for original in declared(pattern, text) {
             let has_variants = has_practice_variants(text, &original.id);
             assert!(has_variants || !is_complete(pattern), "{pattern}: {}", original.id);
-            for number in 1..=count_like_lines(text, &original.id) {
+            for number in effort::thin(1, 1..=count_like_lines(text, &original.id)) {
                 let id = format!("{}.{number}", original.id);
                 let exercise = named(pattern, text, &id).expect("a variant");
                 assert_ne!(exercise.start, original.start, "{id}");

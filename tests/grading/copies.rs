@@ -170,7 +170,7 @@ fn a_simulated_class_has_few_false_flags() {
     const SOLVERS: usize = 96;
     const COPIERS: usize = 24;
     let classes: u64 = effort::by_level(1, 1, 3);
-    for (exercise, plans) in PLANS {
+    for (exercise, plans) in PLANS.into_iter().take(effort::by_level(1, PLANS.len(), PLANS.len())) {
         let grader = ExerciseGrader::new(&catalog(), &Link::parse(exercise)).expect(exercise);
         let mut class = Class { exercise, grader, random: Pcg32::new(7, 1) };
         let (mut false_positives, mut detected) = (0, [0; 6]);

@@ -113,7 +113,7 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
 fn every_check_gives_its_declared_result() {
     let mut errors = Vec::new();
     for lesson in catalog().iter() {
-        for check in lesson.checks() {
+        for check in effort::thin(2, lesson.checks()) {
             if let Err(why) = verify(lesson, check) {
                 errors.push(format!("{}: {}: {why}", lesson.about().name, check.title));
             }

@@ -17,7 +17,7 @@ use testing::support::{Rules, random_link, seeded_rng, stories, with_random_inte
 fn for_each_run(each: impl Fn(&Link, &Trace)) {
     let events = effort::by_level(EVENTS, EVENTS_MAX, EVENTS_MAX);
     for lesson in catalog().iter() {
-        for link in stories(lesson) {
+        for link in effort::thin(3, stories(lesson)) {
             each(&link, &lesson.run_within(&link, events));
         }
         for_each_random_run(lesson, &each);
@@ -30,7 +30,7 @@ const EVENTS: u32 = 400;
 const COMPARED: u64 = 100;
 
 fn for_each_random_run(lesson: &dyn AnyLesson, each: &impl Fn(&Link, &Trace)) {
-    for number in 0..effort::cases(60) {
+    for number in effort::thin(2, 0..effort::cases(60)) {
         let mut rng = seeded_rng(0x5e4d, number);
         let base = random_link(lesson, Rules::MaybeOff, &mut rng);
         let trace = lesson.run_within(&base, EVENTS);

@@ -54,7 +54,7 @@ fn check_finding(lesson: &dyn AnyLesson, asked: &Link, found: &Finding) {
 #[test]
 fn a_read_is_outdated_exactly_when_the_quorums_need_not_overlap() {
     let quorum = catalog().get("quorum").unwrap();
-    for n in 2..=7 {
+    for n in 2..=effort::by_level(4, 7, 7) {
         for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
             let link = Link::parse(&format!("quorum?n={n}&r={r}&w={w}"));
             let runs = if r + w <= n { RUNS } else { effort::by_level(20, 60, RUNS) };
@@ -157,7 +157,7 @@ fn a_short_failing_run_is_found_for_nearly_every_rule() {
         for (rule, link) in without_each_rule(lesson) {
             rules += 1;
             let name = format!("{}/{}", link.pattern, rule.line);
-            if MISSED.contains(&name.as_str()) || rules % effort::by_level(6, 3, 1) != 0 {
+            if MISSED.contains(&name.as_str()) || rules % effort::by_level(12, 3, 1) != 0 {
                 continue;
             }
             let Some(found) = search_without(lesson, rule, &link, RUNS) else {

@@ -17,7 +17,7 @@ fn facts(record: &Record) -> Vec<&'static str> {
 /// Returns the number of crashes that hit their step.
 fn crash_each_step(lesson: &dyn AnyLesson) -> usize {
     let (mut seen, mut hits) = (BTreeSet::new(), 0);
-    for story in stories(lesson) {
+    for story in effort::thin(6, stories(lesson)) {
         let whole = lesson.run_within(&story, EVENTS);
         for (at, record) in (0..).zip(&whole.records).filter(|(_, it)| !it.sent.is_empty()) {
             let Some(node) = record.node.map(|id| &whole.cast[id.index()]) else { continue };

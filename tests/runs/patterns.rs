@@ -67,7 +67,7 @@ fn check(link: &Link, trace: &Trace, events_max: u32) {
 /// With all rules on, the guarantees hold under any faults.
 fn check_guarantees(shard: u64) {
     for lesson in catalog().iter() {
-        for number in (0..effort::cases(DRAWS)).filter(|number| number % 2 == shard) {
+        for number in effort::thin(6, (shard..effort::cases(DRAWS)).step_by(2)) {
             let drawn = experiment(lesson, Rules::AllOn, number);
             drawn.check();
             for (link, trace) in [(&drawn.base, &drawn.before), (&drawn.faulty, &drawn.after)] {
@@ -115,7 +115,7 @@ fn every_rule_breaks_the_guarantee_that_it_names() {
 #[test]
 fn runs_with_mistakes_are_sound() {
     for lesson in catalog().iter() {
-        for number in 1_000..1_000 + effort::cases(DRAWS / 3) {
+        for number in effort::thin(4, 1_000..1_000 + effort::cases(DRAWS / 3)) {
             experiment(lesson, Rules::MaybeOff, number).check();
         }
     }
@@ -125,7 +125,7 @@ fn runs_with_mistakes_are_sound() {
 #[test]
 fn an_intervention_changes_nothing_before_it() {
     for lesson in catalog().iter() {
-        for number in 2_000..2_000 + effort::cases(DRAWS / 2) {
+        for number in effort::thin(3, 2_000..2_000 + effort::cases(DRAWS / 2)) {
             let drawn = experiment(lesson, Rules::MaybeOff, number);
             let (link, before) = (drawn.faulty, drawn.after);
             let mut rng = seeded_rng(0x9e1f, number);
@@ -171,7 +171,7 @@ fn assert_same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
 #[test]
 fn the_same_link_is_the_same_run() {
     for lesson in catalog().iter() {
-        for number in 3_000..3_000 + effort::cases(DRAWS / 3) {
+        for number in effort::thin(2, 3_000..3_000 + effort::cases(DRAWS / 3)) {
             let drawn = experiment(lesson, Rules::MaybeOff, number);
             let (link, once) = (drawn.faulty, drawn.after);
             let again = lesson.run_within(&Link::parse(&link.to_string()), drawn.events_max);

@@ -18,6 +18,7 @@ fn every_sweep_can_be_measured() {
             })
             .collect();
         let mut names = BTreeSet::new();
+        let measured = effort::thin(1, lesson.sweeps().iter().map(|sweep| sweep.name));
         for sweep in lesson.sweeps() {
             let context = format!("{name}: {}", sweep.name);
             assert!(names.insert(sweep.name), "{context}: two of this name");
@@ -31,9 +32,12 @@ fn every_sweep_can_be_measured() {
             assert!(sweep.seeds >= 10 && runs <= Sweep::RUNS_MAX, "{context}: {runs} runs");
             let lines: BTreeSet<&str> = settings.iter().map(|setting| setting.name).collect();
             assert_eq!(lines.len(), settings.len(), "{context}: two lines of one name");
+            if !measured.contains(&sweep.name) {
+                continue;
+            }
             let mut survey = Survey::declared(lesson, &Sweep { seeds: 1, ..*sweep });
             while survey.advance(lesson) {}
-            for row in survey.rows() {
+            for row in effort::thin(3, survey.rows()) {
                 let link = row.link(1);
                 let (_, complaints) = params.resolve(&link.params);
                 assert_eq!(complaints, [], "{context}: {link}");

@@ -29,7 +29,7 @@ pub fn announce_first_run(toolbox: &Toolbox) -> Result {
     if !native_command(toolbox)?.is_file() {
         let time = estimate::minutes(FIRST_RUN_SECONDS);
         report(&format!(
-            "At quick effort, the first run of the native tests takes {time}, and 3 GB of disk \
+            "At quick effort, the first run of the native tests takes {time}, and 2 GB of disk \
              space."
         ));
     }

@@ -109,6 +109,11 @@ pub fn sample<T>(full: u64, items: impl IntoIterator<Item = T>) -> Vec<T> {
     stratified(cases(full) as usize, items.into_iter().collect())
 }
 
+/// Returns `quick` of `items` in their order at the quick level, and all of them at the others.
+pub fn thin<T>(quick: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
+    stratified(by_level(quick, usize::MAX, usize::MAX), items.into_iter().collect())
+}
+
 /// Divides `items` into `count` stretches and takes one item from each. Its place in the stretch
 /// varies, because a fixed stride through nested loops could miss a value of the inner one. A
 /// sample of three or more includes both ends.

@@ -73,8 +73,8 @@ pub fn no_rule_is_excused_by<L: Tested>(rules: &[Rule], harmless: &str) {
 #[track_caller]
 pub fn shortest_runs_are_found<L: Tested>(rules: &[Rule]) {
     let mut problems = Vec::new();
-    for rule in rules {
-        let Some(check) = rule.check else { continue };
+    let checks = rules.iter().filter_map(|rule| Some((rule, rule.check?)));
+    for (rule, check) in effort::thin(2, checks) {
         assert!(check.params.contains(&format!("off={}", rule.line)), "{}", rule.line);
         let checked = L::erased().check(&check).go(u32::MAX);
         let moves = match &checked.found {

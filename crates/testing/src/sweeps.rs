@@ -16,7 +16,7 @@ pub fn measured(lesson: &dyn AnyLesson, name: &str) -> Measured {
 /// Like `measured`, with fewer seeds at the quick level. For a slow sweep whose effect is large.
 pub fn sampled(lesson: &dyn AnyLesson, name: &str) -> Measured {
     let sweep = find(lesson, name);
-    measure(lesson, Sweep { seeds: effort::by_level(10, sweep.seeds, sweep.seeds), ..sweep })
+    measure(lesson, Sweep { seeds: effort::by_level(4, sweep.seeds, sweep.seeds), ..sweep })
 }
 
 fn find(lesson: &dyn AnyLesson, name: &str) -> Sweep {

@@ -34,14 +34,14 @@ fn short_runs() -> Vec<(String, Trace)> {
 }
 
 /// Returns (link, trace) for every experiment of every pattern, for each pattern's default run, and
-/// for each pattern under five combinations of faults. A run has at most `events` events.
+/// for each pattern under five combinations of faults. A run has at most `events` events. The quick
+/// level samples the experiments.
 fn runs_within(events: u32) -> Vec<(String, Trace)> {
     let catalog = crate::patterns::catalog();
     let mut runs = Vec::new();
     for lesson in catalog.iter() {
         let about = lesson.about();
-        let mut links: Vec<String> = lesson
-            .presets()
+        let mut links: Vec<String> = effort::thin(2, lesson.presets())
             .iter()
             .map(|preset| format!("{}?{}", about.name, preset.link))
             .collect();

@@ -18,6 +18,7 @@
 use script::native::FILE_NAME;
 use std::fs::{self, File, TryLockError};
 use std::hash::{DefaultHasher, Hasher};
+use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
@@ -31,8 +32,8 @@ const REQUIRED: [&str; 4] = ["Cargo.toml", "index.html", "page/Cargo.toml", "xta
 const NOT_SOURCES: [&str; 4] = [".git", "dist", "node_modules", "target"];
 /// The name of the challenges' editor, without its hash.
 const EDITOR: &str = "code-editor.js";
-/// Minutes that one core needs to compile the tools and the page.
-const CPU_MINUTES: usize = 30;
+/// Minutes that one core needs to compile the tools and the page, on a fast and a slow machine.
+const CPU_MINUTES: RangeInclusive<usize> = 20..=50;
 /// Number of cores beyond which a build gets no faster.
 const CORES_MAX: usize = 4;
 
@@ -228,10 +229,11 @@ impl Installation {
     ) -> Result<PathBuf, String> {
         let cores = thread::available_parallelism().map_or(1, usize::from).min(CORES_MAX);
         eprintln!(
-            "Building the page into {}. This happens once, needs internet access and takes about \
+            "Building the page into {}. This happens once, needs internet access and takes {} to \
              {} minutes.",
             page.display(),
-            CPU_MINUTES.div_ceil(cores)
+            CPU_MINUTES.start().div_ceil(cores),
+            CPU_MINUTES.end().div_ceil(cores)
         );
         let (started, work) = (Instant::now(), self.cache.join("page-build"));
         let copy = self.fresh_copy(&work)?;

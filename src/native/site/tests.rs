@@ -5,7 +5,9 @@ use super::*;
 use crate::guide::home::entries;
 use crate::guide::urls::UrlContext;
 use crate::guide::{self, Page, header, text_lessons};
+use std::ffi::OsString;
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
 const INDEX: &str = "<head><meta name=\"description\" content=\"Run &amp; learn\">\
     <title>patternscope</title><link rel=\"stylesheet\" href=\"./style-1.css\"></head>\
@@ -15,12 +17,31 @@ const INDEX: &str = "<head><meta name=\"description\" content=\"Run &amp; learn\
 struct Folder(PathBuf);
 
 impl Folder {
-    fn with_pages(name: &str, url: Option<&str>) -> Folder {
+    fn with_index(name: &str) -> Folder {
         let name = format!("patternscope-pages-{name}-{}", std::process::id());
         let folder = Folder(std::env::temp_dir().join(name));
         fs::create_dir_all(&folder.0).expect("a folder");
         fs::write(folder.0.join("index.html"), INDEX).expect("a file");
+        folder
+    }
+
+    fn with_pages(name: &str, url: Option<&str>) -> Folder {
+        let folder = Folder::with_index(name);
         write(&folder.0, url).expect("written");
+        folder
+    }
+
+    /// Like `with_pages` without a URL. Writing the pages takes seconds, so tests get a copy.
+    fn with_default_pages(name: &str) -> Folder {
+        static FILES: LazyLock<Vec<(OsString, Vec<u8>)>> = LazyLock::new(|| {
+            let original = Folder::with_pages("original", None);
+            let entries = fs::read_dir(&original.0).expect("a folder").flatten();
+            entries.map(|it| (it.file_name(), fs::read(it.path()).expect("a file"))).collect()
+        });
+        let folder = Folder::with_index(name);
+        for (file, content) in FILES.iter() {
+            fs::write(folder.0.join(file), content).expect("a file");
+        }
         folder
     }
 
@@ -54,7 +75,7 @@ impl Drop for Folder {
 
 #[test]
 fn a_built_page_gets_its_documents() {
-    let folder = Folder::with_pages("documents", None);
+    let folder = Folder::with_default_pages("documents");
     let home = folder.read("index.html");
     assert!(home.contains("id=\"home\"") && home.contains("<main class=\"arrival\">…</main>"));
     assert_eq!(
@@ -79,7 +100,7 @@ fn a_built_page_gets_its_documents() {
 
 #[test]
 fn the_home_page_links_to_every_document_and_no_link_needs_a_folder_index() {
-    let folder = Folder::with_pages("links", None);
+    let folder = Folder::with_default_pages("links");
     let home = folder.read("index.html");
     for file in folder.documents() {
         assert!(home.contains(&format!("<a href=\"{file}\">")), "{file}");
@@ -94,7 +115,7 @@ fn the_home_page_links_to_every_document_and_no_link_needs_a_folder_index() {
 
 #[test]
 fn every_document_can_load_the_search_and_its_index() {
-    let folder = Folder::with_pages("search", None);
+    let folder = Folder::with_default_pages("search");
     assert!(folder.read(SEARCH_INDEX) == search::index(&catalog()), "the index of the engine");
     assert!(include_str!("../../../static/search-dialog.js").contains(SEARCH_INDEX));
     let copied = "rel=\"copy-file\" href=\"static/search-button.js\"";
@@ -156,7 +177,7 @@ fn a_site_url_gives_a_sitemap_and_absolute_tags() {
 #[test]
 fn a_site_url_can_be_added_by_a_second_run() {
     let url = Some("https://example.org");
-    let folder = Folder::with_pages("twice", None);
+    let folder = Folder::with_default_pages("twice");
     assert!(!folder.0.join("sitemap.xml").exists());
     assert!(folder.property("index.html", "og:url").is_empty());
     assert_eq!(folder.property("index.html", "og:image"), ["./preview.png"]);
@@ -167,7 +188,7 @@ fn a_site_url_can_be_added_by_a_second_run() {
 
 #[test]
 fn a_rewritten_file_loses_its_compressed_copies() {
-    let folder = Folder::with_pages("copies", None);
+    let folder = Folder::with_default_pages("copies");
     let copies = ["index.html.br", "index.html.gz", "icon.svg.br"].map(|it| folder.0.join(it));
     for copy in &copies {
         fs::write(copy, "old").expect("a file");

@@ -22,7 +22,7 @@ fn all_checks(lesson: &dyn AnyLesson) -> Vec<Check> {
 #[test]
 fn every_check_has_the_same_result_on_three_threads() {
     for lesson in catalog().iter() {
-        for check in all_checks(lesson) {
+        for check in effort::thin(2, all_checks(lesson)) {
             let states_max = effort::by_level(2_000, 1_000_000, 1_000_000);
             let [one, three] = [1, 3].map(|threads| result(lesson, &check, states_max, threads));
             assert_eq!(three, one, "{}", check.title);

@@ -54,7 +54,7 @@ fn walk(lesson: &dyn AnyLesson, oracle: Option<&Oracle>) -> Vec<String> {
         assert!(oracle.is_some(), "list the oracle of {name} in ORACLES");
     }
     assert!(links.len() >= 10 || !has_quotas(name), "{name} has only {} stories", links.len());
-    for link in links {
+    for link in effort::thin(8, links) {
         let trace = lesson.run(&link);
         let session = open(link.clone());
         let mut faults = false_sentences(&trace);

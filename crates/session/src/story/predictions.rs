@@ -162,7 +162,7 @@ mod tests {
             let name = lesson.about().name;
             each(&catalog, name);
             each(&catalog, &format!("{name}?seed=1"));
-            for preset in lesson.presets() {
+            for preset in effort::thin(3, lesson.presets()) {
                 each(&catalog, &format!("{name}?{}", preset.link));
             }
         }

@@ -1,5 +1,7 @@
 //! The golden file `tests/branches.txt`. It has the first link that shows each distinct wording,
 //! ignoring numbers and the letters of nodes. A part that an earlier link has shown is left out.
+//!
+//! The quick level reads only the links in that file, and a sample of the grid.
 
 use super::cases::grid;
 use super::checks::shown_parts;
@@ -11,6 +13,11 @@ use std::sync::OnceLock;
 
 /// Number of values of an amount or a duration.
 pub(super) const GRID_POINTS: u32 = 7;
+
+/// Number of combinations of a grid that the quick level reads.
+pub(super) const QUICK_COMBINATIONS: usize = 6;
+
+const FILE: &str = "tests/branches.txt";
 
 const NUMBERS: [&str; 24] = [
     "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven",
@@ -27,6 +34,11 @@ pub(super) struct Branches {
     /// The faults of the chapters that were read.
     pub faults: Vec<String>,
     wordings: SortedSet<String>,
+}
+
+/// Whether every combination of the grid is read.
+pub(super) fn is_exhaustive() -> bool {
+    effort::level() > effort::Effort::Quick || std::env::var_os("UPDATE").is_some()
 }
 
 /// Returns the texts of a chapter that are stored for good.
@@ -82,8 +94,19 @@ impl Subject {
         static BRANCHES: OnceLock<Branches> = OnceLock::new();
         BRANCHES.get_or_init(|| {
             let mut branches = Branches::default();
+            if !is_exhaustive() {
+                for link in self.recorded().lines().filter_map(|line| line.strip_prefix("== ")) {
+                    let session = self.open(Link::parse(link));
+                    branches.add(self, &session);
+                    branches.faults.extend(self.faults(&session));
+                }
+            }
             for start in self.prepared_runs() {
-                for changes in grid(&start, GRID_POINTS) {
+                let mut combinations = grid(&start, GRID_POINTS);
+                if !is_exhaustive() {
+                    combinations = effort::thin(QUICK_COMBINATIONS, combinations);
+                }
+                for changes in combinations {
                     let session = self.changed(&start, changes);
                     branches.add(self, &session);
                     branches.faults.extend(self.branch_faults(&session));
@@ -98,12 +121,16 @@ impl Subject {
         })
     }
 
+    fn recorded(&self) -> String {
+        std::fs::read_to_string(self.path(FILE)).unwrap_or_default()
+    }
+
     pub fn assert_reached(&self) {
-        let (text, path) = (&self.branches().text, self.path("tests/branches.txt"));
+        let (text, path) = (&self.branches().text, self.path(FILE));
         if std::env::var_os("UPDATE").is_some() {
             std::fs::write(&path, text).expect("a writable file");
         }
-        let recorded = std::fs::read_to_string(&path).unwrap_or_default();
+        let recorded = self.recorded();
         assert!(recorded == *text, "{} differs: run with UPDATE=1, and read it", path.display());
         let reached = text.to_lowercase();
         let mut sentences = literals::sentences(&self.path("src/story"));

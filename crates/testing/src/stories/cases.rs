@@ -40,11 +40,11 @@ impl Subject {
         for param in params.applying(values) {
             if shown.iter().all(|(name, _)| *name != param.name) {
                 let set = |text: String| Action::SetParam(param.name, Some(text));
-                let actions = texts(param, values, 3).into_iter().map(set);
-                all.extend(actions.map(|action| start.update(&self.catalog(), action)));
+                all.extend(texts(param, values, 3).into_iter().map(set));
             }
         }
-        all
+        let actions = effort::thin(12, all).into_iter();
+        actions.map(|action| start.update(&self.catalog(), action)).collect()
     }
 
     /// Returns a sample of the runs in which `start` has one fault, which may be repaired later.

@@ -1,6 +1,6 @@
 //! Checks changed chapters for completeness, truth and form, and their scenes for layout.
 
-use super::branches::{GRID_POINTS, labels_of};
+use super::branches::{GRID_POINTS, QUICK_COMBINATIONS, is_exhaustive, labels_of};
 use super::cases::grid;
 use super::{Asked, Subject, assert_none};
 use crate::draw::Room;
@@ -35,12 +35,17 @@ impl Subject {
         for start in self.prepared_runs() {
             let checked = grid(&start, GRID_POINTS);
             let finer = grid(&start, effort::by_level(4, GRID_POINTS + 3, 60));
-            for changes in finer.into_iter().filter(|changes| !checked.contains(changes)) {
+            let unchecked = finer.into_iter().filter(|changes| !checked.contains(changes));
+            for changes in effort::thin(QUICK_COMBINATIONS, unchecked) {
                 let session = self.changed(&start, changes);
+                faults.extend(self.branch_faults(&session));
+                // A sample of the grid does not have all of its labels.
+                if !is_exhaustive() {
+                    continue;
+                }
                 let new = labels_of(&session).into_iter().filter(|it| !known.contains(it));
                 let new = new.map(|label| format!("a finer grid adds the label “{label}”"));
                 faults.extend(new.map(|fault| format!("{}\n    {fault}", session.link)));
-                faults.extend(self.branch_faults(&session));
             }
         }
         faults.extend(self.branches().faults.iter().cloned());
@@ -121,7 +126,7 @@ impl Subject {
 
     pub fn assert_drawn(&self) {
         let mut faults = Vec::new();
-        for link in &self.branches().links {
+        for link in effort::thin(15, &self.branches().links) {
             let session = self.open(link.clone());
             for (event, part) in shown_parts(&session) {
                 let direction = session.direction_at(event, part.id);

@@ -12,7 +12,8 @@ use testing::{means, measure, metric_value};
 
 /// Returns the false alarms per service and hour, and the detection time in ms, both averaged over
 /// `seeds` runs. `network` returns the network settings for a seed.
-fn quality(settings: &str, network: fn(u64) -> String, seeds: u64) -> (f64, f64) {
+fn quality(settings: &str, network: fn(u64) -> String) -> (f64, f64) {
+    let seeds = effort::by_level(6, 24, 24);
     let (mut alarms, mut detection) = (0.0, 0.0);
     for seed in 0..seeds {
         let query = format!(
@@ -63,7 +64,7 @@ fn uniform_links(_: u64) -> String {
 fn timeouts(network: fn(u64) -> String) -> Vec<(f64, f64)> {
     [1_400, 1_700, 2_000, 2_300, 2_600, 3_000]
         .iter()
-        .map(|ms| quality(&format!("model=timeout&timeout={ms}ms"), network, 24))
+        .map(|ms| quality(&format!("model=timeout&timeout={ms}ms"), network))
         .collect()
 }
 
@@ -93,7 +94,7 @@ fn claim_5_learning_helps_where_links_differ() {
     for (model, max_alarm_ratio, max_time_ratio) in
         [("model=normal&phi=4", 0.3, 0.85), ("model=adaptive&margin=30", 0.6, 0.95)]
     {
-        let (alarms, detection) = quality(model, mixed_links, 24);
+        let (alarms, detection) = quality(model, mixed_links);
         let baseline = interpolate(fixed.iter().map(|(alarms, took)| (*took, *alarms)), detection);
         assert!(
             alarms < max_alarm_ratio * baseline,
@@ -106,7 +107,7 @@ fn claim_5_learning_helps_where_links_differ() {
         );
     }
     let fixed = timeouts(uniform_links);
-    let (alarms, detection) = quality("model=normal&phi=3", uniform_links, 24);
+    let (alarms, detection) = quality("model=normal&phi=3", uniform_links);
     let baseline = interpolate(fixed.iter().map(|(alarms, took)| (*took, *alarms)), detection);
     assert!(alarms > baseline, "alike: {alarms}, and a timeout {baseline}, at {detection} ms");
     let baseline = interpolate(fixed.iter().copied(), alarms);

@@ -16,13 +16,14 @@ const EXTRA_QUERIES: &[&str] = &[
 
 #[test]
 fn every_line_runs_in_a_story_or_an_experiment() {
-    for query in [
+    let variants = [
         "clerks=1",
         "clerks=1&scheme=dotted&resolve=priority",
         "clerks=1&scheme=last-writer-wins",
         "resolve=keep-highest",
         "resolve=keep-siblings",
-    ] {
+    ];
+    for query in effort::thin(1, variants) {
         rules::every_line_runs::<VersionVectors>(query, EXTRA_QUERIES);
     }
 }

@@ -213,7 +213,7 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
     let trace = run(link("seven-warehouses"));
     assert_eq!(metric(&trace, "vector_bytes"), Some(84.0));
     for scheme in ["version-vector", "dotted"] {
-        for warehouses in 2..=7 {
+        for warehouses in effort::thin(1, 2..=7) {
             let busy = "workload=busy&sync=200ms";
             let trace = run(&format!("scheme={scheme}&warehouses={warehouses}&{busy}"));
             let bytes = metric(&trace, "vector_bytes");

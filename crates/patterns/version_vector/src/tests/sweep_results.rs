@@ -1,12 +1,12 @@
 //! Sweeps for version vector claims 9 and 10: the cost of vectors and of syncs.
 
-use testing::sweeps::{falls, measured, nonlinearity, rises};
+use testing::sweeps::{falls, nonlinearity, rises, sampled};
 
 const WAREHOUSES: [f64; 6] = [2.0, 3.0, 4.0, 5.0, 6.0, 7.0];
 
 #[test]
 fn claim_9_vectors_grow_with_the_warehouses() {
-    let grown = measured(crate::tests::lesson(), "vectors");
+    let grown = sampled(crate::tests::lesson(), "vectors");
     for line in ["dotted", "version vector"] {
         let twelve: Vec<f64> = WAREHOUSES.iter().map(|n| 12.0 * n).collect();
         assert_eq!(grown.means(line, "vector_bytes"), twelve, "{line}: an entry for each");
@@ -25,7 +25,7 @@ fn claim_9_vectors_grow_with_the_warehouses() {
 
 #[test]
 fn claim_9_pruning_brings_false_conflicts_back() {
-    let pruned = measured(crate::tests::lesson(), "pruning");
+    let pruned = sampled(crate::tests::lesson(), "pruning");
     for line in ["dotted", "version vector"] {
         let (bytes, conflicts) =
             (pruned.means(line, "vector_bytes"), pruned.means(line, "false_conflicts"));
@@ -44,7 +44,7 @@ fn claim_9_pruning_brings_false_conflicts_back() {
 
 #[test]
 fn claim_10_sync_costs_grow_with_warehouses_and_fall_with_the_period() {
-    let synced = measured(crate::tests::lesson(), "sync");
+    let synced = sampled(crate::tests::lesson(), "sync");
     let bytes = |line: &str| synced.means(line, "sync_bytes");
     let [three, four, five] = ["3 warehouses", "4 warehouses", "5 warehouses"].map(bytes);
     for line in [&three, &four, &five] {

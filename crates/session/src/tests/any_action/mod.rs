@@ -112,7 +112,8 @@ fn check(starts: &[Session]) {
 fn check_patterns(start: fn(&dyn crate::lesson::AnyLesson) -> Option<Link>) {
     let catalog = catalog();
     let open = |link| Session::open(&catalog, link).expect("a session");
-    check(&catalog.iter().filter_map(start).map(open).collect::<Vec<_>>());
+    let links = effort::thin(5, catalog.iter().filter_map(start));
+    check(&links.into_iter().map(open).collect::<Vec<_>>());
 }
 
 #[test]

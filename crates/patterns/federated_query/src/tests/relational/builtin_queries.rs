@@ -20,7 +20,8 @@ pub fn questions() -> Vec<Question> {
 #[test]
 fn sqlite_gives_the_same_rows() {
     let mut found = 0;
-    for (seed, rows, sources) in [(1, 10, 2), (2, 200, 4), (3, 1_000, 6), (4, 10_000, 8)] {
+    let most = effort::by_level(1_000, 10_000, 10_000);
+    for (seed, rows, sources) in [(1, 10, 2), (2, 200, 4), (3, 1_000, 6), (4, most, 8)] {
         let data = Data::generate(&Setup { seed, rows, sources, ..Setup::default() });
         let tables = data.centralised();
         let database = database(&tables);

@@ -155,7 +155,7 @@ fn every_question_and_every_alternative_has_one_answer() {
 /// SQLite gives the same rows as our engine for the SQL of every sub-query and of the final merge.
 #[test]
 fn sqlite_agrees_on_every_sub_query_and_the_final_merge() {
-    for (seed, row_count, sources) in [(15, 40, 3), (16, 200, 4), (17, 400, 6)] {
+    for (seed, row_count, sources) in effort::thin(1, [(15, 40, 3), (16, 200, 4), (17, 400, 6)]) {
         let setup = Setup { seed, rows: row_count, sources, ..Setup::default() };
         let data = Data::generate(&setup);
         for question in questions() {

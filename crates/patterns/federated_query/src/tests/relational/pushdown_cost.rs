@@ -52,7 +52,7 @@ fn pushdown_never_costs_more_than_whole_tables() {
     let (mut wrong, mut cheaper) = (Vec::new(), 0);
     for question in QUERIES {
         for sources in [2, 4, 6] {
-            for rows in [10, 50, 200, 1_000] {
+            for rows in effort::thin(1, [10, 50, 200, 1_000]) {
                 for join in ["cheapest", "hash", "bind"] {
                     for more in ["", "&delay=1ms&work=1ms", "&execution=sequential"] {
                         if rows > 200 && (sources == 6 || !more.is_empty()) {
@@ -77,5 +77,5 @@ fn pushdown_never_costs_more_than_whole_tables() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(cheaper > 100, "{cheaper} plans save half of the bytes or more");
+    assert!(cheaper > effort::minimum(100), "{cheaper} plans save half of the bytes or more");
 }

@@ -13,6 +13,9 @@ const SUBJECT: Subject = Subject {
     entry: || CatalogEntry::lazy::<TwoPhaseCommit>(guide::lesson),
     folder: env!("CARGO_MANIFEST_DIR"),
     other_runs: &[
+        "concurrent=2&do=1ms.crash.C&note=chapter.2",
+        "protocol=none&concurrent=2&latency=constant&do=20ms.crash.C.0~300ms.restart.C\
+         ~400ms.audit.C&note=chapter.1",
         "off=check-money&amount=3000&note=chapter.2",
         "off=read-log&note=chapter.2",
         "off=log-then-ack&note=chapter.2",

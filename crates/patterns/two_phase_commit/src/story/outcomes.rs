@@ -62,7 +62,7 @@ fn notes_of<'r>(run: &Run<'r>, tx: Tx) -> impl Iterator<Item = &'r (u32, NodeId,
     run.notes(0).iter().filter(move |(.., note)| note.tx() == Some(tx))
 }
 
-/// Returns one outcome for all transfers with the same fate.
+/// Returns one outcome for all transfers with the same fate, with their cause if they share one.
 fn transfers(run: &Run, banks: &Banks) -> Vec<Outcome> {
     let count = transactions(run, Task::Transfer).count();
     let mut all = Vec::new();
@@ -73,15 +73,20 @@ fn transfers(run: &Run, banks: &Banks) -> Vec<Outcome> {
         let subject =
             if count == 1 { "the transfer".to_string() } else { counted(alike.len(), "transfer") };
         let predicate = if alike.len() == 1 { singular } else { plural };
-        let (event, cause) = match fate {
+        let pronoun = if alike.len() == 1 { "it" } else { "them" };
+        let explain = |tx: Tx, history: &TxHistory| match fate {
             Fate::Done => (last_change(run, tx), String::new()),
             Fate::Canceled => (last_change(run, tx), abort_cause(run, banks, tx, history)),
             Fate::Stuck | Fate::Unapplied => (run.trace.last(), obstacle(run, "")),
             Fate::Dropped if is_erased(run, tx) => {
                 (last_change(run, tx), "A node crashes before its debit is on disk.".to_string())
             }
-            Fate::HalfDone | Fate::Dropped => interruption(run, tx),
+            Fate::HalfDone | Fate::Dropped => interruption(run, tx, pronoun),
         };
+        let (event, mut cause) = explain(tx, history);
+        if alike.iter().any(|(other, history)| explain(*other, history).1 != cause) {
+            cause.clear();
+        }
         all.push(
             Outcome::new(event, capitalize(&format!("{subject} {predicate}."))).because(cause),
         );
@@ -162,10 +167,11 @@ fn crash_during(run: &Run, tx: Tx) -> Option<u32> {
 }
 
 /// Returns the event and the cause of a transaction that stops although no node is in doubt.
-fn interruption(run: &Run, tx: Tx) -> (u32, String) {
+fn interruption(run: &Run, tx: Tx, pronoun: &str) -> (u32, String) {
     match crash_during(run, tx).filter(|_| !saves_plan(run.settings)) {
         Some(crash) => {
-            (crash.max(last_change(run, tx)), "A crash of the coordinator interrupts it.".into())
+            let cause = format!("A crash of the coordinator interrupts {pronoun}.");
+            (crash.max(last_change(run, tx)), cause)
         }
         None => (run.trace.last(), obstacle(run, "")),
     }
@@ -191,13 +197,17 @@ fn obstacle(run: &Run, opening: &str) -> String {
 }
 
 fn missed_request(run: &Run) -> Option<Outcome> {
-    let mut records = (0..).zip(&run.trace.records);
-    let (event, _) = records.find(|(event, record)| {
+    let mut missed = (0..).zip(&run.trace.records).filter(|(event, record)| {
         record.kind == RecordKind::Command
             && !run.before(*event, |it| it.is_up(COORDINATOR))
             && record.notes.is_empty()
-    })?;
-    Some(Outcome::new(event, "The bank misses a request.").because("The coordinator is down."))
+    });
+    let (event, _) = missed.next()?;
+    let result = match missed.count() {
+        0 => "The bank misses a request.".to_string(),
+        more => format!("The bank misses {}.", counted(more + 1, "request")),
+    };
+    Some(Outcome::new(event, result).because("The coordinator is down."))
 }
 
 fn wrong_total(run: &Run) -> Option<Outcome> {
@@ -253,7 +263,7 @@ fn audit(run: &Run, tx: Tx) -> Outcome {
             Outcome::new(event, result)
         }
         None => {
-            let (event, cause) = interruption(run, tx);
+            let (event, cause) = interruption(run, tx, "it");
             Outcome::new(event, "The audit gets no result.").because(cause)
         }
     }

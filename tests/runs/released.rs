@@ -199,7 +199,14 @@ fn pins() -> Vec<Pin> {
         let (id, numbers) = subject.split_once(' ').expect(line);
         for number in numbers.split(' ') {
             let pin = &mut pins[number.parse::<usize>().expect(line) - 1];
-            let (word, _, is_promised) = pin.verdicts.get_mut(id).expect(line);
+            let (word, event, is_promised) = pin.verdicts.get_mut(id).expect(line);
+            if let Some(verdict) = correction.strip_prefix("now ") {
+                let (new_word, at) = verdict.split_once(" at ").unwrap_or((verdict, ""));
+                let corrected = (new_word.to_string(), at.parse().ok());
+                assert_ne!((word.clone(), *event), corrected, "{line}");
+                (*word, *event) = corrected;
+                continue;
+            }
             match correction {
                 "not judged" if word == "holds" => *word = correction.to_string(),
                 "promised" if !*is_promised => *is_promised = true,

@@ -96,7 +96,7 @@ impl Lesson for MessageQueue {
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        checks::measures::metrics(run)
+        checks::measures::metrics(self, run)
     }
 
     fn algorithm(&self) -> Algorithm {

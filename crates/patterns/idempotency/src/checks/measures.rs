@@ -26,6 +26,7 @@ pub(crate) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec
     let originals = run.flights.iter().filter(|envelope| envelope.copy_of.is_none());
     let requests = originals.filter(|it| matches!(it.message, Message::Charge(_))).count();
     let finish = time_to_confirm(run).filter(|_| paid == purchases().count());
+    let window = if settings.has_retries() { settings.retry_window() } else { Span(0) };
     let count = |number: usize| Some(number as f64);
     vec![
         Metric::new("purchases", "purchases", count(purchases().count())),
@@ -34,7 +35,7 @@ pub(crate) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec
         Metric::new("paid", "purchases shown as paid", count(paid)),
         Metric::new("parcels", "parcels", Some(warehouse(run.world).shipped().into())),
         Metric::new("finish_ms", "time until all have paid (ms)", finish.map(Span::as_ms)),
-        Metric::new("retry_window_ms", "retry window (ms)", Some(settings.retry_window().as_ms())),
+        Metric::new("retry_window_ms", "retry window (ms)", Some(window.as_ms())),
     ]
 }
 

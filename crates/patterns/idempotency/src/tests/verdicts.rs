@@ -1,11 +1,11 @@
-//! Tests which faults excuse an unpaid purchase or a missing parcel, and when a run leaves the
-//! parcel open.
+//! Tests which faults excuse an unpaid purchase or a missing parcel, when a run leaves the
+//! parcel open, and the metrics with a rule off.
 
 use crate::Idempotency;
 use crate::checks::guarantees::{GUARANTEES, PAID, SHIPPED};
 use crate::engine::algorithm::RULES;
 use crate::engine::message::Note;
-use testing::{excuse, moments, rules};
+use testing::{excuse, metric, moments, rules, run};
 
 #[test]
 fn an_outage_after_the_damage_is_done_excuses_no_broken_rule() {
@@ -38,4 +38,11 @@ fn an_order_that_is_still_being_resent_is_not_judged() {
         }
     });
     assert_eq!(resends, 2);
+}
+
+#[test]
+fn a_phone_that_never_retries_has_no_retry_window() {
+    let trace = run::<Idempotency>("off=retry");
+    assert_eq!(metric(&trace, "requests"), Some(1.0));
+    assert_eq!(metric(&trace, "retry_window_ms"), Some(0.0));
 }

@@ -4,13 +4,14 @@
 
 use super::history::{StaleTrade, StaleWrite};
 use super::violations::{broken, unless};
+use crate::engine::algorithm::Line;
 use crate::engine::client::Holding;
 use crate::engine::coordinator::{Coordinator, LeaseRecord};
 use crate::engine::safety_margin::drift_safe;
-use crate::kit::guarantees::guarantee;
+use crate::kit::guarantees::{Finding, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Protocol, Status, World};
+use crate::sim::{NodeId, Property, Protocol, Status, World};
 use crate::{Coordination, Lease};
 use pieces::{Guarantee, Guarantees, guarantees};
 
@@ -26,7 +27,7 @@ pub const ORDER: &str = "order";
 pub const HIGHEST: &str = "highest";
 /// No trade uses a stale price. This is the end-to-end goal.
 pub const FRESH: &str = "fresh";
-/// Reachability: another node takes over a lease that was not released.
+/// Reachability: another node gets the lease after its holder has failed.
 pub const TAKEOVER: &str = "takeover";
 /// A node starts an update only while it holds the lease.
 pub const HOLDER: &str = "holder";
@@ -38,7 +39,8 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         ONE,
         "Never two lease holders at the same time",
         "The leases of two nodes, each counted on the node's own clock, never overlap in true \
-         time. A paused node holds its lease until that has expired, because its clock runs on.",
+         time. A paused node holds its lease until that has expired, because its clock runs on. \
+         A node that keeps using an expired lease counts as a holder, too.",
     )
     .exported_as("At most one valid holder at a time")
     .reported(
@@ -46,7 +48,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no two nodes have held the lease at the same time"
     )
     .ranked(2)
-    .checked(|id| guarantee(id, Always, one).of_history().given(leased))
+    .checked(|id| lease_guarantee(id, one))
     .excused(excess_drift),
     Guarantee::new(
         COVERED,
@@ -60,7 +62,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no node has used a lease that was no longer reserved for it"
     )
     .ranked(6)
-    .checked(|id| guarantee(id, Always, covered).of_history().given(leased))
+    .checked(|id| lease_guarantee(id, covered))
     .excused(excess_drift),
     Guarantee::new(
         TOKENS,
@@ -73,7 +75,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no new lease holder has received an old token"
     )
     .ranked(7)
-    .checked(|id| guarantee(id, Always, tokens).of_history().given(leased))
+    .checked(|id| lease_guarantee(id, tokens))
     .excused(excess_drift),
     Guarantee::new(
         ORDER,
@@ -84,15 +86,15 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
     .exported_as("Writes are accepted in the order of their tokens")
     .reported(
         "an outdated write overwrote a newer price",
-        "no outdated write has overwritten a newer price"
+        "no write has been accepted after one with a higher token"
     )
     .ranked(3)
-    .checked(|id| guarantee(id, Always, order).of_history().given(fenced)),
+    .checked(|id| lease_guarantee(id, order).given(fenced)),
     Guarantee::new(
         HIGHEST,
         "The store rejects tokens lower than the highest it has seen",
-        "A new holder shows its token to the store before it relies on the price. An equal token \
-         belongs to the same holder.",
+        "The store sees a token in a write, or when a new holder shows it while loading the price. \
+         A write with an equal token may pass.",
     )
     .exported_as("No write is accepted below the highest token seen")
     .reported(
@@ -100,7 +102,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no write has passed a higher token at the store"
     )
     .ranked(4)
-    .checked(|id| guarantee(id, Always, highest).of_history().given(fenced)),
+    .checked(|id| lease_guarantee(id, highest).given(fenced)),
     Guarantee::new(
         FRESH,
         "No trader buys at an outdated price",
@@ -118,7 +120,8 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
     Guarantee::new(
         TAKEOVER,
         "Another node takes over from a failed holder",
-        "After the holder has crashed, paused or been cut off, another node gets the lease.",
+        "After the holder has crashed, paused, been cut off or got no renewal in time, another \
+         node gets the lease.",
     )
     .exported_as("Another node takes over from a holder that fails")
     .reported(
@@ -130,16 +133,24 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
     Guarantee::new(
         HOLDER,
         "Only the lease holder starts to set the price",
-        "A node checks its lease before it starts. It may still be paused after that check, so \
-         the store needs fencing, too.",
+        "When a node starts, it has a lease that has not expired on its own clock. It may still be \
+         paused after that, so the store needs fencing, too.",
     )
     .reported(
         "a node started a write without the lease",
         "no node has started a write without the lease"
     )
     .ranked(5)
-    .checked(|id| guarantee(id, Always, holder).of_history().given(leased)),
+    .checked(|id| lease_guarantee(id, holder)),
 ];
+
+/// Creates an invariant about leases or their tokens, which is not judged without leases.
+fn lease_guarantee(
+    id: &'static str,
+    holds: fn(&Lease, &World<Lease>) -> Finding,
+) -> Property<Lease> {
+    guarantee(id, Always, holds).of_history().given(leased).within(|lease, _| leased(lease))
+}
 
 fn leased(lease: &Lease) -> Result<(), String> {
     match lease.coordination {
@@ -156,11 +167,18 @@ fn fenced(lease: &Lease) -> Result<(), String> {
 /// Excuses a guarantee that depends on clocks, if the clock rates exceeded the drift that the lease
 /// tolerates. The rates may come from the settings or from an intervention.
 fn excess_drift(lease: &Lease, world: &World<Lease>) -> Option<String> {
+    let (fastest, slowest) = worst_rates(lease, world);
+    let is_safe = drift_safe(lease.lease, lease.deadline, fastest, slowest);
+    (!is_safe).then(|| unless::drift(fastest, slowest, lease.lease, lease.deadline))
+}
+
+/// Returns the fastest rate of any coordinator's clock during the run, and the slowest rate of any
+/// node's.
+pub(super) fn worst_rates(lease: &Lease, world: &World<Lease>) -> (u32, u32) {
     let rates = |id: NodeId| world.history().rates(id, lease.dial(id).rate_ppm());
     let fastest = lease.coordinator_ids().map(|id| rates(id).1).max().unwrap_or(TRUE_RATE_PPM);
     let slowest = lease.clients().map(|id| rates(id).0).min().unwrap_or(TRUE_RATE_PPM);
-    let is_safe = drift_safe(lease.lease, lease.deadline, fastest, slowest);
-    (!is_safe).then(|| unless::drift(fastest, slowest, lease.lease, lease.deadline))
+    (fastest, slowest)
 }
 
 /// Returns the nodes that are using the lease, each according to its own clock. The clocks are read
@@ -226,11 +244,27 @@ fn order(_: &Lease, world: &World<Lease>) -> Result<(), String> {
     }
 }
 
-fn highest(_: &Lease, world: &World<Lease>) -> Result<(), String> {
-    match world.history().writes.outdated {
+fn highest(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
+    match world.history().writes.outdated.or_else(|| write_after_load(lease, world)) {
         None => Ok(()),
         Some(StaleWrite { price, token, higher }) => Err(broken::highest(price, token, higher)),
     }
+}
+
+/// Finds a write that the store accepted after a `Load` with a higher token. A store without
+/// fencing does not report such a token, but its reply shows that the write came later.
+fn write_after_load(lease: &Lease, world: &World<Lease>) -> Option<StaleWrite> {
+    if lease.fencing || !lease.is_enabled(Line::ShowNewToken) {
+        return None;
+    }
+    let price = world.history().price();
+    let token = world.history().writes.last_token;
+    lease.clients().find_map(|id| {
+        let client = world.node(id).client()?;
+        let higher = client.holding?.token;
+        let is_replaced = client.copied?.price != price;
+        (is_replaced && token < higher).then_some(StaleWrite { price, token, higher })
+    })
 }
 
 fn fresh(_: &Lease, world: &World<Lease>) -> Result<(), String> {
@@ -241,14 +275,17 @@ fn fresh(_: &Lease, world: &World<Lease>) -> Result<(), String> {
 }
 
 fn takeover(_: &Lease, world: &World<Lease>) -> Result<(), String> {
-    match world.history().holders.taken_over {
-        Some(_) => Ok(()),
-        None => Err(broken::TAKEOVER.to_string()),
-    }
+    require(world.history().failover.0.has_happened, broken::TAKEOVER)
 }
 
 fn holder(_: &Lease, world: &World<Lease>) -> Result<(), String> {
-    match world.history().writes.unleased {
+    let history = world.history();
+    let has_expired = |id: NodeId| {
+        let slot = world.slot(id);
+        let holding = slot.node.client().and_then(|client| client.holding);
+        holding.is_some_and(|it| !it.window.is_open(slot.clock.monotonic(history.now())))
+    };
+    match history.writes.unleased.or(history.starting.filter(|(who, _)| has_expired(*who))) {
         None => Ok(()),
         Some((who, price)) => Err(broken::holder(who, price)),
     }

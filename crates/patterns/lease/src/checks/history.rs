@@ -5,11 +5,12 @@
 //! The history is built from faults and from the notes that nodes report. All timestamps are in the
 //! simulator's true time, not on a node's clock.
 
+use super::failover::Failover;
 use super::ledger::Ledger;
 use crate::engine::message::{Loss, Note, SHARES, Tenure};
 use crate::engine::roles::FIRST_PRICE;
 use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::SortedMap;
+use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, OpId, Span, Time};
 
 #[doc(hidden)]
@@ -33,6 +34,10 @@ pub struct History {
     /// The write that set the current price, if it was a `LateWrite`.
     late: DisplayOnly<Option<LateWrite>>,
     ledger: DisplayOnly<Ledger>,
+    /// Only a goal reads this, and model checks report no goals.
+    pub(super) failover: DisplayOnly<Failover>,
+    /// The node and the price of the update that the latest note started, if it started one.
+    pub(super) starting: Option<(NodeId, i64)>,
 }
 
 /// A write that the store accepted although it came from a node other than the latest holder, or
@@ -105,7 +110,7 @@ pub struct Writes {
     /// Number of rejected writes.
     pub rejected: u32,
     /// The token of the last accepted write.
-    last_token: u32,
+    pub(super) last_token: u32,
     /// The highest token that the store has seen.
     highest: u32,
     /// The first accepted write whose token was lower than that of the previous accepted write.
@@ -140,7 +145,9 @@ pub struct Holders {
     last_holder: Option<(NodeId, u32, Option<Loss>)>,
     /// The moment at which the holder crashed. It is reset to `None` once a node holds the lease
     /// again.
-    vacant_since: Option<Time>,
+    pub(super) vacant_since: Option<Time>,
+    /// The paused nodes, which do not count as holders when the time without one is measured.
+    paused: DisplayOnly<SortedSet<NodeId>>,
     /// For each crash of a holder, how long it took until a node held the lease again.
     pub gaps: Vec<Span>,
     /// The moment of each holder's last renewal request.
@@ -158,9 +165,16 @@ impl History {
     pub(crate) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
         self.now = now;
         self.ledger.0.record(now, note);
+        self.failover.0.record(who, note);
+        self.starting = match note {
+            Note::Checked { price, .. } | Note::Unchecked { price, .. } => Some((who, *price)),
+            _ => None,
+        };
         match note {
             Note::Holds { token, tenure: Tenure::New, .. } => self.holders.begin(now, who, *token),
-            Note::Holds { tenure: Tenure::Renewed, .. } => self.holders.resume(now, who),
+            Note::Holds { token, tenure: Tenure::Renewed, .. } => {
+                self.holders.resume(now, who, *token)
+            }
             Note::Lost { why, .. } => self.holders.end(who, Some(*why)),
             Note::Renewing { .. } => self.holders.renew(now, who),
             Note::Changed { price, .. } => self.prices.push(*price),
@@ -188,7 +202,14 @@ impl History {
     }
 
     pub(crate) fn record_fault(&mut self, now: Time, fault: &Fault) {
+        self.failover.0.record_fault(fault, self.holders.since.keys().copied());
         match fault {
+            Fault::Pause(who) => {
+                self.holders.paused.0.insert(*who);
+            }
+            Fault::Resume(who) | Fault::Restart(who) => {
+                self.holders.paused.0.remove(who);
+            }
             Fault::Crash(who) => self.holders.crash(now, *who),
             Fault::Clock(who, _, rate) => self.record_rate(now, *who, *rate),
             _ => {}
@@ -320,9 +341,15 @@ impl Holders {
 
     /// Records a granted renewal. If the grant arrived after the node had stepped down, the node
     /// becomes a holder again.
-    fn resume(&mut self, now: Time, who: NodeId) {
+    fn resume(&mut self, now: Time, who: NodeId, token: u32) {
         if self.since.contains_key(&who) {
             return;
+        }
+        if let Some((other, last, _)) = self.last_holder
+            && other != who
+            && token <= last
+        {
+            self.lower.get_or_insert([(who, token), (other, last)]);
         }
         if let Some(since) = self.vacant_since.take() {
             self.gaps.push(now.since(since));
@@ -343,8 +370,8 @@ impl Holders {
     fn crash(&mut self, now: Time, who: NodeId) {
         if self.since.contains_key(&who) {
             self.end(who, None);
-            if self.since.is_empty() {
-                self.vacant_since = Some(now);
+            if self.since.keys().all(|other| self.paused.0.contains(other)) {
+                self.vacant_since.get_or_insert(now);
             }
         }
     }

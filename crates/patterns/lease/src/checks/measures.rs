@@ -1,12 +1,14 @@
 //! The metrics of a run, and the values that theory predicts for two of them: the renewal rate and
 //! the time without a holder. The labels are in `text/metrics.rs`.
 
+use super::guarantees::worst_rates;
+use crate::engine::algorithm::Line;
 use crate::engine::roles::Node;
 use crate::engine::safety_margin::margin_us;
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
-use crate::sim::time::TRUE_RATE_PPM;
+use crate::sim::{Span, World};
 use crate::{Keeping, Lease, Mistake, Workload, text};
 
 /// The sentences that state the value of a metric in a verdict.
@@ -21,7 +23,6 @@ pub(crate) const QUANTITIES: &[Quantity] = &[
 /// Returns the metrics of a run.
 pub(crate) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     let history = run.world.history();
-    let gaps = history.holders.gaps.iter().map(|gap| gap.as_ms());
     let (between, renewals) = history.holders.renewals;
     let rate = 60_000.0 * f64::from(renewals) / between.as_ms().max(0.001);
     let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
@@ -29,13 +30,12 @@ pub(crate) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
         Node::Store(store) => Some(store.price),
         _ => None,
     });
-    let margin = margin_us(lease.lease, lease.term(), TRUE_RATE_PPM, lease.skewed_rate_ppm());
     let count = |count: u32| Some(f64::from(count));
     // These must be in the order of `text::METRICS`.
     let values = [
-        gaps.reduce(f64::max),
+        longest_vacancy(run).map(Span::as_ms),
         (renewals > 0).then_some(rate),
-        lease.is_leased().then_some(margin as f64 / 1_000.0),
+        margin_ms(lease, run.world),
         Some(sent as f64),
         count(history.writes.accepted),
         count(history.writes.rejected),
@@ -47,6 +47,26 @@ pub(crate) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     ];
     let labeled = text::METRICS.iter().zip(values);
     labeled.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+}
+
+/// Returns the longest time without a holder after a crash, including one that lasts to the end of
+/// the run. Returns `None` if no crashed holder has had a successor.
+fn longest_vacancy(run: &Run<'_, Lease>) -> Option<Span> {
+    let holders = &run.world.history().holders;
+    let longest = *holders.gaps.iter().max()?;
+    let end = run.times.last()?;
+    Some(holders.vacant_since.map_or(longest, |since| longest.max(end.since(since))))
+}
+
+/// Returns the safety margin at the run's worst clock rates. Returns `None` if a rule is off
+/// without which the holder does not stop at a fixed time after its request.
+fn margin_ms(lease: &Lease, world: &World<Lease>) -> Option<f64> {
+    let rules = [Line::CountFromRequest, Line::OwnClock, Line::StepDown];
+    if !lease.is_leased() || rules.iter().any(|rule| !lease.is_enabled(*rule)) {
+        return None;
+    }
+    let (fastest, slowest) = worst_rates(lease, world);
+    Some(margin_us(lease.lease, lease.term(), fastest, slowest) as f64 / 1_000.0)
 }
 
 /// Returns the expected time without a holder, and the expected renewal rate, when the holder

@@ -3,6 +3,7 @@
 pub mod guarantees;
 pub mod history;
 pub(crate) mod ledger;
+pub(crate) mod failover;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod violations;

@@ -96,7 +96,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             &["update.A.95", "update.B.96"],
             timed(&PAUSED),
             ORDER,
-            33_022,
+            35_137,
         )
     ),
     (
@@ -107,7 +107,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             &["update.B.96", "read.T1.A"],
             timed(&PAUSED),
             FRESH,
-            42_000,
+            42_209,
         )
     ),
     (

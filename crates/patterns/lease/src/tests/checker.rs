@@ -104,7 +104,7 @@ fn a_pause_needs_fencing() {
         ..timed_checker(&format!("{NOT_RENEWED}&fencing={fencing}"), commands.clone())
     };
     let states = [proves(&with("on"), guarantees::ORDER), proves(&with("on"), guarantees::HIGHEST)];
-    assert_eq!(states, [33_022, 33_022]);
+    assert_eq!(states, [35_137, 35_137]);
     let path = shortest(&with("off"), guarantees::ORDER);
     assert_eq!(path.last().expect("a last"), "deliver.A-S.WRITE", "{path:#?}");
     assert_eq!(path.len(), 24, "{path:#?}");

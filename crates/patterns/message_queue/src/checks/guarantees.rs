@@ -33,9 +33,12 @@ pub const GUARANTEES: Guarantees<MessageQueue> = guarantees![
     Guarantee::new(
         IN_ORDER,
         "No order first ships after its customer's later order",
-        "Each customer's parcels leave in order. Different customers may overtake each other.",
+        "Only an order's first parcel counts. Different customers may overtake each other.",
     )
-    .reported("a customer's parcels shipped out of order", "no parcel has shipped out of order")
+    .reported(
+        "a customer's parcels shipped out of order",
+        "no first parcel has shipped out of order"
+    )
     .checked(|id| guarantee(id, Always, check_in_order).of_history().given(is_at_least_once)),
     Guarantee::new(
         FORWARD,
@@ -43,12 +46,19 @@ pub const GUARANTEES: Guarantees<MessageQueue> = guarantees![
         "The broker does not hand out a record again once it is committed.",
     )
     .reported("an offset moved back", "no offset has moved back")
-    .checked(|id| guarantee(id, Always, check_forward).of_history()),
+    .checked(|id| {
+        let forward = guarantee(id, Always, check_forward).of_history().given(has_offsets);
+        forward.within(|settings, _| has_offsets(settings))
+    }),
 ];
 
 fn is_at_least_once(settings: &MessageQueue) -> Finding {
     require(settings.queue, "without a queue, nothing keeps the orders or their sequence")?;
     require(settings.commits_after(), "the offset moves on before the order has shipped")
+}
+
+fn has_offsets(settings: &MessageQueue) -> Finding {
+    require(settings.queue, "without a queue, there are no offsets")
 }
 
 /// Returns the orders that have neither shipped nor become dead letters.
@@ -72,9 +82,18 @@ pub fn is_kept(world: &World<MessageQueue>, order: Order) -> bool {
     })
 }
 
-fn check_handled(_: &MessageQueue, world: &World<MessageQueue>) -> Finding {
+fn check_handled(settings: &MessageQueue, world: &World<MessageQueue>) -> Finding {
+    // Without a queue, a message that waits at the paused packer may be an order's only copy.
+    let is_paused = |packer| world.slot(settings.node_of(packer)).status == Status::Paused;
+    let may_be_unread = !settings.queue && settings.packer_ids().any(is_paused);
     missing(world).next().map_or(Ok(()), |order| {
-        let fate = if is_kept(world, order) { "is still waiting" } else { "is lost" };
+        let fate = if is_kept(world, order) {
+            "is still waiting"
+        } else if may_be_unread {
+            "has not shipped"
+        } else {
+            "is lost"
+        };
         Err(format!("order {order} {fate}"))
     })
 }

@@ -26,13 +26,13 @@ pub const QUANTITIES: &[Quantity] = &[
         .if_zero("no order overtook an earlier one"),
 ];
 
-pub fn metrics(run: &Run<'_, MessageQueue>) -> Vec<Metric> {
+pub fn metrics(settings: &MessageQueue, run: &Run<'_, MessageQueue>) -> Vec<Metric> {
     let world = run.world;
     let (counts, parcels) = (&world.history().counts.0, &world.dock().parcels);
     let count = |number: usize| Some(number as f64);
     let of_broker = |read: fn(&Broker) -> u32| Some(world.broker().map_or(0, read).into());
-    let idle =
-        |it: &Broker| it.members.iter().filter(|member| it.load(**member) == 0).count() as u32;
+    let is_idle = |packer| world.broker().is_some_and(|it| it.load(packer) == 0);
+    let idle = settings.packer_ids().filter(|packer| is_idle(*packer)).count();
     let finish = counts.last_parcel.map(|time| time.since(Time(0)).as_ms());
     vec![
         Metric::new("orders", "orders", count(world.shop().orders.len())),
@@ -44,7 +44,7 @@ pub fn metrics(run: &Run<'_, MessageQueue>) -> Vec<Metric> {
         Metric::new("peak_lag", "highest lag", Some(counts.peak_lag.into())),
         Metric::new("rebalances", "rebalances", of_broker(|it| it.generation - 1)),
         Metric::new("rejected_commits", "rejected commits", Some(counts.rejected_commits.into())),
-        Metric::new("idle_packers", "packers without a partition", of_broker(idle)),
+        Metric::new("idle_packers", "packers without a partition", count(idle)),
         Metric::new("finish_ms", "time of the last parcel (ms)", finish),
         Metric::new("overtakes", "orders that overtook another", count(overtakes(parcels))),
     ]

@@ -151,6 +151,17 @@ fn a_fault_excuses_a_violation_only_if_it_is_the_cause() {
 }
 
 #[test]
+fn offsets_are_not_judged_without_a_queue() {
+    testing::assert_not_judged(link("queue=off").trace(), FORWARD);
+    testing::assert_holds(link("commit=before").trace(), FORWARD);
+}
+
+#[test]
+fn a_packer_that_the_group_has_removed_has_no_partition() {
+    acts("0.split.P1~100ms.order.S.Ana").metrics(&[("rebalances", 1), ("idle_packers", 1)]);
+}
+
+#[test]
 fn a_run_lasts_until_a_replaced_packer_has_rejoined() {
     for (fault, repair) in
         [("pause.P1", "resume.P1"), ("crash.P1", "restart.P1"), ("split.P1", "heal")]

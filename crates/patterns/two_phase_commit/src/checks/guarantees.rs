@@ -1,6 +1,6 @@
 //! Declares and checks the guarantees, such as agreement, termination and the absence of
-//! overdrafts. Says which protocols promise each guarantee. Also defines when a transfer counts as
-//! committed. The valid reasons for an abort are in `abort_reasons.rs`. The sentences for
+//! overdrafts. Says which protocols promise each guarantee. What counts as a decision is in
+//! `decisions.rs`, and the valid reasons for an abort are in `abort_reasons.rs`. The sentences for
 //! violations are in `violations.rs`.
 //!
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
@@ -9,16 +9,15 @@
 use super::balances::{
     Banks, bank_state, bank_states, initial_total, money_in_transit, open_sagas,
 };
-use super::history::{Reversal, TxHistory};
+use super::decisions::{contestable, deciders, disagreement, outcome, unread_reversal};
+use super::history::TxHistory;
 use super::violations::{broken, open, unless};
 use crate::engine::algorithm::switched_off;
-use crate::engine::nodes::COORDINATOR;
-use crate::engine::participant::Since;
+use crate::engine::participant::{Since, Stage};
 use crate::engine::record::{Decision, Task, Tx};
-use crate::engine::replicas::is_chosen;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Property, Status, World};
+use crate::sim::{NodeId, Property, Scope, Status, World};
 use crate::text::tx_name;
 use crate::{TwoPhaseCommit, Variant};
 use pieces::{Guarantee, Guarantees, guarantees};
@@ -74,11 +73,12 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
         "no two nodes have reached opposite decisions",
     )
     .ranked(1)
-    .checked(|id| guarantee(id, Always, agree).of_history().given(has_safe_protocol)),
+    .checked(|id| voting_guarantee(id, agree).of_history().given(has_safe_protocol)),
     Guarantee::new(
         UNANIMITY,
         "A commit needs a yes from every node concerned (unanimity)",
-        "After a single no, or while one vote is missing, no node commits.",
+        "No node commits before every participant has voted yes. A vote counts once it is cast, \
+         even if it never reaches the coordinator.",
     )
     .exported_as("Commit only if everybody voted yes (unanimity)")
     .reported(
@@ -86,40 +86,44 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
         "no node has committed without a yes from every participant",
     )
     .ranked(6)
-    .checked(|id| guarantee(id, Always, unanimous).of_history().given(has_votes)),
+    .checked(|id| voting_guarantee(id, unanimous).of_history()),
     Guarantee::new(
         GROUNDED,
         "A transfer is aborted only for a reason (non-triviality)",
-        "A reason is a no, a vote that does not come in time, a crash of the coordinator before it \
-         has decided, or the word of a node that has aborted. In three-phase commit the \
-         coordinator's silence is one, too. A decision that is late or lost is none.",
+        "The coordinator's reasons are a no, a vote that does not come in time, and its own crash \
+         before it has decided. A node that has voted yes needs the word of a node that has \
+         aborted. The coordinator's silence is a reason only in three-phase commit, and for a \
+         backup coordinator.",
     )
     .exported_as("Nobody aborts without a ground (non-triviality)")
     .reported("a node aborted without a valid reason", "no node has aborted without a valid reason")
     .ranked(8)
-    .checked(|id| guarantee(id, Always, aborts_are_justified).of_history().given(has_votes)),
+    .checked(|id| voting_guarantee(id, aborts_are_justified).of_history()),
     Guarantee::new(
         STABILITY,
-        "A decision never changes (stability)",
-        "A node that has decided does not decide otherwise later, not even after a crash.",
+        "A vote or a decision never changes (stability)",
+        "A node that has voted or decided never does the opposite, not even after a crash. An \
+         answer on which another node acts counts as a decision.",
     )
+    .exported_as("A decision never changes (stability)")
     .reported(
         "a node changed its vote or its decision",
         "no node has changed its vote or its decision",
     )
     .ranked(7)
-    .checked(|id| guarantee(id, Always, stable).of_history().given(has_safe_protocol)),
+    .checked(|id| voting_guarantee(id, stable).of_history().given(has_safe_protocol)),
     Guarantee::new(
         TERMINATION,
-        "Every node that stays up learns a decision in the end (termination)",
-        "When the run falls quiet, no node that has been up since its vote is in doubt. This is \
-         not judged if a restarted node is still in doubt, or if no running node knows the \
-         decision.",
+        "Every node that votes and stays up learns a decision (termination)",
+        "When the run falls quiet, no node that has been up since its vote is in doubt. A paused \
+         node counts as up. This is not judged if a restarted node is still in doubt, or if no \
+         running node knows the decision.",
     )
     .exported_as("In the end everybody that stayed up decides (termination)")
     .reported("a participant was left in doubt", "no participant that stayed up was left in doubt")
     .ranked(9)
-    .checked(|id| final_guarantee!(id, all_decide).given(never_blocked)),
+    .checked(|id| final_guarantee!(id, all_decide).given(never_blocked))
+    .excused(excuse_pause),
     Guarantee::new(
         MONEY,
         "The total amount of money stays the same",
@@ -155,7 +159,7 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
         "no participant has voted yes without PREPARED on its disk",
     )
     .ranked(11)
-    .checked(|id| guarantee(id, Always, logged_first).given(has_votes)),
+    .checked(|id| voting_guarantee(id, logged_first)),
     Guarantee::new(
         LOCKED,
         "An account stays locked from PREPARED until the decision",
@@ -164,12 +168,12 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
     .exported_as("Locked exactly while prepared and undecided")
     .reported("an account was not locked correctly", "no account has been locked incorrectly")
     .ranked(12)
-    .checked(|id| guarantee(id, Always, locked_while_undecided).given(has_votes)),
+    .checked(|id| voting_guarantee(id, locked_while_undecided)),
     Guarantee::new(
         PROGRESS,
         "A transfer is committed",
         "COMMIT is on the coordinator's disk, or on those of a majority of several coordinators, \
-         or nodes that took over have decided so. Without a protocol every change has been made.",
+         or another node has committed. Without a protocol every change has been made.",
     )
     .reported("a transfer was committed", "no transfer has been committed")
     .ranked(13)
@@ -177,25 +181,26 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
     Guarantee::new(
         ATOMIC,
         "In the end, all steps are done or none is (atomicity)",
-        "When the coordinator closes a transfer, every node has done its step, or every step that \
-         was done has been compensated. A transfer that is half done when the run ends cannot be \
-         judged.",
+        "Once the coordinator has closed or forgotten a transfer and its messages have arrived, \
+         every step is done or none is left in effect. A half-done transfer that is still open in \
+         the coordinator's log is not judged.",
     )
     .reported(
-        "a transfer was closed while it was half done",
+        "a transfer was closed or forgotten while it was half done",
         "no transfer has been closed half done",
     )
     .ranked(4)
     .checked(|id| guarantee(id, Always, all_or_nothing).within(none_is_half_done)),
     Guarantee::new(
         ISOLATED,
-        "No transfer sees another one half done (isolation)",
+        "Audits add up, and no transfer uses a step that is undone (isolation)",
         "An audit always finds all the money, and no transfer uses an account whose last change \
          is taken back later.",
     )
+    .exported_as("No transfer sees another one half done (isolation)")
     .reported(
         "a half-done transfer was seen from outside",
-        "no half-done transfer has been seen from outside",
+        "no audit has been wrong, and no undone step has been used",
     )
     .ranked(5)
     .checked(|id| guarantee(id, Always, isolated).of_history().given(promises_isolation))
@@ -203,7 +208,8 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
     Guarantee::new(
         RESOLVED,
         "Every transfer is completed or undone in the end (termination)",
-        "When the run falls quiet, no transfer is half done, and no money is pending.",
+        "When the run falls quiet, no transfer is half done or stuck before its first step, and no \
+         money is pending.",
     )
     .reported("a transfer was left unfinished", "no transfer was left half done")
     .ranked(10)
@@ -233,8 +239,19 @@ pub(crate) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
     // only follows from a violation that is reported already.
     if has_safe_protocol(lesson).is_ok() && switched_off(lesson).is_empty() {
         ids.push(ISOLATED);
+        return GUARANTEES.properties_in_order(&ids);
     }
-    GUARANTEES.properties_in_order(&ids)
+    // A conflicting decision may reach a disk during a crash, which adds nothing to the history.
+    let after_every_event = |property| Property { scope: Scope::World, ..property };
+    GUARANTEES.properties_in_order(&ids).into_iter().map(after_every_event).collect()
+}
+
+/// Creates an invariant about votes and decisions, which is not judged without a protocol.
+fn voting_guarantee(
+    id: &'static str,
+    holds: fn(&TwoPhaseCommit, &World<TwoPhaseCommit>) -> CheckResult,
+) -> Property<TwoPhaseCommit> {
+    guarantee(id, Always, holds).given(has_votes).within(|lesson, _| has_votes(lesson))
 }
 
 /// Excuses a saga's lack of isolation if it took a failed step to show. A saga never promises
@@ -244,6 +261,11 @@ fn excuse_failed_step(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
     let is_audited_well = || world.history().audits().iter().all(|it| *it == initial_total(lesson));
     (lesson.variant == Variant::Saga && is_audited_well())
         .then(|| unless::NOTHING_IS_LOCKED.to_string())
+}
+
+fn excuse_pause(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Option<String> {
+    blocked(world, Status::Paused)?;
+    blocked(world, Status::Up).is_none().then(|| unless::STAYS_PAUSED.to_string())
 }
 
 fn has_votes(lesson: &TwoPhaseCommit) -> CheckResult {
@@ -290,25 +312,11 @@ fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult 
     Err(broken::agreement(&tx_name(lesson, world, tx), one, other))
 }
 
-/// Returns a transaction with a node that committed it and a node that aborted it.
-pub(crate) fn disagreement(world: &World<TwoPhaseCommit>) -> Option<(Tx, NodeId, NodeId)> {
-    let history = world.history();
-    let by_first_decisions = history.unsettled().find_map(|(tx, it)| {
-        Some((tx, it.decided_by(Decision::Commit)?, it.decided_by(Decision::Abort)?))
-    });
-    by_first_decisions.or_else(|| {
-        // A participant that lost its decision in a crash may take the opposite one afterward.
-        let Reversal { who, tx, decisions } = *history.reversal()?;
-        let (first, _) = decisions.filter(|_| who != COORDINATOR)?;
-        let mut all = history.transaction(tx)?.decisions.iter();
-        let (other, _) = all.find(|(id, decision)| **id != who && **decision == first)?;
-        Some(if first == Decision::Commit { (tx, *other, who) } else { (tx, who, *other) })
-    })
-}
-
 fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, it) in world.history().unsettled() {
-        if let (Some(who), Some(missing)) = (it.decided_by(Decision::Commit), it.missing_yes()) {
+    for (tx, it) in contestable(world) {
+        if let Some(missing) = it.missing_yes()
+            && let Some(who) = deciders(world, tx, it, Decision::Commit).next()
+        {
             return Err(broken::unanimity(&tx_name(lesson, world, tx), who, missing));
         }
     }
@@ -321,8 +329,11 @@ fn aborts_are_justified(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) 
 }
 
 fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let Some(reversal) = world.history().reversal() else { return Ok(()) };
-    Err(broken::stability(reversal, &tx_name(lesson, world, reversal.tx)))
+    let announced = world.history().reversal().copied();
+    let Some(reversal) = announced.or_else(|| unread_reversal(lesson, world)) else {
+        return Ok(());
+    };
+    Err(broken::stability(&reversal, &tx_name(lesson, world, reversal.tx)))
 }
 
 fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
@@ -355,9 +366,11 @@ fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &TxHist
     world.history().transactions().filter(|(_, tx_history)| tx_history.task == Task::Transfer)
 }
 
-/// Checks that a finished saga has either all of its steps in effect, or none.
+/// Checks that a closed or forgotten saga has either all of its steps in effect, or none.
 fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let ended = transfers(world).filter(|(_, tx_history)| tx_history.ended.is_some());
+    let logged = open_sagas(world);
+    let is_forgotten = |tx: Tx| logged.iter().all(|(open, _)| *open != tx);
+    let ended = transfers(world).filter(|(tx, it)| it.ended.is_some() || is_forgotten(*tx));
     match first_half_done(&bank_states(lesson, world), ended) {
         Some((tx, one, other)) => Err(broken::atomic(&tx_name(lesson, world, tx), one, other)),
         None => Ok(()),
@@ -392,7 +405,7 @@ fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
     if owed == 0 { Ok(()) } else { Err(open::owed(owed)) }
 }
 
-/// Checks that no transfer is left half done and no credit is left pending.
+/// Checks that no transfer is left half done or unstarted, and no credit is left pending.
 fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
     let name = |tx: Tx| tx_name(lesson, world, tx);
     let banks = bank_states(lesson, world);
@@ -405,8 +418,13 @@ fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFind
         }
     }
     let is_untouched = |tx: &Tx| banks.iter().all(|(_, bank)| !bank.done.contains_key(tx));
-    let stalled = open_sagas(world).into_iter().map(|(tx, _)| tx).find(is_untouched);
-    stalled.map_or(Ok(()), |tx| Err(Unmet::NotJudged(open::unfinished(&name(tx)))))
+    let is_undecided = |tx: &Tx| {
+        let tx_history = world.history().transaction(*tx);
+        tx_history.is_some_and(|it| outcome(lesson, world, *tx, it).is_none())
+    };
+    let mut untouched = open_sagas(world).into_iter().map(|(tx, _)| tx).filter(is_untouched);
+    let stalled = untouched.find(is_undecided);
+    stalled.map_or(Ok(()), |tx| Err(Unmet::Broken(broken::unstarted(&name(tx)))))
 }
 
 fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
@@ -460,17 +478,26 @@ fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>
     Ok(())
 }
 
+/// Returns a participant with this `status` that has waited for a decision ever since its vote.
+fn blocked(world: &World<TwoPhaseCommit>, status: Status) -> Option<(NodeId, Tx)> {
+    world.nodes().filter(|(id, _)| world.slot(*id).status == status).find_map(|(id, node)| {
+        let mut held = node.bank()?.held.iter();
+        let (tx, _) = held.find(|(_, it)| {
+            let can_vote = status == Status::Up || it.stage != Stage::Preparing;
+            it.since == Since::Vote && can_vote
+        })?;
+        Some((id, *tx))
+    })
+}
+
 /// Checks termination. Only a participant that has been up since its vote can violate it. Any other
 /// participant in doubt leaves it open, unless that one is down and a running one has decided.
 fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
     let name = |tx: Tx| tx_name(lesson, world, tx);
     let banks = bank_states(lesson, world);
     let running = || banks.iter().filter(|(id, _)| world.is_up(*id));
-    for (id, bank) in running() {
-        let mut held = bank.held.iter().filter(|(_, prepared_tx)| prepared_tx.since == Since::Vote);
-        if let Some((tx, _)) = held.next() {
-            return Err(Unmet::Broken(broken::termination(*id, &name(*tx))));
-        }
+    if let Some((id, tx)) = blocked(world, Status::Up).or_else(|| blocked(world, Status::Paused)) {
+        return Err(Unmet::Broken(broken::termination(id, &name(tx))));
     }
     for (id, bank) in &banks {
         let status = world.slot(*id).status;
@@ -479,26 +506,11 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFi
             return Err(Unmet::NotJudged(open::in_doubt(*id, status, &name(*tx))));
         }
     }
-    // Without a protocol no node is ever in doubt, so a transfer has to reach its end instead.
-    let is_open = |(_, tx_history): &(Tx, &TxHistory)| {
-        lesson.variant == Variant::None && tx_history.ended.is_none() && !tx_history.is_aborted()
-    };
-    let unfinished = transfers(world).find(is_open);
-    unfinished.map_or(Ok(()), |(tx, _)| Err(Unmet::NotJudged(open::unfinished(&name(tx)))))
+    has_votes(lesson).map_err(Unmet::NotJudged)
 }
 
-/// Whether a transaction counts as committed, for both the guarantees and the metrics. A COMMIT
-/// record on the coordinator's disk suffices, even if a crash kept the coordinator from announcing
-/// it. With several coordinators, it suffices that a majority has accepted COMMIT on disk.
-pub(crate) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, tx_history: &TxHistory) -> bool {
-    let coordinator = world.node(COORDINATOR).coordinator();
-    let logged =
-        || coordinator.and_then(|coordinator| coordinator.decision(tx)) == Some(Decision::Commit);
-    tx_history.is_committed() || logged() || is_chosen(world, tx)
-}
-
-fn some_transfer_commits(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    if transfers(world).any(|(tx, tx_history)| is_committed(world, tx, tx_history)) {
+fn some_transfer_commits(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    if transfers(world).any(|(tx, it)| outcome(lesson, world, tx, it) == Some(Decision::Commit)) {
         Ok(())
     } else {
         Err(broken::PROGRESS.to_string())

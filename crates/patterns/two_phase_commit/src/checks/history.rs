@@ -2,10 +2,11 @@
 //! computed. Measures a participant's time in doubt and its wait for a lock, detects a changed vote
 //! or decision, and keeps the lowest balance and the total that each audit found.
 
-use super::abort_reasons::UnjustifiedAbort;
-use crate::engine::message::{Note, Vote};
+use super::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
+use crate::engine::message::{Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Decision, Task, Tx};
+use crate::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Renaming, Span, Time};
 
@@ -20,7 +21,7 @@ pub struct TimeInState {
 }
 
 impl TimeInState {
-    fn begin(&mut self, now: Time) {
+    pub(super) fn begin(&mut self, now: Time) {
         self.since.get_or_insert(now);
     }
 
@@ -98,18 +99,21 @@ pub struct History {
     /// An index of the transactions that are not settled. It follows from `transactions`, so it
     /// adds no states to a model check.
     unsettled: SortedSet<Tx>,
-    reversal: Option<Reversal>,
+    /// Each distinct reversal, oldest first.
+    reversals: Vec<Reversal>,
     unjustified_abort: Option<UnjustifiedAbort>,
     audits: Vec<i64>,
     lowest_balance: Option<i64>,
     dirty_read: Option<DirtyRead>,
+    /// Each participant's first crash since its last note about a transaction. Only times use it.
+    crashes: DisplayOnly<SortedMap<(Tx, NodeId), Time>>,
 }
 
 impl History {
     /// Renames the participants, for symmetry reduction.
     pub(crate) fn rename(&mut self, names: &Renaming) {
         self.transactions.values_mut().for_each(|tx_history| tx_history.rename(names));
-        self.reversal.iter_mut().for_each(|reversal| names.node(&mut reversal.who));
+        self.reversals.iter_mut().for_each(|reversal| names.node(&mut reversal.who));
         self.unjustified_abort.iter_mut().for_each(|abort| abort.rename(names));
     }
 
@@ -119,21 +123,27 @@ impl History {
             return;
         }
         if let Note::Recovered { .. } = note {
-            for tx_history in self.transactions.values_mut() {
-                tx_history.record_restart(now, who);
+            for (tx, tx_history) in self.transactions.iter_mut() {
+                let crash = self.crashes.0.get(&(*tx, who)).copied();
+                tx_history.record_restart(crash.unwrap_or(now), who);
             }
             return;
         }
         let Some(tx) = note.tx() else { return };
-        let Some(tx_history) = self.transactions.get_mut(&tx) else { return };
         if self.unjustified_abort.is_none() {
-            self.unjustified_abort = tx_history.unjustified_abort(tx, who, note);
+            self.unjustified_abort = self.find_unjustified_abort(tx, who, note);
+        }
+        let Some(tx_history) = self.transactions.get_mut(&tx) else { return };
+        let crash = self.crashes.0.remove(&(tx, who));
+        if matches!(note, Note::InDoubt { .. } | Note::Applied { why: Why::Impatience, .. }) {
+            let since = crash.filter(|_| !tx_history.precommitted.contains(&who));
+            tx_history.doubt.entry(who).or_default().begin(since.unwrap_or(now));
         }
         match note {
             Note::Voted { vote, .. } => {
                 let first = tx_history.vote(now, who, *vote);
                 if first != *vote {
-                    self.reversal.get_or_insert(Reversal { who, tx, decisions: None });
+                    self.record_reversal(Reversal { who, tx, decisions: None });
                 }
             }
             Note::Verdict { decision, .. } => {
@@ -151,7 +161,6 @@ impl History {
             }
             Note::Queued { .. } => tx_history.queued.entry(who).or_default().begin(now),
             Note::Preparing { .. } => tx_history.leave_queue(now, who),
-            Note::InDoubt { .. } => tx_history.doubt.entry(who).or_default().begin(now),
             Note::Precommitted { .. } => tx_history.precommit(now, who),
             Note::TakesOver { .. } => {
                 tx_history.took_over.insert(who);
@@ -173,6 +182,12 @@ impl History {
             Note::Audited { sum, .. } => self.audits.push(*sum),
             _ => {}
         }
+        if let Note::Verdict { decision, why: Why::Told(sender), .. }
+        | Note::Applied { decision, why: Why::Told(sender), .. } = *note
+        {
+            // An answer that a node acts on is a decision of its sender, announced or not.
+            self.compare_with_first(tx, sender, decision);
+        }
         if self.transactions[&tx].is_settled() {
             self.unsettled.remove(&tx);
         } else {
@@ -182,11 +197,51 @@ impl History {
 
     fn record_decision(&mut self, tx: Tx, who: NodeId, decision: Decision) {
         let Some(tx_history) = self.transactions.get_mut(&tx) else { return };
-        let first = *tx_history.decisions.entry(who).or_insert(decision);
-        if first != decision {
-            let decisions = Some((first, decision));
-            self.reversal.get_or_insert(Reversal { who, tx, decisions });
+        tx_history.decisions.entry(who).or_insert(decision);
+        self.compare_with_first(tx, who, decision);
+    }
+
+    /// Records a reversal if `who` has decided otherwise before.
+    fn compare_with_first(&mut self, tx: Tx, who: NodeId, decision: Decision) {
+        let first = self.transactions[&tx].decisions.get(&who).copied();
+        if let Some(first) = first.filter(|first| *first != decision) {
+            self.record_reversal(Reversal { who, tx, decisions: Some((first, decision)) });
         }
+    }
+
+    fn record_reversal(&mut self, reversal: Reversal) {
+        if !self.reversals.contains(&reversal) {
+            self.reversals.push(reversal);
+        }
+    }
+
+    /// Like `TxHistory::unjustified_abort`, but also accepts a no that followed a yes.
+    fn find_unjustified_abort(&self, tx: Tx, who: NodeId, note: &Note) -> Option<UnjustifiedAbort> {
+        let abort = self.transaction(tx)?.unjustified_abort(tx, who, note)?;
+        let voter = match abort.lack {
+            ReasonFlaw::NoRefusal(voter) => voter,
+            ReasonFlaw::NotRefused => who,
+            _ => return Some(abort),
+        };
+        let changed_vote = Reversal { who: voter, tx, decisions: None };
+        (!self.reversals.contains(&changed_vote)).then_some(abort)
+    }
+
+    pub(crate) fn record_crash(&mut self, now: Time, who: NodeId) {
+        for (tx, tx_history) in &self.transactions {
+            if tx_history.changes.contains_key(&who) {
+                self.crashes.0.entry((*tx, who)).or_insert(now);
+            }
+        }
+    }
+
+    /// Returns the first crash of the participant `who` since it last acted on `tx`.
+    pub(super) fn crash_in(&self, tx: Tx, who: NodeId) -> Option<Time> {
+        self.crashes.0.get(&(tx, who)).copied()
+    }
+
+    pub(super) fn reversals(&self) -> &[Reversal] {
+        &self.reversals
     }
 
     /// Returns the history of every transaction.
@@ -207,7 +262,7 @@ impl History {
 
     /// The first vote or decision that was changed, if there is one.
     pub fn reversal(&self) -> Option<&Reversal> {
-        self.reversal.as_ref()
+        self.reversals.first()
     }
 
     /// The first abort without a valid reason, if there is one.
@@ -286,13 +341,13 @@ impl TxHistory {
             && self.undecided_voters().next().is_none()
     }
 
-    /// Records that `who` has restarted, which ends its wait for a lock. A coordinator that had
-    /// already decided does not count as failed.
-    fn record_restart(&mut self, now: Time, who: NodeId) {
+    /// Records that `who` has restarted after `crash`, which ended its wait for a lock. A
+    /// coordinator that had already decided does not count as failed.
+    fn record_restart(&mut self, crash: Time, who: NodeId) {
         if who != COORDINATOR || self.verdict.is_none() {
             self.failed.insert(who);
         }
-        self.leave_queue(now, who);
+        self.leave_queue(crash, who);
     }
 
     fn leave_queue(&mut self, now: Time, who: NodeId) {

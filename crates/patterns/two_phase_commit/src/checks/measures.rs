@@ -9,17 +9,16 @@
 //!    these round trips includes one forced write (fsync) at the participant.
 //! 2. The coordinator makes a forced write of its own. This write is the commit point.
 
-use super::balances::{bank_state, initial_total};
-use super::guarantees::is_committed;
-use super::history::{TimeInState, TxHistory};
-use super::transit;
-use crate::engine::participant::Stage;
-use crate::engine::record::{Decision, Task};
+use super::balances::{Banks, bank_states, initial_total};
+use super::decisions::outcome;
+use super::history::TxHistory;
+use super::{transit, wait_times};
+use crate::engine::participant::{Bank, Stage};
+use crate::engine::record::{Decision, Task, Tx};
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Latency, Metric, Run, Theory};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{NodeId, Span, Time};
+use crate::sim::{Span, Time};
 use crate::{Mistake, TwoPhaseCommit, Variant, text};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
@@ -44,51 +43,41 @@ pub(crate) const QUANTITIES: &[Quantity] = &[
 pub(crate) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) -> Vec<Metric> {
     let history = run.world.history();
     let end = run.times.last().copied().unwrap_or(Time(0));
-    let histories: Vec<&TxHistory> =
-        history.transactions().map(|(_, tx_history)| tx_history).collect();
-    let transfers =
-        || history.transactions().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
-    let committed =
-        || transfers().filter(|(tx, tx_history)| is_committed(run.world, *tx, tx_history));
-    let aborted = transfers()
-        .filter(|(tx, tx_history)| {
-            tx_history.is_aborted() && !is_committed(run.world, *tx, tx_history)
-        })
-        .count();
-    let per_transaction = |total: u64| match histories.len() {
+    let banks = bank_states(lesson, run.world);
+    let with_outcome = |decision: Decision| {
+        let transfers = history.transactions().filter(|(_, it)| it.task == Task::Transfer);
+        transfers.filter(move |(tx, it)| outcome(lesson, run.world, *tx, it) == Some(decision))
+    };
+    let per_transaction = |total: u64| match history.transactions().count() {
         0 => None,
-        histories => Some(total as f64 / histories as f64),
+        count => Some(total as f64 / count as f64),
     };
-    let mean_time_until = |until: fn(&TxHistory) -> Option<Time>| {
-        let spans: Vec<f64> = committed()
-            .filter_map(|(_, tx_history)| Some(until(tx_history)?.since(tx_history.began).as_ms()))
-            .collect();
-        mean(&spans)
-    };
-    let decided = |tx_history: &TxHistory| {
-        tx_history
-            .verdict
-            .filter(|(_, decision)| *decision == Decision::Commit)
-            .map(|(time, _)| time)
-    };
-    let doubt = durations(&histories, end, |tx_history| &tx_history.doubt);
-    let queued = durations(&histories, end, |tx_history| &tx_history.queued);
+    let mut until_announced = Vec::new();
+    let mut until_everywhere = Vec::new();
+    for (tx, tx_history) in with_outcome(Decision::Commit) {
+        let elapsed = |time: Time| time.since(tx_history.began).as_ms();
+        if let Some((time, Decision::Commit)) = tx_history.verdict {
+            until_announced.push(elapsed(time));
+        }
+        if is_applied_everywhere(&banks, tx, tx_history) {
+            until_everywhere.extend(tx_history.applied.map(elapsed));
+        }
+    }
+    let doubt = wait_times::in_doubt(history, &banks, end);
+    let queued = wait_times::queued(history, end);
     let total = |spans: &[Span]| Some(Span(spans.iter().map(|span| span.0).sum()).as_ms());
     let longest = |spans: &[Span]| Some(spans.iter().max().map_or(0.0, |span| span.as_ms()));
-    let prepared = |id| {
-        let bank = bank_state(lesson, run.world, id);
-        bank.held.values().filter(|prepared_tx| prepared_tx.stage != Stage::Preparing).count()
-    };
-    let open: usize = lesson.banks().map(prepared).sum();
-    let balances: i64 = lesson.banks().map(|id| bank_state(lesson, run.world, id).balance).sum();
+    let open: usize = banks.iter().map(|(_, bank)| undecided(bank)).sum();
+    let balances: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
+    let lowest = history.lowest_balance().map_or(lesson.balance, |it| it.min(lesson.balance));
     let dollars = |sum: i64| sum as f64;
     let values = [
-        Some(committed().count() as f64),
-        Some(aborted as f64),
+        Some(with_outcome(Decision::Commit).count() as f64),
+        Some(with_outcome(Decision::Abort).count() as f64),
         per_transaction(run.costs.messages),
         per_transaction(run.costs.forced_writes),
-        mean_time_until(decided),
-        mean_time_until(|tx_history| tx_history.applied),
+        mean(&until_announced),
+        mean(&until_everywhere),
         total(&doubt),
         longest(&doubt),
         total(&queued),
@@ -96,7 +85,7 @@ pub(crate) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         Some(open as f64),
         Some(dollars(transit::total(lesson, run.world, run.flights))),
         history.audits().last().map(|sum| dollars(*sum)),
-        history.lowest_balance().map(dollars),
+        Some(dollars(lowest)),
         Some(dollars(initial_total(lesson) - balances)),
     ];
     let figures = text::METRICS.iter().zip(values);
@@ -107,16 +96,16 @@ fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }
 
-fn durations(
-    histories: &[&TxHistory],
-    end: Time,
-    times: fn(&TxHistory) -> &SortedMap<NodeId, TimeInState>,
-) -> Vec<Span> {
-    histories
-        .iter()
-        .flat_map(|tx_history| times(tx_history).values())
-        .map(|time_in_state| time_in_state.until(end))
-        .collect()
+fn is_applied_everywhere(banks: &Banks<'_>, tx: Tx, tx_history: &TxHistory) -> bool {
+    let mut participants = banks.iter().filter(|(id, _)| tx_history.changes.contains_key(id));
+    participants.all(|(_, bank)| bank.done.get(&tx) == Some(&Decision::Commit))
+}
+
+/// Returns the number of prepared transactions without a decision. Reads the log, because a node
+/// may have forgotten them.
+fn undecided(bank: &Bank) -> usize {
+    let is_preparing = |tx: &Tx| bank.held.get(tx).is_some_and(|it| it.stage == Stage::Preparing);
+    bank.log.undecided.iter().filter(|tx| !is_preparing(tx)).count()
 }
 
 /// Returns the expected maximum of `n` round-trip times, in units of the mean one-way delay.

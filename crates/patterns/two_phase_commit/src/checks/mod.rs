@@ -2,6 +2,7 @@
 
 pub mod abort_reasons;
 pub(crate) mod balances;
+pub(crate) mod decisions;
 pub mod guarantees;
 pub mod history;
 pub(crate) mod lock_time;
@@ -11,3 +12,4 @@ pub(crate) mod model_checks;
 pub(crate) mod symmetry;
 pub(crate) mod transit;
 pub(crate) mod violations;
+pub(crate) mod wait_times;

@@ -16,6 +16,7 @@ pub mod unless {
         "while no majority of the coordinators can be reached, a node in doubt has to wait";
     pub const NOTHING_IS_LOCKED: &str =
         "a saga locks no account, so others see each step before the next one is done";
+    pub const STAYS_PAUSED: &str = "a node that stays paused cannot learn the decision";
     pub const STAYS_HALF_DONE: &str =
         "a saga does one step at a time, so a transfer can stay half done";
 }
@@ -30,10 +31,6 @@ pub mod open {
 
     pub fn half_done(tx: &str) -> String {
         format!("{tx} is half done when the run ends")
-    }
-
-    pub fn unfinished(tx: &str) -> String {
-        format!("{tx} is unfinished when the run ends")
     }
 
     /// Describes a participant in doubt that has not been running ever since its vote.
@@ -159,6 +156,10 @@ pub mod broken {
 
     pub fn half_done(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{} has done its step of {tx}, but {} has not", node(one), node(other))
+    }
+
+    pub fn unstarted(tx: &str) -> String {
+        format!("{tx} is stuck before its first step")
     }
 
     pub fn pending(tx: &str, who: NodeId, amount: i64) -> String {

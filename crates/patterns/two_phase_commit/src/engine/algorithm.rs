@@ -208,7 +208,7 @@ pub(crate) static RULES: [Rule; 23] = [
         "latency=constant&do=30ms.crash.C~200ms.restart.C",
     ),
     Rule {
-        check: shortest("off=read-log", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 13),
+        check: shortest("off=read-log", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
         ..rule(
             "read-log",
             AGREEMENT,

@@ -12,7 +12,8 @@ use crate::checks::{guarantees, symmetry, transit};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry, Time, World,
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry,
+    Time, World,
 };
 use crate::{Variant, text};
 
@@ -45,7 +46,11 @@ impl Protocol for TwoPhaseCommit {
             (_, None) => Node::Bank(self.replay_log(Log::default())),
             (_, Some(Node::Desk(coordinator))) => Node::Desk(Coordinator {
                 boot: Boot::Again,
-                log: if self.reads_log() { coordinator.log.after_crash() } else { Log::default() },
+                log: if self.reads_log() {
+                    coordinator.log.after_crash()
+                } else {
+                    coordinator.log.left_unread()
+                },
                 numbered: coordinator.numbered,
                 before: coordinator.numbered,
                 deals: SortedMap::new(),
@@ -77,6 +82,12 @@ impl Protocol for TwoPhaseCommit {
 
     fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, note);
+    }
+
+    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+        if let Fault::Crash(who) = fault {
+            history.record_crash(now, *who);
+        }
     }
 
     /// Whether a message in flight may still restore a violated guarantee. If so, the violation is

@@ -197,6 +197,9 @@ pub struct Log {
     pub(crate) removed: Vec<(u32, Line)>,
     /// An index of the transactions that have a PREPARED record in `lines` and no later decision.
     pub(crate) undecided: SortedSet<Tx>,
+    /// The COMMIT records that a restart left unread, with the `read-log` rule off. They are on
+    /// disk, but only the guarantees see them.
+    pub(crate) unread_commits: SortedSet<Tx>,
 }
 
 impl Log {
@@ -296,6 +299,13 @@ impl Log {
             log.push(*number, line.clone());
         }
         log
+    }
+
+    /// Returns the empty log of a node that restarts without reading this one.
+    pub(crate) fn left_unread(&self) -> Log {
+        let commits = self.durable().filter(|record| matches!(record, Record::Commit { .. }));
+        let earlier = self.unread_commits.iter().copied();
+        Log { unread_commits: earlier.chain(commits.map(Record::tx)).collect(), ..Log::default() }
     }
 
     /// Every record with its number, and whether it is durable.

@@ -4,9 +4,8 @@
 use super::wording::ending::{self as text, Failure};
 use crate::TwoPhaseCommit;
 use crate::checks::balances::{Banks, bank_states, initial_total};
-use crate::checks::guarantees::{
-    AGREEMENT, ISOLATED, MONEY, OVERDRAFT, RESOLVED, TERMINATION, disagreement, is_committed,
-};
+use crate::checks::decisions::{disagreement, is_committed};
+use crate::checks::guarantees::{AGREEMENT, ISOLATED, MONEY, OVERDRAFT, RESOLVED, TERMINATION};
 use crate::checks::history::TxHistory;
 use crate::checks::transit;
 use crate::engine::message::{Note, Why};

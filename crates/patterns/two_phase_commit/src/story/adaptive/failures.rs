@@ -7,7 +7,7 @@ use super::{
     Now, find_note, has_sent_yes, in_doubt, name, names, saga, three_phase, tx_history, wording,
 };
 use crate::Variant;
-use crate::checks::guarantees::is_committed;
+use crate::checks::decisions::is_committed;
 use crate::engine::algorithm::first_skipped_line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;

@@ -10,7 +10,7 @@ use super::{
     three_phase, tx_history, wording,
 };
 use crate::checks::balances::{bank_state, initial_total};
-use crate::checks::guarantees::is_committed;
+use crate::checks::decisions::is_committed;
 use crate::checks::history::TxHistory;
 use crate::checks::transit;
 use crate::engine::algorithm::Line;

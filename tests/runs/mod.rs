@@ -3,6 +3,7 @@
 
 mod answering;
 mod bad_links;
+mod broken_guarantees;
 mod changed_settings;
 mod checker;
 mod checks;

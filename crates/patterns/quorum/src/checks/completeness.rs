@@ -78,8 +78,10 @@ impl History {
         let replacement = self.last_replacement(copy, conflict);
         let is_due = |add: &Add| {
             let is_covered = copy.covers(add.version, conflict);
-            // A version is always higher than those that it supersedes.
-            let is_replaced = is_covered && replacement > Some(add.version);
+            // A version is always higher than those that it supersedes. A wrong clock can also give
+            // an earlier write the higher version, which is not on purpose.
+            let replaces = |it: &Entry| it.version > Some(add.version) && !it.precedes(add.request);
+            let is_replaced = is_covered && replacement.is_some_and(replaces);
             !is_replaced && (!add.is_plain_write() || is_covered && chart::has_chart(copy))
         };
         let (shown, mut missing) = (chart::union(copy), Vec::<Add>::new());
@@ -95,9 +97,9 @@ impl History {
         missing
     }
 
-    /// Returns the highest version of a plain write that `copy` holds or supersedes. An unconfirmed
-    /// write that has left no trace in `copy` has replaced nothing.
-    fn last_replacement(&self, copy: &Copy, conflict: Conflict) -> Option<Version> {
+    /// Returns the highest plain write that `copy` holds or supersedes. An unconfirmed write that
+    /// has left no trace in `copy` has replaced nothing.
+    fn last_replacement(&self, copy: &Copy, conflict: Conflict) -> Option<&Entry> {
         let shown = chart::union(copy);
         let has_replaced = |write: &&Entry| {
             matches!(write.ended, Some((_, _, Outcome::Saved)))
@@ -105,7 +107,7 @@ impl History {
         };
         let is_plain = |it: &&Entry| it.ask == OpKind::Write && !chart::is_chart(&it.value);
         let writes = self.entries().map(|(_, it)| it).filter(is_plain).filter(has_replaced);
-        writes.filter_map(|it| it.version).filter(|it| copy.covers(*it, conflict)).max()
+        writes.filter(|it| self.includes(copy, it, conflict)).max_by_key(|it| it.version)
     }
 
     /// Whether `read` has missed a confirmed write, or lacks an entry because an add has.

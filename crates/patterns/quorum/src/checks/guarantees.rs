@@ -6,11 +6,12 @@
 //! An add is a read followed by a write, so every guarantee about reads covers that read too.
 
 use super::violations::{broken, unless};
+use crate::engine::algorithm::Line;
 use crate::engine::chart::is_add;
 use crate::engine::record::Version;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Status, World};
+use crate::sim::{NodeId, Status, Time, World};
 use crate::{Conflict, Handoff, Quorum};
 use pieces::{Guarantee, Guarantees, guarantees};
 
@@ -37,10 +38,10 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
     Guarantee::new(
         FRESH,
         "A read returns the latest confirmed write, or a newer one",
-        "Only writes that were confirmed before the read began count. R + W > N guarantees this: \
-         any R clinics and any W clinics have one in common. Clocks must be right, too, because \
-         they say which write is the latest, unless write-back is on. The read inside an add is \
-         judged like any other.",
+        "Only writes confirmed before the read began count, and each sibling does. R + W > N \
+         guarantees this: any R clinics and any W clinics have one in common. Clocks must be \
+         right, too, because they say which write is the latest, unless write-back is on. The \
+         read inside an add is judged like any other.",
     )
     .reported("a doctor saw an outdated chart", "no doctor has seen an outdated chart")
     .checked(|id| guarantee(id, Always, fresh).of_history().given(has_overlapping_quorums))
@@ -58,10 +59,14 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
     .ranked(4),
     Guarantee::new(
         DURABLE,
-        "A confirmed write is on disk at W clinics or more",
-        "A version that has replaced the write counts as well. The copies survive crashes.",
+        "A confirmed write, or a higher version, is on disk at W clinics or more",
+        "A copy in memory does not count. A higher version does, even if it won by a wrong clock. \
+         With siblings, it counts only if it has replaced the write.",
     )
-    .reported("a confirmed write had too few copies", "no confirmed write has had too few copies")
+    .reported(
+        "a confirmed write was on too few disks",
+        "no confirmed write has been on too few disks"
+    )
     .checked(|id| guarantee(id, Always, durable).given(no_hints_counted))
     .exported_as("A confirmed write is on at least W clinics")
     .ranked(3),
@@ -69,7 +74,8 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
         LINEARIZABLE,
         "The clinics behave like a single copy (linearizable)",
         "One order of all operations explains every answer, and it respects which operation ended \
-         before another began. The recorded history is checked (Wing and Gong 1993, Lowe 2017).",
+         before another began. The recorded history is checked (Wing and Gong 1993, Lowe 2017). \
+         A single copy never returns siblings.",
     )
     .reported(
         "doctors got answers that a single chart could not give",
@@ -87,7 +93,7 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
         CONVERGED,
         "All live copies end up equal",
         "When nothing more happens, all clinics that are up and can reach each other have the same \
-         version.",
+         version and content.",
     )
     .reported(
         "the clinics ended up with different charts",
@@ -98,18 +104,19 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
     .ranked(7),
     Guarantee::new(
         ANSWERED,
-        "Every request ends with an answer or an error",
-        "Only a crash of the clinic that was asked may leave a doctor without either. Such a run \
-         is not judged.",
+        "Every request that a clinic takes ends with an answer or an error",
+        "A clinic takes no request while it is down or paused. If it crashes and forgets one, the \
+         run is not judged.",
     )
     .reported("a doctor was left waiting for an answer", "no running clinic left a doctor waiting")
     .checked(|id| final_guarantee!(id, answered))
+    .excused(excuse_lasting_pause)
     .exported_as("Every request is answered or refused")
     .ranked(6),
     Guarantee::new(
         PROGRESS,
         "A write is confirmed",
-        "At some moment W clinics have acknowledged a write.",
+        "At some moment a clinic tells a doctor that a write has succeeded.",
     )
     .reported("a write was confirmed", "no write has been confirmed")
     .checked(|id| guarantee(id, Sometimes, progress).of_history())
@@ -197,6 +204,9 @@ fn fresh(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     match history.missed_by(&read, quorum.conflict).first() {
         None => Ok(()),
         Some(missed) => {
+            if history.is_reused(*missed) {
+                return Err(broken::fresh_despite_version(&read, *missed));
+            }
             let by_clocks = read.copy.covers(*missed, quorum.conflict);
             Err(broken::fresh(&read, *missed, by_clocks))
         }
@@ -223,23 +233,13 @@ fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     Err(broken::newest(&read, newest))
 }
 
-/// Returns the confirmed versions that an up-to-date copy must hold or supersede. Under
-/// last-writer-wins, it is enough to check the highest one.
-pub(crate) fn required_versions(
-    quorum: &Quorum,
-    world: &World<Quorum>,
-) -> impl Iterator<Item = Version> {
-    let history = world.history();
-    let (highest, all) = match quorum.conflict {
-        Conflict::LastWriterWins => (history.highest(), &[][..]),
-        Conflict::Siblings => (None, history.saved()),
-    };
-    highest.into_iter().chain(all.iter().map(|(version, _)| *version))
-}
-
 fn durable(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
-    for version in required_versions(quorum, world) {
-        let holds = |id: &NodeId| world.node(*id).copy.covers(version, quorum.conflict);
+    let history = world.history();
+    let copies_are_on_disk = quorum.is_enabled(Line::SaveFirst);
+    for (version, write) in history.required_writes(quorum.conflict) {
+        let holds = |id: &NodeId| {
+            copies_are_on_disk && history.includes(&world.node(*id).copy, write, quorum.conflict)
+        };
         let holders = quorum.replicas().filter(holds).take(quorum.w.into()).count();
         if holders < usize::from(quorum.w) {
             return Err(broken::durable(version, holders, quorum.w));
@@ -269,20 +269,35 @@ fn converged(quorum: &Quorum, world: &World<Quorum>) -> FinalFinding {
     Ok(())
 }
 
+/// Returns the requests without a result, each with the status of its coordinator. One that has
+/// forgotten the request in a crash counts as down.
+fn open_requests(world: &World<Quorum>) -> impl Iterator<Item = ((NodeId, Time), Status)> {
+    let open = world.history().entries().filter(|(_, entry)| entry.ended.is_none());
+    open.map(|(op, entry)| {
+        let slot = world.slot(op.at);
+        let remembers = slot.node.ops.contains_key(&op.number);
+        ((op.at, entry.began_at), if remembers { slot.status } else { Status::Down })
+    })
+}
+
+fn open_request(world: &World<Quorum>, coordinator: Status) -> Option<(NodeId, Time)> {
+    open_requests(world).find(|(_, status)| *status == coordinator).map(|(request, _)| request)
+}
+
 fn answered(_: &Quorum, world: &World<Quorum>) -> FinalFinding {
-    let mut finding = Ok(());
-    for (op, entry) in world.history().entries().filter(|(_, entry)| entry.ended.is_none()) {
-        // A coordinator cannot answer if it is down or paused, or has forgotten the operation in a
-        // crash.
-        let (slot, request) = (world.slot(op.at), (op.at, entry.began_at));
-        let obstacle = match (slot.status, slot.node.ops.contains_key(&op.number)) {
-            (Status::Up, true) => return Err(Unmet::Broken(broken::answered(request))),
-            (Status::Paused, true) => "was paused",
-            (Status::Down, _) | (_, false) => "crashed",
-        };
-        finding = finding.and(Err(Unmet::NotJudged(unless::interrupted(request, obstacle))));
+    let waiting = open_request(world, Status::Up).or_else(|| open_request(world, Status::Paused));
+    if let Some(request) = waiting {
+        return Err(Unmet::Broken(broken::answered(request)));
     }
-    finding
+    match open_request(world, Status::Down) {
+        Some(request) => Err(Unmet::NotJudged(unless::forgotten(request))),
+        None => Ok(()),
+    }
+}
+
+fn excuse_lasting_pause(_: &Quorum, world: &World<Quorum>) -> Option<String> {
+    let (paused, _) = open_request(world, Status::Paused)?;
+    open_request(world, Status::Up).is_none().then(|| unless::stays_paused(paused))
 }
 
 fn linearizable(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {

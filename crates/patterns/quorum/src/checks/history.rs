@@ -7,7 +7,7 @@ use crate::engine::chart::is_chart;
 use crate::engine::message::{Note, OpKind};
 use crate::engine::record::{Copy, Version};
 use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::{SortedMap, sort_by_key};
+use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use crate::sim::{NodeId, OpId, Span, Time};
 use std::rc::Rc;
 
@@ -70,6 +70,8 @@ pub struct History {
     skewed: Option<NodeId>,
     /// The highest confirmed version.
     highest: Option<Version>,
+    /// The versions that were given to more than one write.
+    reused: SortedSet<Version>,
     /// The operation that just ended. It is reset to `None` when the next invocation is recorded.
     pub(crate) just_ended: Option<OpId>,
     /// The copy that each add has read.
@@ -88,6 +90,9 @@ impl History {
             Note::Asking { op, value, .. } => self.begin(*op, now, OpKind::Write, value),
             Note::Writing { op, version, value, .. } => {
                 self.begin(*op, now, OpKind::Write, value);
+                if self.entries.values().any(|entry| entry.version == Some(*version)) {
+                    self.reused.insert(*version);
+                }
                 let entry =
                     Rc::make_mut(self.entries.get_mut(op).expect("the operation was just added"));
                 entry.version = Some(*version);
@@ -244,6 +249,11 @@ impl History {
         self.skewed
     }
 
+    /// Whether several writes have this version.
+    pub(crate) fn is_reused(&self, version: Version) -> bool {
+        self.reused.contains(&version)
+    }
+
     /// Returns the write with this version. Searches recently confirmed writes first, as the
     /// likeliest match.
     pub fn write_of(&self, version: Version) -> Option<&Entry> {
@@ -269,14 +279,13 @@ impl History {
     /// supersedes it.
     pub fn missed(&self, copy: &Copy, position: u32, conflict: Conflict) -> Vec<Version> {
         let returned = match conflict {
-            Conflict::LastWriterWins => self.write_of(copy.newest()),
+            Conflict::LastWriterWins => copy.items().last().and_then(|item| self.origin(item)),
             Conflict::Siblings => None,
         };
-        let later = |write: &&Entry| match (write.version, returned) {
-            (Some(version), _) if copy.newest() == version => false,
-            (_, Some(returned)) if returned.precedes(write) => true,
-            (_, Some(returned)) if write.precedes(returned) => false,
-            (version, _) => version.is_some_and(|version| !copy.covers(version, conflict)),
+        let later = |write: &&Entry| match returned {
+            Some(returned) if returned.precedes(write) => true,
+            Some(returned) if write.precedes(returned) => false,
+            _ => !self.includes(copy, write, conflict),
         };
         let before = self.saved.iter().take_while(|(_, saved)| *saved < position).count();
         self.confirmed().take(before).filter(later).filter_map(|write| write.version).collect()

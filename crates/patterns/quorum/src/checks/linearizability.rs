@@ -4,12 +4,12 @@
 //!
 //! An add is a read and then a write, and both take effect between its start and its end. Other
 //! writes may come between the two, so a single copy can lose one of two overlapping adds too.
+//! A single copy never returns siblings, so a read that does is a violation.
 
 use super::history::{Entry, History, Outcome};
-use super::violations::{broken, unless};
-use crate::engine::chart::has_chart;
+use super::violations::broken;
 use crate::engine::message::OpKind;
-use crate::engine::record::{Copy, INITIAL_VERSION};
+use crate::engine::record::{Copy, INITIAL_VALUE, INITIAL_VERSION, Version};
 use crate::kit::history::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
 use crate::lesson::text::{not_linearizable, too_long};
 use crate::sim::Time;
@@ -88,9 +88,6 @@ impl History {
 
     /// Whether the whole history could be checked. The error names the limit that was reached.
     pub fn within_limits(&self) -> Result<(), String> {
-        if self.all_reads().iter().any(|read| has_several_charts(read.copy)) {
-            return Err(unless::SEVERAL_CHARTS.to_string());
-        }
         match self.entries.len() {
             count if count + self.read_by_adds.len() <= SHORT => Ok(()),
             count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),
@@ -115,8 +112,7 @@ impl History {
     /// Returns the reads that a single copy must explain. An unconfirmed add may never have
     /// happened, so its read counts only if another of these reads has returned its chart.
     fn binding_reads(&self) -> Vec<Access<'_>> {
-        let mut reads = self.all_reads();
-        reads.retain(|read| !has_several_charts(read.copy));
+        let reads = self.all_reads();
         let (mut binding, mut unconfirmed): (Vec<_>, Vec<_>) =
             reads.into_iter().partition(|read| read.request.latency().is_some());
         let mut accesses = Vec::new();
@@ -131,18 +127,12 @@ impl History {
     }
 }
 
-/// Whether `copy` consists of sibling charts. The check compares versions, so it cannot tell
-/// whether a single chart could have had all their entries.
-fn has_several_charts(copy: &Copy) -> bool {
-    copy.items().len() > 1 && has_chart(copy)
-}
-
 /// Returns `accesses` as input for the checker.
-fn operations(accesses: &[Access<'_>]) -> Vec<RegisterOp> {
-    // Values may repeat, so identify a read's result by its set of versions. Intern the sets as
-    // integers, which compare quickly.
-    let mut interned = vec![vec![INITIAL_VERSION.id()]];
-    let mut intern = |versions: Vec<(u32, u16)>| {
+fn operations<'h>(accesses: &[Access<'h>]) -> Vec<RegisterOp> {
+    // Values may repeat, and so may versions if a rule is off, so identify a read's result by both.
+    // Intern the results as integers, which compare quickly.
+    let mut interned = vec![vec![(INITIAL_VERSION, INITIAL_VALUE)]];
+    let mut intern = |versions: Vec<(Version, &'h str)>| {
         let known = interned.iter().position(|set| *set == versions);
         known.unwrap_or_else(|| {
             interned.push(versions);
@@ -152,25 +142,27 @@ fn operations(accesses: &[Access<'_>]) -> Vec<RegisterOp> {
     accesses.iter().map(|access| access.operation(&mut intern)).collect()
 }
 
-impl Access<'_> {
+impl<'h> Access<'h> {
     /// Returns the logical and the simulated time at which the request succeeded.
     fn success(&self) -> Option<(u32, Time)> {
         let (position, at, outcome) = self.request.ended.as_ref()?;
         (*outcome != Outcome::Refused).then_some((*position, *at))
     }
 
-    fn operation(&self, intern: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
+    fn operation(&self, intern: &mut impl FnMut(Vec<(Version, &'h str)>) -> u32) -> RegisterOp {
         let end = self.success().map(|(position, _)| position);
         let (access, returned) = match self.read {
             Some(copy) => {
-                let result = intern(copy.items().iter().map(|it| it.version.id()).collect());
+                let items = copy.items().iter().map(|it| (it.version, it.value.as_str()));
+                let result = intern(items.collect());
                 // An unconfirmed add sets its read no deadline.
                 (RegisterCall::Read, Some((end.unwrap_or(u32::MAX), Some(result))))
             }
             None => {
                 // A write that has not been sent has no version, so no read can have seen it. Give
                 // it a value that no read returns.
-                let value = self.request.version.map_or(u32::MAX, |it| intern(vec![it.id()]));
+                let text = self.request.value.as_str();
+                let value = self.request.version.map_or(u32::MAX, |it| intern(vec![(it, text)]));
                 (RegisterCall::Write(value), end.map(|position| (position, None)))
             }
         };

@@ -3,6 +3,7 @@
 pub(crate) mod completeness;
 pub mod guarantees;
 pub mod history;
+pub(crate) mod inclusion;
 pub(crate) mod linearizability;
 pub mod measures;
 pub(crate) mod model_checks;

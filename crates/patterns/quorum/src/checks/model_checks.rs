@@ -94,7 +94,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             &["write.A.penicillin"],
             CRASH,
             DURABLE,
-            7,
+            5,
         ),
     ),
     (

@@ -23,7 +23,6 @@ pub(crate) mod unless {
     pub const SLOPPY_READS: &str = "a sloppy quorum counts hints, and a read does not see hints";
     pub const SLOPPY_WRITES: &str = "a sloppy quorum counts hints towards W";
     pub const SIBLINGS: &str = "siblings are several versions, not a single copy";
-    pub const SEVERAL_CHARTS: &str = "a read returned several charts as siblings";
     pub const NO_SIBLINGS: &str = "without siblings, two adds can read the same chart, and only \
                                    one of the charts that they write is kept";
     pub const NO_WRITE_BACK: &str = "without write-back, clocks order the writes, and one read may \
@@ -37,9 +36,12 @@ pub(crate) mod unless {
         format!("{} and {} have different copies, but cannot exchange them", clinic(a), clinic(b))
     }
 
-    /// Describes a request that its clinic could not answer. `obstacle` is what the clinic did.
-    pub fn interrupted((at, began): (NodeId, Time), obstacle: &str) -> String {
-        format!("{} {obstacle} before it had answered what it was asked at {began}", clinic(at))
+    pub fn forgotten((at, began): (NodeId, Time)) -> String {
+        format!("{} crashed before it had answered what it was asked at {began}", clinic(at))
+    }
+
+    pub fn stays_paused(node: NodeId) -> String {
+        format!("{} stays paused, so it can neither answer nor time out", clinic(node))
     }
 
     pub fn clock_skew(node: NodeId) -> String {
@@ -64,6 +66,12 @@ pub(crate) mod broken {
         format!("{} returned {copy}, although {missed} was confirmed before{later}", read(by))
     }
 
+    /// Describes a stale read, where another write has the same version as the missed one.
+    pub fn fresh_despite_version(by: &Read<'_>, missed: Version) -> String {
+        let missed = origin(missed);
+        format!("{} missed a confirmed write, one of several that are all {missed}", read(by))
+    }
+
     pub fn complete(by: &Read<'_>, add: &Add<'_>) -> String {
         let (entry, node) = (add.entry, clinic(add.clinic()));
         format!("{} lacked “{entry}”, although {node} had confirmed that entry", read(by))
@@ -76,17 +84,19 @@ pub(crate) mod broken {
 
     pub fn durable(version: Version, holders: usize, w: u16) -> String {
         let version = origin(version);
-        match holders {
-            0 => format!("no clinic has the confirmed write {version}, although W = {w}"),
-            1 => format!("only 1 clinic has the confirmed write {version}, although W = {w}"),
-            _ => format!(
-                "only {holders} clinics have the confirmed write {version}, although W = {w}"
-            ),
-        }
+        let have = match holders {
+            0 => "no clinic has".to_string(),
+            1 => "only 1 clinic has".to_string(),
+            _ => format!("only {holders} clinics have"),
+        };
+        format!("{have} the confirmed write {version} on disk, although W = {w}")
     }
 
     pub fn converged(a: NodeId, copy_a: &Copy, b: NodeId, copy_b: &Copy) -> String {
         let (copy_a, copy_b) = (origins(copy_a), origins(copy_b));
+        if copy_a == copy_b {
+            return format!("{} and {} both have {copy_a}, but differ", clinic(a), clinic(b));
+        }
         format!("{} has {copy_a}, but {} has {copy_b}", clinic(a), clinic(b))
     }
 

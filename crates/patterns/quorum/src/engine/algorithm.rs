@@ -222,7 +222,7 @@ pub(crate) static RULES: [Rule; 14] = [
     ),
     Rule {
         off: Some(("mistake", "forgetful")),
-        check: shortest("n=2&r=1&w=2&off=save-first", WRITE, CRASH, DURABLE, 7),
+        check: shortest("n=2&r=1&w=2&off=save-first", WRITE, CRASH, DURABLE, 5),
         ..rule(
             "save-first",
             DURABLE,

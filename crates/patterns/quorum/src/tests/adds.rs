@@ -3,7 +3,7 @@
 
 use super::{answers, lesson, part_text, run, run_experiment};
 use crate::Quorum;
-use crate::checks::guarantees::{COMPLETE, FRESH};
+use crate::checks::guarantees::{COMPLETE, FRESH, LINEARIZABLE};
 use crate::draw::{Color, Room};
 use crate::engine::chart::{self, ENTRIES_MAX};
 use crate::engine::message::Note;
@@ -76,7 +76,9 @@ fn claim_12_siblings_keep_both_entries_and_a_later_add_merges_them() {
     assert_eq!(answers(&query), ["history: asthma | prescription: iron"]);
     let merged = run_experiment("add-siblings");
     assert_eq!(badges(&merged), ["v3"; 5]);
-    assert!(merged.records.iter().all(|record| record.breaks.is_empty()));
+    // Only linearizability breaks, because a single copy has no siblings.
+    assert_violated(&merged, LINEARIZABLE);
+    assert_eq!(merged.records.iter().flat_map(|record| &record.breaks).count(), 1);
     assert_holds(&merged, COMPLETE);
     let ending = part_text(&merged, "ending").expect("an ending");
     assert!(ending.contains("“history: asthma, prescription: iron, allergy: latex”"), "{ending}");

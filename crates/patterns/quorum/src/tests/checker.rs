@@ -102,10 +102,8 @@ fn a_crash_and_a_restart_lose_no_confirmed_write() {
     };
     let explored = forgetful.explore(&[guarantees::DURABLE]);
     let path = shortest(&explored, &forgetful.protocol);
-    assert_eq!(
-        path[path.len() - 2..].iter().filter(|step| step.starts_with("restart.")).count(),
-        1
-    );
+    // The command, two writes and two ACKs confirm a write that is on no disk.
+    assert_eq!(path.len(), 5, "{path:?}");
 }
 
 #[test]

@@ -1,11 +1,11 @@
-//! Tests which runs leave a guarantee open, and which clocks excuse a stale read.
+//! Tests which runs break a guarantee or leave it open, and which clocks excuse a stale read.
 
-use super::run;
+use super::{run, run_experiment};
 use crate::Quorum;
-use crate::checks::guarantees::{ANSWERED, CONVERGED, FRESH, LINEARIZABLE};
+use crate::checks::guarantees::{ANSWERED, COMPLETE, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use crate::engine::algorithm::RULES;
 use crate::run::digest::{DigestMatch, compare};
-use testing::{assert_holds, assert_not_judged, excuse, rules};
+use testing::{assert_holds, assert_not_judged, assert_violated, excuse, rules};
 
 const THREE: &str = "n=3&r=2&w=2&latency=constant&skip=all";
 
@@ -46,4 +46,54 @@ fn a_write_counts_if_its_clinic_crashes_while_sending_it() {
     let trace = run("write_back=on&skip=all&do=2ms.write.B.latex~4ms.crash.B.3~18ms.read.E");
     assert_holds(&trace, LINEARIZABLE);
     assert_eq!(compare("f35-5W9do45QWhTqmkG5sOs1BId_Lnh4dygtgeTl0l5", &trace), DigestMatch::Yes);
+}
+
+#[test]
+fn a_copy_in_memory_is_not_on_disk() {
+    for crashes in ["", "~60ms.crash.A~60ms.crash.B~60ms.crash.C~60ms.crash.D~60ms.crash.E"] {
+        let query = format!("skip=all&do=5ms.write.A.penicillin{crashes}");
+        assert_holds(&run(&query), DURABLE);
+        assert_violated(&run(&format!("{query}&mistake=forgetful")), DURABLE);
+    }
+}
+
+#[test]
+fn no_read_of_siblings_is_linearizable() {
+    for id in ["siblings", "add-siblings"] {
+        assert_violated(&run_experiment(id), LINEARIZABLE);
+    }
+    let in_turn = "5ms.add.A.history.asthma~40ms.add.B.lab.anemia~80ms.read.C";
+    assert_holds(&run(&format!("{THREE}&conflict=siblings&do={in_turn}")), LINEARIZABLE);
+}
+
+#[test]
+fn a_write_is_not_mistaken_for_another_with_its_version() {
+    // In the second run, Clinic B has replaced the first write before its version is used again.
+    for between in ["", "0.drop.B-A.2~25ms.write.B.iodine~"] {
+        let query = format!(
+            "{THREE}&conflict=siblings&do=0.drop.A-A.1~5ms.write.A.penicillin~{between}\
+             50ms.write.A.latex~90ms.crash.A~100ms.read.C"
+        );
+        let reused = run(&format!("{query}&off=number-once"));
+        for guarantee in [FRESH, DURABLE] {
+            assert_holds(&run(&query), guarantee);
+            assert_violated(&reused, guarantee);
+        }
+        assert_violated(&reused, LINEARIZABLE);
+    }
+}
+
+#[test]
+fn an_earlier_write_replaces_no_entry_on_purpose() {
+    let query = "n=2&r=1&w=1&latency=constant&skip=all&do=0.clock.A.5s,100%~0.split.A~\
+                 5ms.write.A.latex~50ms.add.B.lab.anemia~100ms.read.A";
+    assert_violated(&run(query), COMPLETE);
+}
+
+#[test]
+fn a_clinic_that_stays_paused_never_answers() {
+    let query = format!("{THREE}&anti_entropy=40ms&do=100ms.read.A~101ms.pause.A");
+    assert_violated(&run(&query), ANSWERED);
+    assert!(excuse::<Quorum>(&query, ANSWERED).is_some());
+    assert_holds(&run(&format!("{query}~1s.resume.A")), ANSWERED);
 }

@@ -2,7 +2,6 @@
 //! doctors. `mod.rs` decides when each one is shown.
 
 use crate::checks::completeness::Add;
-use crate::checks::guarantees::required_versions;
 use crate::checks::history::Entry;
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Note, OpKind};
@@ -201,7 +200,7 @@ pub(crate) fn reach(quorum: &Quorum, writer: (NodeId, u16), reader: (NodeId, u16
 
 pub(crate) fn running_again(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> String {
     let copy = &world.node(node).copy;
-    let is_current = required_versions(quorum, world).all(|it| copy.covers(it, quorum.conflict));
+    let is_current = world.history().is_up_to_date(copy, quorum.conflict);
     if is_current || !quorum.is_replica(node) {
         format!("{} is running again.", clinic(node))
     } else {

@@ -264,7 +264,9 @@ fn miss_reason(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> MissR
             && matches!(envelope.journey, DeliveryStatus::Arrived(_))
             && matches!(envelope.message, Message::Ack { version: acked, .. } if acked == version)
     });
-    if covers(copy) {
+    if covers(copy) && now.world.history().is_reused(version) {
+        MissReason::ReusedVersion
+    } else if covers(copy) {
         MissReason::Outranked
     } else if covers(newest) {
         MissReason::Ignored

@@ -4,7 +4,6 @@
 
 pub(crate) mod wording;
 
-use crate::checks::guarantees::required_versions;
 use crate::engine::chart;
 use crate::engine::coordinator::{Op, Phase};
 use crate::engine::record::{Copy, Version, letter};
@@ -17,7 +16,7 @@ use crate::{Line, Quorum};
 /// Whether this node's copy lacks a confirmed write.
 fn is_stale(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> bool {
     let copy = &world.node(node).copy;
-    required_versions(quorum, world).any(|version| !copy.covers(version, quorum.conflict))
+    !world.history().is_up_to_date(copy, quorum.conflict)
 }
 
 /// Returns a clinic's badge: its version, in the warning tone if it lacks a confirmed write.

@@ -270,6 +270,8 @@ pub(crate) enum MissReason {
     /// The read returned a write that was made earlier than the missed one, but has a higher
     /// version.
     Outranked,
+    /// The write was mistaken for another one with the same version.
+    ReusedVersion,
     /// A reply contained the write, but the read returned another reply.
     Ignored,
     /// The read did not return the write, and this many clinics replied without it.
@@ -315,6 +317,7 @@ fn explain_stale_read(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool
                 .to_string()
         }
         MissReason::Outranked => "An earlier write has the higher version number.".to_string(),
+        MissReason::ReusedVersion => "Another write got the same version number.".to_string(),
         MissReason::Ignored => {
             "An answer had it, but the read returned the first answer.".to_string()
         }

@@ -2,14 +2,15 @@
 //! settings each guarantee is promised. The sentences for violations are in `violations.rs`.
 
 use super::history::expected_likes;
-use super::laws;
 use super::violations::{broken, unless};
-use crate::engine::crdt::Dot;
-use crate::engine::feed::{Feed, Post};
-use crate::engine::slot::Slot;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
+use super::{event_order, laws};
+use crate::engine::algorithm::Line;
+use crate::engine::feed::{Comment, Feed, Post};
+use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{NodeId, World};
+use crate::text::cards::has_lost_disk;
+use crate::text::named;
 use crate::{Delivery, Disk, Merge, VectorClocks};
 use pieces::{Guarantee, Guarantees, guarantees};
 
@@ -43,13 +44,13 @@ pub const EXACT: &str = "exact";
 pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
     Guarantee::new(
         GROWS,
-        "No entry of a version vector ever decreases",
-        "This holds as long as a server keeps its disk.",
+        "No entry of a version vector decreases while its server keeps its disk",
+        "A server that loses its disk starts again with an empty vector.",
     )
     .exported_as("A slot never decreases")
     .reported(
         "a server forgot changes that it had heard of",
-        "no entry of a server's vector has decreased",
+        "no entry of a server's vector has decreased while it kept its disk",
     )
     .ranked(7)
     .checked(|id| guarantee(id, Always, never_decreases)),
@@ -69,7 +70,8 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
     Guarantee::new(
         NO_MORE,
         "No server shows more likes than users gave",
-        "Every click that was acknowledged counts as a like, also both of a double click.",
+        "Every click that was acknowledged counts as a like, also both of a double click. Unlikes \
+         are not subtracted.",
     )
     .exported_as("No server shows more likes than were given")
     .reported(
@@ -93,8 +95,10 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
     .checked(|id| guarantee(id, Always, equal_versions_agree).given(merge_is_idempotent)),
     Guarantee::new(
         COMPLETE,
-        "A server that has heard of every like shows them all",
-        "Its version includes every like and unlike that was acknowledged.",
+        "A server that has heard of every like shows the right count",
+        "It has heard of the likes and unlikes in every version that has reached it, even if it \
+         has dropped that version. If two clicks share a number in one entry, hearing of one \
+         counts for both.",
     )
     .exported_as("Who has heard of every like shows every like")
     .reported(
@@ -143,14 +147,17 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "no vector clock has put an event out of causal order",
     )
     .ranked(10)
-    .checked(|id| guarantee(id, Always, ordered).of_history()),
+    .checked(|id| guarantee(id, Always, event_order::check)),
     Guarantee::new(
         MET,
-        "At some point all servers show the same likes",
-        "After the first like there is a moment at which all copies are equal.",
+        "At some point all servers have the same version and likes",
+        "Only moments after the first like count. Equal counts alone are not enough.",
     )
     .exported_as("Once liked, all servers show the same likes")
-    .reported("all servers showed the same likes", "no like has led to equal copies on all servers")
+    .reported(
+        "all servers had the same version and likes",
+        "no like has led to equal copies on all servers"
+    )
     .ranked(11)
     .checked(|id| guarantee(id, Sometimes, agreement_reached).given(can_converge)),
     Guarantee::new(
@@ -168,9 +175,10 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
     .checked(|id| final_guarantee!(id, converged).given(can_converge)),
     Guarantee::new(
         EXACT,
-        "Every acknowledged like ends up on every server",
-        "When nothing more happens and all servers are up and connected, each shows exactly the \
-         likes that users were told are counted.",
+        "Every server ends up with the right number of likes",
+        "This is judged when nothing more happens and all servers are up and connected. A counter \
+         must show the acknowledged likes minus the unlikes, and a set each user who still likes \
+         the post.",
     )
     .exported_as("In the end every server shows every acknowledged like")
     .reported(
@@ -257,11 +265,16 @@ fn no_overcount(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), Str
     }
 }
 
+/// Whether users see no difference. They see neither timestamps nor the ids of likes.
+fn show_same_likes(one: &Post, other: &Post) -> bool {
+    one.likes == other.likes || one.likes.describe() == other.likes.describe()
+}
+
 fn equal_versions_agree(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     for (a, one) in world.nodes() {
         for (b, other) in world.nodes() {
             let (one, other) = (&one.feed.post, &other.feed.post);
-            if one.clock == other.clock && one.likes != other.likes {
+            if one.clock == other.clock && !show_same_likes(one, other) {
                 return Err(broken::same((a, one), (b, other)));
             }
         }
@@ -271,40 +284,37 @@ fn equal_versions_agree(_: &VectorClocks, world: &World<VectorClocks>) -> Result
 
 fn complete(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     let expected = expected_likes(lesson, world);
-    let knows_all = |post: &Post| post.clock.counts().covers(world.history().given());
     for (id, node) in world.nodes() {
         let post = &node.feed.post;
-        if knows_all(post) && post.likes.count() != expected {
+        if world.history().has_heard_all(id) && post.likes.count() != expected {
             return Err(broken::complete(id, post, expected));
         }
     }
     Ok(())
 }
 
-fn causal_order(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn causal_order(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+    let has_unique_dots = lesson.is_enabled(Line::NewEntry);
     for (id, node) in world.nodes() {
         let thread = &node.feed.thread;
-        let is_missing = |dot: &Dot<Slot>| !thread.shows(dot);
-        let mut comments = thread.comments();
-        let orphan = comments.find(|comment| comment.answers.as_ref().is_some_and(is_missing));
-        if let Some(comment) = orphan {
+        let is_orphan = |reply: &&Comment| {
+            let Some(dot) = &reply.answers else { return false };
+            let Some(shown) = thread.get(dot) else { return true };
+            !has_unique_dots && world.history().parent_of(reply) != Some(&named(shown))
+        };
+        if let Some(comment) = thread.comments().find(is_orphan) {
             return Err(broken::causal(id, comment));
         }
     }
     Ok(())
 }
 
-fn ordered(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
-    match world.history().order_violation() {
-        None => Ok(()),
-        Some((node, clock, cause)) => Err(broken::ordered(*node, clock, cause)),
-    }
-}
-
-fn agreement_reached(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn agreement_reached(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     let posts: Vec<&Post> = world.nodes().map(|(_, node)| &node.feed.post).collect();
-    let equal = posts.windows(2).all(|pair| pair[0] == pair[1]);
-    if equal && world.history().likes() > 0 { Ok(()) } else { Err(broken::MET.to_string()) }
+    let agree = |one: &Post, other: &Post| one.clock == other.clock && show_same_likes(one, other);
+    let equal = posts.windows(2).all(|pair| agree(pair[0], pair[1]));
+    let is_copy_gone = lesson.ids().any(|id| has_lost_disk(lesson, world, id));
+    require(equal && !is_copy_gone && world.history().likes() > 0, broken::MET)
 }
 
 /// Groups the running servers by mutual reachability.

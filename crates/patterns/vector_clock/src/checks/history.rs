@@ -1,24 +1,21 @@
 //! An outside observer's record of a run, for the guarantees and metrics. It tracks the correct
-//! like count, replies that were shown too early, version vectors that go backward, and events
-//! whose vector clock is not larger than that of their cause.
+//! like count, replies that were shown too early, version vectors that go backward, and the
+//! likes that each server has heard of.
 //!
 //! Each server has two vectors. Its version vector counts likes and unlikes, while its vector clock
 //! (the event clock) counts all events.
 
+use super::event_order::EventOrder;
 use crate::engine::crdt::Dot;
+use crate::engine::feed::Comment;
 use crate::engine::message::{Comparison, CountedClick, Early, Note};
 use crate::engine::slot::{PostClock, Slot};
-use crate::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Time, VectorClock, World};
 use crate::{Disk, Merge, VectorClocks};
-use std::cmp::Ordering;
+use std::rc::Rc;
 
-/// A violation of the clock condition, which says that a cause has a smaller clock than its effect.
-/// The elements are the server, the event's clock, and the clock of the offending cause.
-type OrderViolation = (NodeId, VectorClock, VectorClock);
-
-/// The acknowledged likes, and each server's latest version vector and event clock.
+/// The acknowledged likes, and each server's latest version vector.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     likes: u64,
@@ -32,40 +29,46 @@ pub struct History {
     held_back: u64,
     liked_at: Option<Time>,
     changed_at: Option<Time>,
-    /// The time and the event clock of each server's last reported event. The server holds the same
-    /// clock, so `DisplayOnly` leaves this copy out when histories are compared.
-    clocks: DisplayOnly<SortedMap<NodeId, (Time, VectorClock)>>,
-    order_violation: Option<OrderViolation>,
+    /// The merge of all versions that each server has made or received on its current disk.
+    heard: SortedMap<NodeId, VectorClock<Slot>>,
+    /// The author and text of the comment that each reply answers.
+    parents: Rc<SortedMap<Comment, String>>,
+    pub(crate) event_order: EventOrder,
 }
 
 impl History {
     /// Records a note that `node` emitted at `now`.
     pub(crate) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
+        self.event_order.record(node, note);
         match note {
-            Note::Liked(CountedClick { user, slot, clock, change, events, .. }) => {
-                self.check_clock_order(now, node, None, events);
+            Note::Liked(CountedClick { user, slot, clock, change, .. }) => {
                 self.likes += 1;
                 let dots = self.live_likes.entry(user.clone()).or_default();
                 dots.retain(|dot| !change.gone.contains(dot));
                 dots.extend(change.new);
                 self.record_click(now, node, *slot, clock);
             }
-            Note::Unliked(CountedClick { user, slot, clock, change, events, .. }) => {
-                self.check_clock_order(now, node, None, events);
+            Note::Unliked(CountedClick { user, slot, clock, change, .. }) => {
                 self.unlikes += 1;
                 if let Some(dots) = self.live_likes.get_mut(user) {
                     dots.retain(|dot| !change.gone.contains(dot));
                 }
                 self.record_click(now, node, *slot, clock);
             }
-            Note::Compared(Comparison { clock, stamp, events, .. }) => {
-                self.check_clock_order(now, node, Some(stamp), events);
+            Note::Compared(Comparison { clock, theirs, .. }) => {
+                self.hear(node, theirs);
                 self.record_version(now, node, clock);
             }
             Note::Booted { clock, disk: Disk::Lost, .. } => {
                 // A server that lost its disk starts over with an empty version vector. Store it
                 // directly, so that `record_version` does not report it as having gone backward.
-                self.versions.insert(node, clock.clone());
+                if self.versions.insert(node, clock.clone()).is_some_and(|it| it != *clock) {
+                    self.changed_at = Some(now);
+                }
+                self.heard.insert(node, VectorClock::new());
+            }
+            Note::Commented { comment, to: Some(parent) } => {
+                Rc::make_mut(&mut self.parents).insert(comment.clone(), parent.clone());
             }
             Note::Shown { early: Early::Yes, .. } => self.early_replies += 1,
             Note::HeldBack { .. } => self.held_back += 1,
@@ -73,32 +76,15 @@ impl History {
         }
     }
 
-    /// Checks that an event's vector clock, `events`, is greater than the clocks of its causes. One
-    /// cause is the server's previous event. If the event receives a message, the other cause is
-    /// the send, whose clock is `sent`.
-    ///
-    /// One event can emit two notes, and both then carry the same clock. The server's previous
-    /// clock is therefore ignored if it was also recorded at `now`.
-    fn check_clock_order(
-        &mut self,
-        now: Time,
-        node: NodeId,
-        sent: Option<&VectorClock>,
-        events: &VectorClock,
-    ) {
-        let before = self.clocks.0.insert(node, (now, events.clone()));
-        let before = before.filter(|(time, _)| *time < now).map(|(_, clock)| clock);
-        let mut causes = sent.into_iter().chain(&before);
-        let wrong = causes.find(|cause| (*cause).partial_cmp(events) != Some(Ordering::Less));
-        if self.order_violation.is_none() {
-            self.order_violation = wrong.map(|cause| (node, events.clone(), cause.clone()));
-        }
+    fn hear(&mut self, node: NodeId, version: &PostClock) {
+        self.heard.entry(node).or_default().merge(version.counts());
     }
 
     fn record_click(&mut self, now: Time, node: NodeId, slot: Slot, clock: &PostClock) {
         let count = clock.counts().get(slot);
         self.acknowledged.set(slot, self.acknowledged.get(slot).max(count));
         self.liked_at = Some(now);
+        self.hear(node, clock);
         self.record_version(now, node, clock);
         if self.first_concurrent.is_none() {
             self.first_concurrent = self.first_concurrent_pair();
@@ -158,10 +144,14 @@ impl History {
         self.first_regression.as_ref()
     }
 
-    /// Returns the first event that violates the clock condition, which requires an event's vector
-    /// clock to be greater than the clock of each of its causes.
-    pub(crate) fn order_violation(&self) -> Option<&OrderViolation> {
-        self.order_violation.as_ref()
+    /// Whether every acknowledged like and unlike has reached `node`, even if it has dropped some.
+    pub(crate) fn has_heard_all(&self, node: NodeId) -> bool {
+        self.heard.get(&node).is_some_and(|heard| heard.covers(&self.acknowledged))
+    }
+
+    /// Returns the author and text of the comment that `reply` answers.
+    pub(crate) fn parent_of(&self, reply: &Comment) -> Option<&String> {
+        self.parents.get(reply)
     }
 
     /// Returns the first pair of servers whose version vectors became concurrent through a like or

@@ -2,9 +2,13 @@
 //! lost or counted twice, and the mean size of a message's vectors in bytes.
 
 use super::history::expected_likes;
+use crate::engine::message::Body;
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run};
+use crate::sim::simulation::DeliveryStatus;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{SortedSet, Status, World};
 use crate::{VectorClocks, text};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
@@ -32,13 +36,8 @@ pub(crate) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
     let up = || lesson.ids().filter(|id| world.is_up(*id));
     let shown = || up().map(|id| world.node(id).feed.post.likes.count());
     let (least, most) = (shown().min(), shown().max());
-    let versions_agree = {
-        let mut versions = up().map(|id| &world.node(id).feed.post.clock);
-        let first = versions.next();
-        versions.all(|version| Some(version) == first)
-    };
     let converged = match (history.liked(), history.changed()) {
-        (Some(liked), Some(changed)) if versions_agree => Some(changed.since(liked).as_ms()),
+        (Some(liked), Some(changed)) if versions_agree(world) => Some(changed.since(liked).as_ms()),
         _ => None,
     };
     let number = |count: i128| Some(count as f64);
@@ -60,8 +59,51 @@ pub(crate) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
         most.and_then(|most| number((most - expected).max(0))),
         clock_bytes,
         number(history.held_back().into()),
-        number(history.early().into()),
+        number((history.early() + early_in_copies(run)).into()),
     ];
     let named = text::METRICS.iter().zip(values);
     named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+}
+
+/// Whether the versions are equal. Crashed servers are left out if two others remain to compare.
+fn versions_agree(world: &World<VectorClocks>) -> bool {
+    let live = world.slots().iter().filter(|slot| slot.status != Status::Down).count();
+    let compared = world.slots().iter().filter(|slot| live < 2 || slot.status != Status::Down);
+    let mut versions = compared.map(|slot| &slot.node.feed.post.clock);
+    let first = versions.next();
+    versions.all(|version| Some(version) == first)
+}
+
+/// Counts the replies that first reached a server inside a copy, ahead of the comments that they
+/// answer. No note reports those.
+fn early_in_copies(run: &Run<'_, VectorClocks>) -> u64 {
+    // A copy has such a reply only after a server has shown one.
+    if run.world.history().early() == 0 {
+        return 0;
+    }
+    let mut arrivals = Vec::new();
+    for envelope in run.flights {
+        if let DeliveryStatus::Arrived(event) = envelope.journey {
+            arrivals.push((event, envelope.name.to, &envelope.message.body));
+        }
+    }
+    sort_by_key(&mut arrivals, |(event, ..)| *event);
+    let mut received = SortedSet::new();
+    let mut early = 0;
+    for (_, server, body) in arrivals {
+        match body {
+            Body::Comment(comment) => _ = received.insert((server, comment.dot)),
+            Body::State { feed, .. } => {
+                let foreign = feed.thread.comments().filter(|it| it.dot.who.server != server);
+                let new: Vec<_> = foreign.filter(|it| received.insert((server, it.dot))).collect();
+                for parent in new.iter().filter_map(|reply| reply.answers) {
+                    let is_shown =
+                        parent.who.server == server || received.contains(&(server, parent));
+                    early += u64::from(!is_shown);
+                }
+            }
+            Body::Have { .. } => {}
+        }
+    }
+    early
 }

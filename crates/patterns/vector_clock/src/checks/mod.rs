@@ -1,5 +1,6 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
+pub(crate) mod event_order;
 pub mod guarantees;
 pub mod history;
 pub(crate) mod laws;

@@ -55,7 +55,7 @@ pub mod broken {
 
     pub fn complete(who: NodeId, post: &Post, expected: i128) -> String {
         format!(
-            "{} has heard of everything, {}, but shows {} instead of {expected}",
+            "{} has heard of everything, but at {} it shows {} instead of {expected}",
             server(who),
             post.clock,
             likes(post.likes.count())
@@ -82,7 +82,16 @@ pub mod broken {
         )
     }
 
-    pub const MET: &str = "the servers have not shown the same likes yet";
+    pub fn uncounted_event(who: NodeId) -> String {
+        format!("two events at {} have the same vector clock", server(who))
+    }
+
+    pub fn uncounted_comment(who: NodeId, comment: &Comment) -> String {
+        let comment = named(comment);
+        format!("{} received {comment}, but its vector clock lacks the sending", server(who))
+    }
+
+    pub const MET: &str = "the servers have not had the same version and likes yet";
 
     pub fn converged((a, feed_a): (NodeId, &Feed), (b, feed_b): (NodeId, &Feed)) -> String {
         let describe = |feed: &Feed| {

@@ -109,6 +109,10 @@ impl Protocol for VectorClocks {
         self.update_gossip_timer(server, io);
     }
 
+    fn announces(history: &mut History) {
+        history.event_order.begin_event();
+    }
+
     fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
         history.record(now, node, note);
     }

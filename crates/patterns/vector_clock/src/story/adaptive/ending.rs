@@ -24,8 +24,8 @@ pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
     let expected = expected_likes(lesson, run.world);
     let state = text::count(&shown, lesson.servers, expected);
     // The final counts stand for a broken guarantee only if they still show its harm.
-    let mut informed = posts.iter().filter(|post| post.clock.counts().covers(history.given()));
-    if informed.any(|post| post.likes.count() != expected) {
+    let mut informed = lesson.ids().filter(|id| run.world.is_up(*id) && history.has_heard_all(*id));
+    if informed.any(|id| run.world.node(id).feed.post.likes.count() != expected) {
         ending.harm(&[COMPLETE], &state);
     }
     if shown.iter().any(|count| *count > i128::from(history.likes())) {

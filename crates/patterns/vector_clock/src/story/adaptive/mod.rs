@@ -296,9 +296,11 @@ fn like_lost(now: &Now) -> Option<String> {
     }
     now.notes().next()?;
     let expected = expected_likes(now.protocol, now.world);
-    let lacks =
-        |id: &NodeId| version(now, *id).counts().covers(given) && count(now, *id) < expected;
+    let lacks = |id: &NodeId| now.world.history().has_heard_all(*id) && count(now, *id) < expected;
     let node = now.protocol.ids().find(lacks)?;
+    if !version(now, node).counts().covers(given) {
+        return Some(text::like_dropped(node, count(now, node), expected));
+    }
     Some(text::like_lost(node, version(now, node), count(now, node), expected))
 }
 

@@ -276,6 +276,15 @@ pub fn like_lost(who: NodeId, version: &PostClock, shown: i128, expected: i128) 
     )
 }
 
+pub fn like_dropped(who: NodeId, shown: i128, expected: i128) -> String {
+    format!(
+        "Every like has reached {}, but it has not kept them all. It shows {} instead of \
+         {expected}.",
+        server(who),
+        likes(shown)
+    )
+}
+
 pub fn double_counted(who: NodeId, shown: i128, given: i128) -> String {
     format!(
         "{} shows {}, but users gave only {given}. A number that already included a like was added \

@@ -142,7 +142,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         7,
         "clerks-dotted",
         "With dots, the writes of both clerks are kept",
-        "Clerk 2 says what it had read, and A.1 is not part of it. So A.1 and A.2 are both kept, \
+        "Clerk 2 says what was read, and A.1 is not part of it. So A.1 and A.2 are both kept, \
          and the stock is 80.",
         "scheme=dotted&warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~12ms.look.K2.A~\
          30ms.in.K1.A.20~44ms.out.K2.A.40~70ms.sync.A",
@@ -152,7 +152,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "blind",
         "Blind writes add siblings until a clerk reads",
         "Clerk 1 writes three times without reading the record, which leaves three versions. Then \
-         it reads them, and its next write replaces all three.",
+         the clerk reads them, and the next write replaces all three.",
         "scheme=dotted&warehouses=2&clerks=1&sync=off&skip=all&do=10ms.in.K1.A.10~30ms.in.K1.A.20~\
          50ms.out.K1.A.5~80ms.look.K1.A~100ms.out.K1.A.40",
     ),

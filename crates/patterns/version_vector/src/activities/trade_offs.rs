@@ -339,7 +339,7 @@ fn opening_picture(_: &Values) -> Picture {
         let query = conflict(values, "ship.A.300 ship.B.300");
         let (shipped, title) =
             (Figure::metric("movements", Unit::Number), "A and B each ship 300.");
-        let label = "Runs that show a stock below zero";
+        let label = "Runs with a stock below zero";
         vec![
             Column::new("shipped", "Shipments accepted", &query, 1, shipped),
             Column::new("oversold", label, query, 1, Figure::broken("not_oversold")).failing(

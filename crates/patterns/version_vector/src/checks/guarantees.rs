@@ -12,7 +12,7 @@ use super::violations::{broken, unless};
 use crate::engine::message::ShownStock;
 use crate::engine::record::Record;
 use crate::engine::warehouse::Warehouse;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
+use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{NodeId, World};
 use crate::{CausalContext, Resolve, Scheme, VersionVectors};
@@ -71,16 +71,19 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
     .checked(|id| guarantee(id, Always, no_false_conflict).of_history().given(not_pruned)),
     Guarantee::new(
         GROWS,
-        "A record never forgets a write it has heard of",
-        "No entry of its version vector ever becomes smaller.",
+        "No entry of a record's version vector ever decreases",
+        "The vector goes on counting every write that it has counted, even one that was lost.",
     )
     .exported_as("What a record has heard of only grows")
     .reported(
-        "a record forgot a write that it had heard of",
-        "no record has forgotten a write that it had heard of",
+        "a vector forgot a write that it had counted",
+        "no vector has forgotten a write that it had counted",
     )
     .ranked(8)
-    .checked(|id| guarantee(id, Always, never_decreases).of_history().given(not_pruned)),
+    .checked(|id| guarantee(id, Always, never_decreases)
+        .of_history()
+        .given(not_pruned)
+        .within(has_vectors)),
     Guarantee::new(
         LAWS,
         "Records may be synced in any order, and more than once",
@@ -97,7 +100,8 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
     Guarantee::new(
         SAME,
         "Warehouses with the same versions show the same stock",
-        "A rule looks at the versions and at nothing else.",
+        "A rule looks at the versions and at nothing else. Two writes that share a number are \
+         different versions.",
     )
     .reported(
         "two warehouses had the same versions but showed different stock",
@@ -127,9 +131,10 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
     Guarantee::new(
         NOT_OVERSOLD,
         "The stock never falls below zero",
-        "A warehouse ships only what its own record says is there.",
+        "This covers the true stock, which all movements make together, and the stock in each \
+         record. A shipment is checked only against what its author knows.",
     )
-    .reported("a warehouse showed a stock below zero", "no warehouse has shown a stock below zero")
+    .reported("the stock fell below zero", "the stock has not fallen below zero")
     .ranked(1)
     .checked(|id| guarantee(id, Always, not_oversold).given(never_promised)),
     Guarantee::new(
@@ -307,6 +312,9 @@ fn loss_at(world: &World<VersionVectors>, id: NodeId, warehouse: &Warehouse) -> 
 fn no_lost_update(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().first_lost_update() {
         None => Ok(()),
+        Some((node, dot)) if world.history().is_reused(dot) => {
+            Err(broken::lost_namesake(node, dot))
+        }
         Some((node, dot)) => Err(broken::lost_update(node, dot)),
     }
 }
@@ -316,6 +324,10 @@ fn no_false_conflict(_: &VersionVectors, world: &World<VersionVectors>) -> Resul
         None => Ok(()),
         Some((node, old, new)) => Err(broken::false_conflict(node, old, new)),
     }
+}
+
+fn has_vectors(lesson: &VersionVectors, _: &World<VersionVectors>) -> Result<(), String> {
+    require(lesson.scheme != Scheme::LastWriterWins, unless::NO_VECTORS)
 }
 
 fn never_decreases(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
@@ -368,14 +380,14 @@ fn nothing_discarded(_: &VersionVectors, world: &World<VersionVectors>) -> Resul
 }
 
 fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+    let expected = world.history().expected_stock(lesson.opening);
     for id in lesson.ids() {
-        if let ShownStock::One(stock @ ..0) = shown_at(lesson, world, id) {
-            return Err(broken::not_oversold(
-                id,
-                stock,
-                &world.history().expected_stock(lesson.opening),
-            ));
+        if let Some(stock) = shown_at(lesson, world, id).all().iter().find(|stock| **stock < 0) {
+            return Err(broken::not_oversold(id, *stock, &expected));
         }
+    }
+    if expected.stock < 0 {
+        return Err(broken::oversold_unnoticed(&expected));
     }
     Ok(())
 }

@@ -17,13 +17,14 @@
 //! warehouse's record must hold exactly the remaining versions.
 
 use super::dot_ranges::DotRanges;
+use super::lineage::{Anomalies, Lineage};
+use super::reused_dots::ReusedDots;
 use super::stock_counts::{ExpectedStock, StockCount, items_counted};
 use crate::engine::message::{
     Comparison, Note, Read, RecordSummary, ShownStock, StoredWrite, WriteKind,
 };
 use crate::engine::version::Vector;
 use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
-use std::rc::Rc;
 
 /// A set of writes.
 pub type Dots = SortedSet<Dot>;
@@ -31,8 +32,9 @@ pub type Dots = SortedSet<Dot>;
 /// The acknowledged writes of a run, their causal pasts, and the anomalies found so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    /// The past of each version. The sets are shared, so that copying a long history stays cheap.
-    pasts: SortedMap<Dot, Rc<DotRanges>>,
+    lineage: Lineage,
+    /// Takes over the checks from `lineage` once two writes share a dot.
+    reused: Option<ReusedDots>,
     deltas: SortedMap<Dot, i64>,
     /// The sum of `deltas`.
     total: i64,
@@ -41,7 +43,6 @@ pub struct History {
     requests: SortedSet<OpId>,
     reads: SortedMap<OpId, Vec<Dot>>,
     stock_counts: Vec<StockCount>,
-    seen: SortedMap<NodeId, DotRanges>,
     /// The stock that each warehouse last reported. Every step that changes a record reports it.
     shown: SortedMap<NodeId, ShownStock>,
     vectors: SortedMap<NodeId, Vector>,
@@ -69,6 +70,11 @@ impl History {
             }
             Note::Booked(write) => self.record_write(now, who, write),
             Note::Compared(comparison) => self.record_comparison(now, who, comparison),
+            Note::HasRead { at, held } => {
+                if let Some(reused) = &mut self.reused {
+                    reused.record_read(who, *at, &held.dots);
+                }
+            }
             Note::Pruned { vector, .. } => self.record_vector(who, vector),
             _ => {}
         }
@@ -81,9 +87,10 @@ impl History {
             Read::Here(dots) => dots.clone(),
             Read::Before => self.reads.get(op).cloned().unwrap_or_default(),
         };
-        let mut past = self.past_of(&read);
-        past.add(&DotRanges::of(*dot));
-        self.pasts.insert(*dot, Rc::new(past));
+        if self.reused.is_none() && self.lineage.pasts.contains_key(dot) {
+            self.reused = Some(ReusedDots::new(self.lineage.clone()));
+        }
+        self.lineage.add_write(*dot, &read);
         match what {
             WriteKind::Movement(delta) | WriteKind::Counted(delta) => {
                 if self.requests.insert(*op) {
@@ -103,7 +110,11 @@ impl History {
         }
         self.last_write_at = Some(now);
         self.last_change_at = Some(now);
-        self.check_record(who, &[*dot], held);
+        let mut anomalies = self.lineage.observe(who, &[*dot], &held.dots);
+        if let Some(reused) = &mut self.reused {
+            anomalies = reused.record_write(write, &read);
+        }
+        self.record_state(who, held, anomalies);
     }
 
     fn record_stock_count(&mut self, dot: Dot, stock: i64) {
@@ -137,7 +148,11 @@ impl History {
                 self.conflicts += 1;
             }
         }
-        self.check_record(who, came, held);
+        let mut anomalies = self.lineage.observe(who, came, &held.dots);
+        if let Some(reused) = &mut self.reused {
+            anomalies = reused.record_sync(who, comparison);
+        }
+        self.record_state(who, held, anomalies);
     }
 
     /// Returns the union of the pasts of `dots`, including the dots themselves.
@@ -146,9 +161,7 @@ impl History {
     }
 
     pub(crate) fn past_of(&self, dots: &[Dot]) -> DotRanges {
-        let mut all = DotRanges::default();
-        dots.iter().filter_map(|dot| self.pasts.get(dot)).for_each(|past| all.add(past));
-        all
+        self.lineage.past_of(dots)
     }
 
     /// Whether `write` is in the past of any of `versions`.
@@ -156,24 +169,17 @@ impl History {
         versions.iter().any(|version| self.is_past(write, *version))
     }
 
-    /// Adds `received` and their pasts to the writes that `who` has seen. Then checks its record,
-    /// `held`, for lost updates, false conflicts and a vector that went backward.
-    fn check_record(&mut self, who: NodeId, received: &[Dot], held: &RecordSummary) {
-        let (received, covered) = (self.past_of(received), self.past_of(&held.dots));
-        let seen = self.seen.entry(who).or_default();
-        seen.add(&received);
-        let lost = seen.without(&covered);
+    /// Records what `who` now holds, and what is wrong with that.
+    fn record_state(&mut self, who: NodeId, held: &RecordSummary, anomalies: Anomalies) {
+        let Anomalies { lost, false_conflicts } = anomalies;
         if let Some(dot) = lost.iter().next() {
             self.losses.add(&lost);
             self.first_lost_update.get_or_insert((who, dot));
         }
         self.shown.insert(who, held.shows.clone());
-        for old in &held.dots {
-            let after = |new: &&Dot| *new != old && self.is_past(*old, **new);
-            if let Some(new) = held.dots.iter().find(after) {
-                self.false_conflict_pairs.insert((*old, *new));
-                self.false_conflict.get_or_insert((who, *old, *new));
-            }
+        for (old, new) in false_conflicts {
+            self.false_conflict_pairs.insert((old, new));
+            self.false_conflict.get_or_insert((who, old, new));
         }
         self.max_versions = self.max_versions.max(held.dots.len() as u32);
         self.record_vector(who, &held.vector);
@@ -190,27 +196,28 @@ impl History {
 
     /// Whether `old` is in the past of `new`. A version is in its own past.
     pub fn is_past(&self, old: Dot, new: Dot) -> bool {
-        self.pasts.get(&new).is_some_and(|past| past.contains(old))
+        self.lineage.is_past(old, new)
     }
 
     /// Returns the writes that `who` has seen.
     pub fn seen_by(&self, who: NodeId) -> Dots {
-        self.seen.get(&who).into_iter().flat_map(DotRanges::iter).collect()
+        self.lineage.seen.get(&who).into_iter().flat_map(DotRanges::iter).collect()
     }
 
     /// Whether `who` has seen every acknowledged write.
     pub(crate) fn has_seen_all(&self, who: NodeId) -> bool {
-        self.seen.get(&who).map_or(0, DotRanges::len) == self.pasts.len() as u64
+        self.reused.as_ref().map_or(&self.lineage, |it| &it.lineage).has_seen_all(who)
     }
 
     /// Returns a write that `who` has seen, but that is not in the past of any of `versions`.
     pub(crate) fn first_missing(&self, who: NodeId, versions: &[Dot]) -> Option<Dot> {
-        self.seen.get(&who)?.first_not_in(&self.past_of(versions))
+        self.lineage.seen.get(&who)?.first_not_in(&self.past_of(versions))
     }
 
     /// Returns a write that `who` has seen and `other` has not.
     pub(crate) fn seen_only_by(&self, who: NodeId, other: NodeId) -> Option<Dot> {
-        self.seen.get(&who)?.first_not_in(self.seen.get(&other).unwrap_or(&DotRanges::default()))
+        let seen = &self.lineage.seen;
+        seen.get(&who)?.first_not_in(seen.get(&other).unwrap_or(&DotRanges::default()))
     }
 
     /// Returns the stock that `who` shows, or `None` if its record has never been touched.
@@ -220,7 +227,12 @@ impl History {
 
     /// Whether `who` has seen the write `dot`.
     pub(crate) fn has_seen(&self, who: NodeId, dot: Dot) -> bool {
-        self.seen.get(&who).is_some_and(|seen| seen.contains(dot))
+        self.lineage.seen.get(&who).is_some_and(|seen| seen.contains(dot))
+    }
+
+    /// Whether several writes have this dot.
+    pub(crate) fn is_reused(&self, dot: Dot) -> bool {
+        self.reused.as_ref().is_some_and(|it| it.is_reused(dot))
     }
 
     /// Whether some warehouse has lost the write `dot`.
@@ -239,13 +251,18 @@ impl History {
 
     /// Returns every acknowledged write.
     pub fn acknowledged(&self) -> impl DoubleEndedIterator<Item = Dot> {
-        self.pasts.keys().copied()
+        self.lineage.pasts.keys().copied()
     }
 
     /// Returns every acknowledged movement (delivery, shipment or stock count correction) as its
     /// change in stock, keyed by its write.
     pub fn movements(&self) -> &SortedMap<Dot, i64> {
         &self.deltas
+    }
+
+    /// Returns the number of acknowledged movements, of which several can share a dot.
+    pub(crate) fn movement_count(&self) -> u64 {
+        self.requests.len() as u64
     }
 
     /// Returns the correct stock: the result of the latest stock count, or `opening` if there was

@@ -7,10 +7,10 @@ use crate::VersionVectors;
 use crate::engine::algorithm::Line;
 use crate::engine::record::Record;
 use crate::engine::vectors::{Compare, by_sum, causal_order};
-use crate::sim::World;
+use crate::sim::{LocalTime, World};
 
-/// Checks the three laws on all pairs and triples of the distinct records, with the same merge and
-/// vector comparison that the warehouses use.
+/// Checks the three laws on all pairs and triples of the distinct records, with the same merge,
+/// vector comparison and pruning that the warehouses use.
 pub(crate) fn check_sync_laws(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
@@ -26,9 +26,14 @@ pub(crate) fn check_sync_laws(
         }
     }
     let compare: Compare = if lesson.is_enabled(Line::ByEntry) { causal_order } else { by_sum };
+    let pruning = lesson.pruning();
     let synced = |a: &Record, b: &Record| {
         let mut both = a.clone();
         both.sync(b, compare);
+        if let Some(rule) = pruning {
+            // The rule limits only the number of entries, so the time does not matter.
+            both.prune(rule, LocalTime(0));
+        }
         both
     };
     for (at, a) in records.iter().enumerate() {

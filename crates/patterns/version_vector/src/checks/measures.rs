@@ -1,10 +1,12 @@
 //! The metrics of a run, such as the time to converge, the error in the recorded stock and the
 //! bytes that syncs send. Also predicts the size of a record's vectors.
 
+use super::guarantees::all_warehouses;
 use crate::engine::message::{Message, ShownStock};
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
+use crate::sim::{NodeId, Status, World};
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
@@ -30,11 +32,10 @@ pub(crate) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
             ShownStock::Open(stocks) => stocks,
         })
     };
-    let mut records = up().map(|(_, one)| &one.record);
-    let first = records.next();
-    let agree = records.all(|record| Some(record) == first);
     let converged = match (history.last_write_at(), history.changed_at()) {
-        (Some(written), Some(changed)) if agree => Some(changed.since(written).as_ms()),
+        (Some(written), Some(changed)) if records_agree(lesson, world) => {
+            Some(changed.since(written).as_ms())
+        }
         _ => None,
     };
     let mean = |all: Vec<u64>| {
@@ -48,7 +49,7 @@ pub(crate) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
     let stock = |stock: i64| stock as f64;
     let values = [
         converged,
-        number(history.movements().len() as u64),
+        number(history.movement_count()),
         Some(stock(expected)),
         shown().min().map(stock),
         shown().max().map(stock),
@@ -64,6 +65,16 @@ pub(crate) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
     ];
     let named = text::METRICS.iter().zip(values);
     named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+}
+
+/// Whether the records are equal. Crashed warehouses are left out if two others remain to compare.
+fn records_agree(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
+    let is_live = |id: &NodeId| world.slot(*id).status != Status::Down;
+    let live = lesson.ids().filter(is_live).count();
+    let compared = all_warehouses(lesson, world).filter(|(id, _)| live < 2 || is_live(id));
+    let mut records = compared.map(|(_, warehouse)| &warehouse.record);
+    let first = records.next();
+    records.all(|record| Some(record) == first)
 }
 
 /// Returns the expected value of the `vector_bytes` metric. There is a prediction only for settings

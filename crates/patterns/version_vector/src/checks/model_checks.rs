@@ -175,7 +175,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             LAST_ITEM,
             Bounds::CALM,
             NOT_OVERSOLD,
-            4,
+            2,
         )
     ),
     (

@@ -3,6 +3,7 @@
 /// Reasons why a guarantee is not promised, because of the settings or of what happened in the run.
 pub mod unless {
     pub const PRUNED: &str = "a vector that drops entries no longer tells all that was heard of";
+    pub const NO_VECTORS: &str = "the records have timestamps instead of vectors";
     pub const LATER_WINS: &str = "of two versions only the one with the later time is kept";
     pub const BLIND: &str = "\
 writes do not say what was read, and a version vector includes all earlier writes of its warehouse";
@@ -48,6 +49,10 @@ pub mod broken {
             "{} had {lost} and dropped it, but no author of what is left had read {lost}",
             warehouse(who)
         )
+    }
+
+    pub fn lost_namesake(who: NodeId, lost: Dot) -> String {
+        format!("{} dropped one of the writes named {} unread", warehouse(who), dotted(lost))
     }
 
     pub fn false_conflict(who: NodeId, old: Dot, new: Dot) -> String {
@@ -98,6 +103,10 @@ pub mod broken {
             ..0 => format!("{shows}: more was shipped than there was"),
             _ => format!("{shows}, although {}", describe_correct_stock(expected)),
         }
+    }
+
+    pub fn oversold_unnoticed(expected: &ExpectedStock) -> String {
+        format!("more was shipped than there was: {}", describe_correct_stock(expected))
     }
 
     pub const MET: &str = "the warehouses have not held the same record yet";

@@ -229,7 +229,7 @@ pub(crate) static RULES: [Rule; 11] = [
         ..rule(
             "replace-what-was-read",
             KEEPS,
-            "An author can replace only what it has seen. Everything else is the work of another \
+            "An author can replace only what was read. Everything else is the work of another \
              person (Almeida and others 2014).",
             "scheme=dotted&warehouses=2&clerks=1&skip=all&do=10ms.receive.A.20~20ms.in.K1.A.40",
         )

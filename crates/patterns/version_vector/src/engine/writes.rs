@@ -194,6 +194,16 @@ impl VersionVectors {
         dot
     }
 
+    /// Returns the policy by which warehouses prune their vectors, if they do.
+    pub(crate) fn pruning(&self) -> Option<Pruning> {
+        let max_entries = if self.is_enabled(Line::KeepEntries) {
+            self.prune?
+        } else {
+            self.prune.unwrap_or(DEFAULT_MAX_ENTRIES)
+        };
+        (self.scheme != Scheme::LastWriterWins).then(|| Pruning::to(usize::from(max_entries)))
+    }
+
     /// Prunes the vectors if pruning is enabled. Returns a note if any entries were removed.
     /// `writer` is the warehouse that has just written, if any. Its entry is marked as updated now.
     pub(crate) fn prune_vectors(
@@ -202,18 +212,11 @@ impl VersionVectors {
         writer: Option<NodeId>,
         io: &Context<'_, Self>,
     ) -> Option<Note> {
-        let max_entries = if self.is_enabled(Line::KeepEntries) {
-            self.prune?
-        } else {
-            self.prune.unwrap_or(DEFAULT_MAX_ENTRIES)
-        };
-        if self.scheme == Scheme::LastWriterWins {
-            return None;
-        }
+        let rule = self.pruning()?;
         if let Some(who) = writer {
             warehouse.record.note_write_time(who, io.now());
         }
-        let gone = warehouse.record.prune(Pruning::to(usize::from(max_entries)), io.now());
+        let gone = warehouse.record.prune(rule, io.now());
         let vector = warehouse.record.context();
         (!gone.is_empty()).then_some(Note::Pruned { gone, vector })
     }

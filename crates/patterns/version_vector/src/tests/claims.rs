@@ -290,11 +290,14 @@ fn claim_11_no_vector_prevents_overselling() {
     let trace = run(link("last-piece"));
     assert_eq!(shown(&trace), ["−1"; 3]);
     assert!(promised(&trace, NOT_OVERSOLD).is_err());
-    let at = events(&trace, "finds-concurrent")[0];
+    let second_sale = events(&trace, "records")[1];
     assert!(matches!(property_status(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _)
-            if *found == at));
-    let who = trace.record(at).node.expect("a warehouse finds it");
-    assert_eq!(narration(&trace, "oversold"), wording::oversold(who, &ShownStock::One(-1), true));
+            if *found == second_sale));
+    let noticed = events(&trace, "finds-concurrent")[0];
+    let told: Vec<_> = trace.beats.iter().filter(|part| part.name == "oversold").collect();
+    assert_eq!([told[0].at, told[1].at], [Some(second_sale), Some(noticed)]);
+    let who = trace.record(noticed).node.expect("a warehouse finds it");
+    assert_eq!(told[1].text, wording::oversold(who, &ShownStock::One(-1), true));
     assert_holds(&trace, STOCK);
     assert_no_violations(&trace);
     for scheme in ["dotted", "version-vector"] {

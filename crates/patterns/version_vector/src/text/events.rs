@@ -31,7 +31,7 @@ pub fn command_caption(who: Writer, command: &Command) -> String {
         Command::Book(at, delta) => {
             format!("{who} {} through {}.", describe_movement(*delta), warehouse(*at))
         }
-        Command::Forget => format!("{who} forgets what it has read."),
+        Command::Forget => format!("{who} forgets the last read."),
     }
 }
 
@@ -302,9 +302,9 @@ impl fmt::Display for Note {
             }
             Note::TooFew { asked, known } => write!(
                 f,
-                "It rejects {}, because its record shows {}.",
-                shipment(*asked),
-                items(*known)
+                "The known stock is {}, so {} is rejected.",
+                items(*known),
+                shipment(*asked)
             ),
             Note::NoConflict { has } => {
                 write!(f, "There is nothing to decide, because the record has {}.", versions(*has))
@@ -340,18 +340,18 @@ impl fmt::Display for Note {
                 _ => write!(f, "Its disk still has {}.", short_list(&held.dots)),
             },
             Note::HasRead { at, held } => {
-                write!(f, "It has read a stock of {} at {}.", held.shows, warehouse(*at))
+                write!(f, "The clerk has read a stock of {} at {}.", held.shows, warehouse(*at))
             }
             Note::Sends { at, delta, context, .. } => {
-                write!(f, "It sends {} to {}", signed(*delta), warehouse(*at))?;
+                write!(f, "The clerk sends {} to {}", signed(*delta), warehouse(*at))?;
                 match context {
                     Some(context) if context.warehouses == 0 => f.write_str("."),
-                    Some(context) => write!(f, ", based on what it had read: {context}."),
-                    None => f.write_str(" without saying what it had read."),
+                    Some(context) => write!(f, ", based on the last read: {context}."),
+                    None => f.write_str(" without saying what was read."),
                 }
             }
-            Note::Confirmed { dot, .. } => write!(f, "Its write is confirmed as {}.", dotted(*dot)),
-            Note::Forgot => f.write_str("It has forgotten what it had read."),
+            Note::Confirmed { dot, .. } => write!(f, "The write is confirmed as {}.", dotted(*dot)),
+            Note::Forgot => f.write_str("Until another read, this clerk writes blind."),
         }
     }
 }

@@ -18,7 +18,7 @@ pub(crate) fn ending(run: &Run) -> Epilogue {
     let mut ending = Epilogue::default();
     failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
     if let Some((_, dot)) = history.first_lost_update() {
-        let delta = history.movements().get(&dot).copied();
+        let delta = history.movements().get(&dot).copied().filter(|_| !history.is_reused(dot));
         ending.harm(&[KEEPS], &text::overwritten(dot, delta, history.losses()));
     }
     if let Some((node, stock)) = first_deficit(run) {

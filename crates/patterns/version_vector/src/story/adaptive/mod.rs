@@ -76,6 +76,7 @@ pub(crate) fn narration() -> Narration<VersionVectors> {
         .retold("write", write_outcome)
         .retold("blind", blind_outcome)
         .retold("agree", agreement_outcome)
+        .retold("oversold", deficit_outcome)
 }
 
 fn write_outcome(now: &Now) -> Option<&'static str> {
@@ -338,6 +339,9 @@ fn stock(now: &Now) -> Option<String> {
 
 fn write_lost(now: &Now) -> Option<String> {
     let (node, dot) = now.world.history().first_lost_update()?;
+    if now.world.history().is_reused(dot) {
+        return Some(text::namesake_lost(node, dot));
+    }
     let (lesson, record) = (now.protocol, &warehouse_at(now, node).record);
     let left = record.dots();
     // With plain version vectors, a later write through the same warehouse increments the same
@@ -444,14 +448,24 @@ fn rejected(now: &Now) -> Option<String> {
     })
 }
 
+/// Returns the first warehouse whose record shows a stock below zero.
+fn in_deficit(now: &Now) -> Option<NodeId> {
+    now.protocol.ids().find(|id| shown_stock(now, *id).all().iter().any(|stock| *stock < 0))
+}
+
+fn deficit_outcome(now: &Now) -> Option<&'static str> {
+    now.notes().next()?;
+    Some(if in_deficit(now).is_some() { "shown" } else { "unnoticed" })
+}
+
 fn oversold(now: &Now) -> Option<String> {
-    let below = |id: &NodeId| shown_stock(now, *id).all().iter().any(|stock| *stock < 0);
-    let node = now.protocol.ids().find(below)?;
     // A record can be negative without overselling, because a stock count was merged wrongly or a
     // delivery has not been synced here yet. Require that the true stock is negative too.
-    if now.world.history().true_stock(now.protocol.opening) >= 0 {
+    let stock = now.world.history().true_stock(now.protocol.opening);
+    if stock >= 0 {
         return None;
     }
+    let Some(node) = in_deficit(now) else { return Some(text::oversold_unnoticed(stock)) };
     // The text may say that every shipment was checked against the record. That is false for a
     // blind write, which is checked only against the opening stock. Clerks, kept siblings and a
     // disabled `SayWhatYouRead` can each cause blind writes.

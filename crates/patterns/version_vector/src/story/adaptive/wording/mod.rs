@@ -195,7 +195,7 @@ pub fn builds_on(
     let kept_delta = kept_delta.map_or(String::new(), |delta| {
         format!(" Its stock still includes the {} of {old}.", signed(delta))
     });
-    format!("{by} had read {old} before it made its new write, {new}. {how}{kept_delta}")
+    format!("{by} had read {old} before making the new write, {new}. {how}{kept_delta}")
 }
 
 pub fn diverged(
@@ -312,6 +312,16 @@ pub enum LossCause {
     SameEntry,
     /// None of the above: a surviving vector only appears to include the lost write.
     SeemsIncluded,
+}
+
+pub fn namesake_lost(who: NodeId, dot: Dot) -> String {
+    format!(
+        "{} has used the number {} again after a restart. The vectors cannot tell those writes \
+         apart, so {} drops one although it was confirmed.",
+        warehouse(dot.who),
+        dotted(dot),
+        warehouse(who)
+    )
 }
 
 pub fn write_lost(who: NodeId, dot: Dot, left: &[Dot], why: LossCause) -> String {
@@ -469,10 +479,10 @@ pub fn replaces_all(stored: &StoredWrite, has_read: bool) -> String {
             format!("The write {dot} does not say what {by} had read, but it replaces {gone}")
         }
         (_, true) => {
-            format!("{by} had read {gone} before it wrote {dot}. So {dot} replaces {all}")
+            format!("{by} had read {gone} before writing {dot}. So {dot} replaces {all}")
         }
         (_, false) => {
-            format!("{by} had not read all of {gone} when it wrote {dot}, but {dot} replaces them")
+            format!("{by} had not read all of {gone} when writing {dot}, but {dot} replaces them")
         }
     };
     let left = match held.dots.len() {
@@ -529,7 +539,7 @@ pub fn clerk_reads(who: Writer, from: NodeId, held: &RecordSummary, sends_contex
     let (shows, vector) = (&held.shows, vector_suffix(&held.vector));
     let then = match (sends_context, shows) {
         (true, ShownStock::One(_)) if !vector.is_empty() => {
-            " Its next write should replace what this vector includes, and nothing else."
+            " The next write should replace what this vector includes, and nothing else."
         }
         _ => "",
     };
@@ -557,10 +567,10 @@ pub fn restart(who: NodeId, shows: &ShownStock, period: Option<Span>) -> String 
 }
 
 pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
-    format!("{who} sees a stock of {}, so it rejects {}.", items(known), shipment(asked))
+    format!("{who} sees a stock of {} and therefore rejects {}.", items(known), shipment(asked))
 }
 
-pub const UNHEARD_DELIVERIES: &str = " It cannot count deliveries that it has not heard of.";
+pub const UNHEARD_DELIVERIES: &str = " This seller has not heard of some deliveries.";
 
 /// Like `rejected`, for a blind write, which is checked against the opening stock.
 pub fn rejected_blindly(who: Writer, asked: i64, opening: i64) -> String {
@@ -582,6 +592,10 @@ pub fn oversold(who: NodeId, shows: &ShownStock, was_checked: bool) -> String {
         ""
     };
     format!("{} shows a stock of {shows}.{looked}", warehouse(who))
+}
+
+pub fn oversold_unnoticed(stock: i64) -> String {
+    format!("The true stock is now {}, but no record shows a stock below zero.", number(stock))
 }
 
 pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {

@@ -112,5 +112,5 @@ pub fn kept(first: Dot, second: &StoredWrite, kept: [bool; 2]) -> String {
         (_, Some(Tag::Time(_))) => "But only the version with the latest time stays".to_string(),
         _ => format!("But {dot} counts as including it, so {first} is gone"),
     };
-    format!("{by} had not read {first} when it wrote {dot}. {fate}.")
+    format!("{by} had not read {first} when writing {dot}. {fate}.")
 }

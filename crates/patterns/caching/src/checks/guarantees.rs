@@ -20,7 +20,8 @@ pub const GUARANTEES: Guarantees<Caching> = guarantees![
     Guarantee::new(
         FRESH,
         "No read shows a price that was replaced before it began",
-        "Once the database has saved a new price, no later read shows an older one.",
+        "Once the database has saved a new price, no later read shows an older one. Every write \
+         replaces the price, even with the same amount.",
     )
     .reported("a read showed a stale price", "no read has shown a stale price")
     .checked(|id| guarantee(id, Always, check_fresh).of_history().given(has_no_cache)),

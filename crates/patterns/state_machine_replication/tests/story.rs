@@ -42,6 +42,7 @@ const OTHER_RUNS: &[&str] = &[
     "sensors=1&note=chapter.2",
     "snapshot=1&note=chapter.2",
     "workload=idle&nodes=1&heartbeat=1ms&do=100s.crash.DB&note=chapter.2",
+    "delay=9.6ms&note=chapter.2",
     "delay=200ms&note=chapter.2",
     "workload=idle&note=chapter.2",
     "workload=idle&replication=none&note=chapter.2",

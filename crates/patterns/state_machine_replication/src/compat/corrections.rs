@@ -8,11 +8,12 @@ use crate::Raft;
 use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Refusal, Round};
 use crate::lesson::Moment;
+use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, Fault};
 
 /// Whether this step takes a path that has been fixed since an earlier release.
 pub(crate) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
-    let Some((_, to, message)) = now.arrived() else {
+    let Some((from, to, message)) = now.arrived() else {
         let is_restart = matches!(now.step.event, Some(Event::Fault(Fault::Restart(_))));
         return is_restart && sends_subscription(now);
     };
@@ -27,6 +28,13 @@ pub(crate) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
         }
         Message::Rejected { term, round: 0, .. } => {
             *term == server.term && server.lead().is_some() && rejects_old_round(now, *term)
+        }
+        // Released versions discarded an acknowledgment at the first rejection of a new round that
+        // contradicted it.
+        Message::Rejected { term, hint, round, .. } if *term == server.term => {
+            let peer = server.lead().and_then(|lead| lead.peers.get(&from));
+            peer.is_some_and(|peer| Some(hint.index) < peer.matched)
+                && is_first_reply(now, *term, *round)
         }
         // Released versions granted a vote in the voter's current term even while a leader's lease
         // relied on that voter. Such a vote is now refused.
@@ -57,4 +65,18 @@ fn rejects_old_round(now: &Moment<'_, Raft>, term: u32) -> bool {
             | Message::Install { term: old, round, .. } => old < term && round > 0,
             _ => false,
         })
+}
+
+/// Whether this step delivers a follower's first reply to `round` of `term`, or to any later round.
+fn is_first_reply(now: &Moment<'_, Raft>, term: u32, round: u32) -> bool {
+    let Some((follower, leader, _)) = now.arrived() else { return false };
+    let mut earlier = now.flights.iter().filter(|it| {
+        (it.name.from, it.name.to) == (follower, leader)
+            && matches!(it.journey, DeliveryStatus::Arrived(at) if at < now.step.index)
+    });
+    !earlier.any(|envelope| match envelope.message {
+        Message::Accepted { term: of, round: answered, .. }
+        | Message::Rejected { term: of, round: answered, .. } => of == term && answered >= round,
+        _ => false,
+    })
 }

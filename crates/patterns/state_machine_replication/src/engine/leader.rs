@@ -10,7 +10,7 @@
 use super::algorithm::Line;
 use super::log::{Entry, Payload, Position};
 use super::message::{Message, Note, Timer};
-use super::rules::{self, Answer};
+use super::rules;
 use super::state::{LeaderState, Peer, ProbeSent, ProgressState, Role, Server};
 use crate::sim::{Context, NodeId, Span};
 use crate::{Raft, Workload};
@@ -175,8 +175,7 @@ impl Raft {
     ) {
         let Role::Leader(lead) = &mut s.role else { return };
         let Some(peer) = lead.peers.get_mut(&from) else { return };
-        peer.heard = Answer::Yes;
-        peer.round = peer.round.max(round);
+        peer.record_reply(round);
         peer.matched = peer.matched.max(Some(matched));
         let match_index = peer.matched.unwrap_or(0);
         match peer.pace {
@@ -201,16 +200,11 @@ impl Raft {
         round: u32,
         io: &mut Context<'_, Self>,
     ) {
+        self.detect_lost_entries(s, from, (at, hint), round, io);
         let Server { log, role, .. } = s;
         let Role::Leader(lead) = role else { return };
         let Some(peer) = lead.peers.get_mut(&from) else { return };
-        peer.heard = Answer::Yes;
-        // A follower whose log ends before entries that it acknowledged has lost its log. Conclude
-        // this only from a new heartbeat round, because an older reply may just be delayed.
-        if round > peer.round && Some(hint.index) < peer.matched {
-            peer.matched = None;
-        }
-        peer.round = peer.round.max(round);
+        peer.record_reply(round);
         let matched = peer.matched.unwrap_or(0);
         let is_stale = match peer.pace {
             ProgressState::Probe(_) => at + 1 != peer.next,

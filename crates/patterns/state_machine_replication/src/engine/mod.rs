@@ -19,7 +19,8 @@
 //!
 //! 1. The data: `message.rs`, `state.rs`, `log.rs` and `machine.rs`.
 //! 2. Consensus: `server.rs`, `election.rs`, `leader.rs` and `follower.rs`, with the decisions as
-//!    pure functions in `rules/`. Then `disk.rs`, `recovery.rs` and `membership.rs`.
+//!    pure functions in `rules/`. Then `disk.rs`, `recovery.rs`, `lost_entries.rs` and
+//!    `membership.rs`.
 //! 3. Serving clients: `client.rs`, `service.rs`, `read_index.rs`, `lease.rs` and `stream.rs`.
 //! 4. The simulation: `protocol.rs`, and `algorithm.rs` for the rules that can be switched off.
 
@@ -34,6 +35,7 @@ pub(crate) mod follower;
 pub(crate) mod leader;
 pub mod lease;
 pub mod log;
+pub(crate) mod lost_entries;
 pub mod machine;
 pub(crate) mod membership;
 pub mod message;

@@ -100,20 +100,10 @@ pub(super) fn replicate_alert(
         return None;
     }
     let part = majority_commits(run, story, &append, commit)?;
-    if acts_on_bare_majority(run, &append, commit) {
+    if run.settings.is_enabled(Line::CommittedOnly) && run.settings.is_enabled(Line::DiskFirst) {
         ask_for_copies(run, part, crash, at);
     }
     Some(append.index)
-}
-
-/// Whether the leader acts once a majority stores the entry. A rejection that arrives late can make
-/// it discard an acknowledgment, and wait for one more.
-fn acts_on_bare_majority(run: &Run, append: &Append, commit: Step) -> bool {
-    let raft = run.settings;
-    let replies = raft.servers().filter_map(|id| acknowledged(run, append.at, id, append.index));
-    raft.is_enabled(Line::CommittedOnly)
-        && raft.is_enabled(Line::DiskFirst)
-        && replies.filter(|at| *at <= commit.at).count() + 1 == raft.initial_voters().majority()
 }
 
 fn majority_commits<'t>(

@@ -1,5 +1,6 @@
 //! The pattern's tests and their shared helpers.
 
+mod acknowledgments;
 mod algorithm;
 mod captions;
 mod checker;

@@ -2,6 +2,7 @@
 //! No run may violate a guarantee. If a run ends with a leader, the event stream's subscribers must
 //! have received every change of the factory machine's status.
 
+use super::acknowledgments::MatchIndexes;
 use super::nemesis::NemesisRun;
 use crate::Raft;
 use crate::checks::guarantees::LINEARIZABLE;
@@ -186,7 +187,9 @@ fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> 
     });
     let (mut freshness, mut queued) = (Freshness::default(), vec![0; raft.nodes.into()]);
     let mut confirmations = Confirmations::default();
+    let mut indexes = MatchIndexes::default();
     let mut check = |now: &Now<'_>| {
+        indexes.check(raft, now.world)?;
         freshness.check(now)?;
         confirmations.check(now)?;
         changes_are_accounted_for(now, &mut queued)?;

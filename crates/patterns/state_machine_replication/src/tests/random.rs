@@ -2,6 +2,7 @@
 //! Network connections are cut in one or both directions. Messages are lost, duplicated and
 //! delayed. Clocks drift, and disks are slow or damaged.
 
+use super::acknowledgments::MatchIndexes;
 use crate::Raft;
 use crate::checks::guarantees::{COMPLETE, DURABLE, IN_ORDER, LINEARIZABLE, ONCE, ONE_VOTE};
 use crate::engine::machine::{Action, QUANTITIES};
@@ -132,8 +133,13 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
     };
     let properties: Vec<_> = raft.properties().into_iter().filter(is_checked).collect();
     let mut steps = 0;
+    let mut indexes = MatchIndexes::default();
     while let Ok(step) = simulation.step() {
         steps += 1;
+        if broken.is_none() {
+            let checked = indexes.check(&raft, simulation.world());
+            checked.map_err(|why| format!("run {number} at {}: {why}\n{query}", step.time))?;
+        }
         for property in &properties {
             let world = simulation.world();
             if let Err(why) = (property.holds)(&raft, world)

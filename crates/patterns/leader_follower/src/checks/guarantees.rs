@@ -22,7 +22,7 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
     Guarantee::new(
         OWN_WRITES,
         "Users see their own saved changes (read-your-writes)",
-        "A reload includes every change that the same user had been told is saved.",
+        "A reload includes every change that the same user had been told is saved before it began.",
     )
     .reported(
         "a user’s own change was missing after a reload",
@@ -34,17 +34,20 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
     .ranked(2),
     Guarantee::new(
         MONOTONIC,
-        "A user never sees the address go back in time (monotonic reads)",
+        "No change disappears between a user’s reloads (monotonic reads)",
         "A reload includes every change that the same user’s previous reload included.",
     )
-    .reported("the address went back in time", "no address has gone back in time")
+    .reported(
+        "a change disappeared between two reloads",
+        "no change has disappeared between two reloads"
+    )
     .checked(|id| guarantee(id, Always, monotonic).of_history().given(has_sessions))
     .excused(|config, world| excuse(config, world, MONOTONIC))
     .exported_as(MONOTONIC)
     .ranked(3),
     Guarantee::new(
         FRESH,
-        "A reload includes every saved change",
+        "A reload includes every change that was saved before it began",
         "This covers the changes of all users, if they were confirmed before the reload began.",
     )
     .reported("a user saw an outdated address", "no user has seen an outdated address")
@@ -65,7 +68,7 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
         CONVERGED,
         "Followers end up with the leader’s log",
         "At the end, every node has the newest leader’s log. This is not judged if a node lacks it \
-         and no leader can reach that node.",
+         and cannot exchange messages with that leader.",
     )
     .reported(
         "a follower ended up without the leader’s log",
@@ -169,7 +172,7 @@ fn monotonic(_: &LeaderFollower, world: &Cluster) -> Finding {
 
 fn durable(_: &LeaderFollower, world: &Cluster) -> Finding {
     let (id, leader) = newest_leader(world);
-    let Some(Reply { user, address, .. }) = world.history().missing_from(leader.end).next() else {
+    let Some(Reply { user, address, .. }) = world.history().lost_by(leader).next() else {
         return Ok(());
     };
     Err(format!(

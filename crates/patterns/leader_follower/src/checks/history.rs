@@ -6,6 +6,7 @@ use crate::engine::address::Address;
 use crate::engine::cast::FIRST_LEADER;
 use crate::engine::note::Note;
 use crate::engine::position::Position;
+use crate::engine::replica::Replica;
 use crate::kit::history::DisplayOnly;
 use crate::sim::{NodeId, OpId, SortedMap, Span, Time};
 
@@ -90,7 +91,11 @@ impl History {
     }
 
     fn check_reload(&self, reply: Reply, replica: NodeId, earlier_saves: &[Reply]) -> PageLoad {
-        let is_missing = |other: &&Reply| !self.includes(reply.position, other.position);
+        let is_missing = |other: &&Reply| {
+            let is_replaced =
+                other.position.length == reply.position.length && other.address != reply.address;
+            is_replaced || !self.includes(reply.position, other.position)
+        };
         let mut missed = earlier_saves.iter().rev().filter(is_missing);
         let previous = self.last_page(reply.user).map(|page| &page.reply);
         PageLoad {
@@ -133,6 +138,15 @@ impl History {
     /// Returns the confirmed saves that are missing from the log that ends at position `end`.
     pub(crate) fn missing_from(&self, end: Position) -> impl Iterator<Item = &Reply> {
         self.saves.iter().filter(move |save| !self.includes(end, save.position))
+    }
+
+    /// Returns the confirmed saves that the log of `leader` lacks. With broken rules, a leader can
+    /// use a position twice, so the addresses are compared too.
+    pub(crate) fn lost_by(&self, leader: &Replica) -> impl Iterator<Item = &Reply> {
+        self.saves.iter().filter(|save| {
+            let stored = leader.log.get(save.position.length as usize - 1);
+            stored != Some(&save.address) || !self.includes(leader.end, save.position)
+        })
     }
 
     /// Whether the log that ends at position `log` contains the entry at position `entry`.

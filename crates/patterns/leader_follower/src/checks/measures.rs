@@ -16,7 +16,7 @@ pub(crate) const QUANTITIES: &[Quantity] = &[
         .if_zero("no change has been confirmed yet"),
     quantity("lost_writes", Count("saved change", "saved changes"), "the store lost {}")
         .if_zero("no saved change has been lost yet"),
-    quantity("save_latency_ms", Millis, "the first save took {}")
+    quantity("save_latency_ms", Millis, "the first confirmed save took {}")
         .if_unmeasured("no change has been confirmed yet"),
 ];
 
@@ -25,18 +25,18 @@ pub(crate) fn metrics(world: &Cluster) -> Vec<Metric> {
     let (save, page) = (history.saves.first(), history.pages.first());
     let latency = |reply: &Reply| reply.latency.as_ms();
     let is_stale = page.map(|page| f64::from(u8::from(page.missed.is_some())));
-    let lost = history.missing_from(newest_leader(world).1.end).count();
+    let lost = history.lost_by(newest_leader(world).1).count();
     vec![
-        Metric::new("save_latency_ms", "time for the first save (ms)", save.map(latency)),
+        Metric::new("save_latency_ms", "time for the first confirmed save (ms)", save.map(latency)),
         Metric::new(
             "reload_latency_ms",
-            "time for the first reload (ms)",
+            "time for the first page shown (ms)",
             page.map(|page| latency(&page.reply)),
         ),
-        Metric::new("stale", "first reload is stale", is_stale),
+        Metric::new("stale", "first page shown is stale", is_stale),
         Metric::new("saved", "changes confirmed", Some(history.saves.len() as f64)),
         Metric::new("lost_writes", "saved changes lost", Some(lost as f64)),
-        Metric::new("timeouts", "requests without an answer", Some(history.timeouts.into())),
+        Metric::new("timeouts", "requests that timed out", Some(history.timeouts.into())),
     ]
 }
 

@@ -8,14 +8,14 @@ use crate::engine::cast::name;
 enum Gap {
     /// The page is from before the save.
     Older,
-    /// The page is from a later epoch, whose log lacks the save.
+    /// The page is from a later epoch, whose log lacks the save, or shows an entry in its place.
     Lost,
     /// The page shows an entry of an earlier epoch that the log of the save does not have.
     Replaced,
 }
 
 fn gap(history: &History, page: &Reply, save: &Reply) -> Gap {
-    if page.position.epoch > save.position.epoch {
+    if page.position.epoch > save.position.epoch || page.position == save.position {
         Gap::Lost
     } else if history.includes(save.position, page.position) {
         Gap::Older

@@ -181,7 +181,7 @@ fn of_failover(run: &Run) -> Option<Outcome> {
         return Some(Outcome::new(event, "The failover never finishes.").because(cause));
     };
     let (leader, newest) = newest_leader(run.end.world);
-    let lost: Vec<_> = run.end.world.history().missing_from(newest.end).collect();
+    let lost: Vec<_> = run.end.world.history().lost_by(newest).collect();
     let (changes, them) = match lost[..] {
         [] => return None,
         [save] => (format!("{}’s saved change to {}", name(save.user), save.address), "it"),

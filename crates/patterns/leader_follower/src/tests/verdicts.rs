@@ -2,8 +2,8 @@
 
 use super::run;
 use crate::LeaderFollower;
-use crate::checks::guarantees::{CONVERGED, FRESH, MONOTONIC, OWN_WRITES};
-use testing::{assert_holds, assert_not_judged, metric};
+use crate::checks::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
+use testing::{assert_holds, assert_not_judged, assert_violated, metric};
 
 const PLAIN: &str = "latency=constant&skip=all";
 
@@ -59,4 +59,17 @@ fn a_harmless_failover_excuses_no_broken_rule() {
     assert_eq!(excuse(&own, OWN_WRITES), None);
     let back = format!("off=remember-read&{start}~1.1s.reload.Ben.A~1.2s.reload.Ben.C");
     assert_eq!(excuse(&back, MONOTONIC), None);
+}
+
+/// The old leader's late log erases Ana's Pine St from Node B, which then uses its position again.
+#[test]
+fn a_save_is_lost_if_another_address_takes_its_position() {
+    let trace = run(&format!(
+        "{PLAIN}&replication=semi&off=fence,only-newer&do=0.hold.A-B.1~30ms.dup.A-B.1~520ms.deliver.A-B.1~\
+         0.drop.A-C.1~10ms.save.Ben.elm~\
+         15ms.cut.M-A~300ms.failover.M~450ms.save.Ana.pine~550ms.save.Ben.oak~2s.reload.Ana.B"
+    ));
+    assert_violated(&trace, DURABLE);
+    assert_violated(&trace, OWN_WRITES);
+    assert_eq!(metric(&trace, "lost_writes"), Some(1.0));
 }

@@ -231,7 +231,7 @@ impl Feed {
         let Some(Failover { entry, .. }) = self.failover.take_if(|it| it.epoch == epoch) else {
             return;
         };
-        let latest = world.history().missing_from(newest_leader(world).1.end).last();
+        let latest = world.history().lost_by(newest_leader(world).1).last();
         let loss = match (self.lost.saturating_sub(before), latest) {
             (1, Some(save)) => format!("{} was saved, but it is lost.", save.address),
             (0 | 1, _) => "This failover has lost no saved change.".to_string(),
@@ -305,7 +305,7 @@ impl Feed {
 
     fn score_saves(&mut self, world: &Cluster, journal: &mut Journal) {
         let history = world.history();
-        let lost = history.missing_from(newest_leader(world).1.end).count();
+        let lost = history.lost_by(newest_leader(world).1).count();
         journal.task(tasks::LOST_CHANGE, lost > self.lost);
         self.lost = lost;
         let recent = history.saves.iter().rev().take(Journal::RECENT);

@@ -74,7 +74,7 @@ fn add_failures(run: &Finished<'_, LeaderFollower>, epilogue: &mut Epilogue) {
 
 fn add_harms(world: &Cluster, epilogue: &mut Epilogue) {
     let history = world.history();
-    let lost: Vec<_> = history.missing_from(newest_leader(world).1.end).collect();
+    let lost: Vec<_> = history.lost_by(newest_leader(world).1).collect();
     let pages = || history.pages.iter();
     let own = pages().find_map(|it| Some(text::missed_own(it.missed_own.as_ref()?)));
     // A user's own change is a saved change too, so its sentence can stand for both guarantees.

@@ -5,7 +5,7 @@
 use super::violations::broken;
 use crate::engine::machine::{Action, View};
 use crate::engine::message::Note;
-use crate::kit::history::{MAX_CHECKED_OPS, judged, non_linearizable_ops};
+use crate::kit::history::{DisplayOnly, MAX_CHECKED_OPS, judged, non_linearizable_ops};
 use crate::lesson::text::{not_linearizable, too_long};
 use crate::sim::linearizable::{Model, Operation};
 use crate::sim::sorted::SortedMap;
@@ -37,8 +37,10 @@ pub struct Calls {
     conflicting: Vec<Call>,
     /// Index in `calls` of each client's pending request.
     pending: SortedMap<NodeId, u32>,
-    /// Whether the last recorded event was a response. Only a response makes a new check necessary.
+    /// Whether the last step of a client had a response. Only that makes a new check necessary.
     last_was_response: bool,
+    /// The value of `clock` before the current step.
+    step_began: DisplayOnly<u32>,
     clock: u32,
 }
 
@@ -76,11 +78,16 @@ impl Model for SingleMachine {
 }
 
 impl Calls {
+    pub(crate) fn begin_step(&mut self) {
+        self.step_began = DisplayOnly(self.clock);
+    }
+
     pub(crate) fn record(&mut self, now: Time, note: &Note) {
         match note {
             Note::Asked { op, ask } => {
+                // A client sends a queued request in the step in which it gets a response.
+                self.last_was_response &= self.clock > self.step_began.0;
                 self.clock += 1;
-                self.last_was_response = false;
                 self.pending.insert(op.at, self.calls.len() as u32);
                 let (op, ask, began) = (*op, *ask, self.clock);
                 self.calls.push(Call { op, ask, began, began_at: now, ended: None });

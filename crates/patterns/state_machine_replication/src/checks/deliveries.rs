@@ -1,8 +1,10 @@
 //! Tracks the event stream, which mostly reports changes in the factory machine's status. Records
 //! what was published and how far each subscriber has consumed it. Detects events that are out of
-//! order.
+//! order, or that a log does not cause.
 
 use super::violations::broken;
+use crate::engine::log::{Entry, Payload};
+use crate::engine::machine::{Machine, Transition};
 use crate::engine::message::Item;
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
@@ -30,18 +32,15 @@ impl Deliveries {
     }
 
     /// Records a published event. Returns a description of the violation if the event is out of
-    /// order or its log entry is not committed. `committed` is the number of committed entries.
-    pub(crate) fn publish(&mut self, number: u32, item: Item, committed: u32) -> Option<String> {
+    /// order.
+    pub(crate) fn publish(&mut self, number: u32, item: Item) -> Option<String> {
         self.items.push(item);
         if number as usize != self.items.len() {
             return Some(broken::published_after(number, self.items.len() - 1));
         }
         let Item::Transition(transition) = item else { return None };
         let before = std::mem::replace(&mut self.last_index, transition.index);
-        if transition.index <= before {
-            return Some(broken::published_late(transition, before));
-        }
-        (transition.index > committed).then(|| broken::published_early(transition))
+        (transition.index <= before).then(|| broken::published_late(transition, before))
     }
 
     /// Records that `who` consumed an event. Returns a description of the violation if the event is
@@ -54,4 +53,19 @@ impl Deliveries {
         let published = self.items.get(number as usize - 1);
         (published != Some(&item)).then(|| broken::consumed_unpublished(number, item))
     }
+}
+
+/// Whether `transition` is the last change that applying `log` causes. A repeated request may take
+/// effect or not, because another guarantee judges that.
+pub(super) fn is_change_of(log: &[Entry], transition: Transition) -> bool {
+    let mut with_repeats = Machine::default();
+    let mut without_repeats = Machine::default();
+    for (index, entry) in (1..).zip(log) {
+        let Payload::Apply(request) = entry.what else { continue };
+        with_repeats.apply(index, request);
+        if !without_repeats.has_applied(request.client, request.sequence) {
+            without_repeats.apply(index, request);
+        }
+    }
+    [with_repeats, without_repeats].iter().any(|it| it.transitions.last() == Some(&transition))
 }

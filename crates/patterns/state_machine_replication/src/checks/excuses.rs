@@ -1,16 +1,16 @@
 //! Explains a violation by a fault that breaks one of Raft's assumptions:
 //!
 //! - A damaged disk has lost its contents.
-//! - An isolated leader may not have had time to notice its isolation, because of a mid-step crash
-//!   or a clock with the wrong rate.
+//! - An isolated leader may not have had time to notice its isolation, because of a pause, a
+//!   mid-step crash or a clock with the wrong rate.
 //! - Clocks drifted more than the lease allows for.
 //!
 //! If a guarantee is broken, only a fault that explains this violation counts.
 
 use super::guarantees::{
-    UnderReplicated, alone, empty_voter, has_on_disk, isolated_leaders, linearizable,
-    reachable_voters, servers, under_replicated,
+    alone, empty_voter, isolated_leaders, linearizable, reachable_voters, servers,
 };
+use super::logs::{UnderReplicated, has_entry, has_on_disk, under_replicated};
 use super::violations::unless;
 use crate::Raft;
 use crate::engine::algorithm::Line;
@@ -56,15 +56,16 @@ pub(super) fn damaged_new_voter(raft: &Raft, world: &World<Raft>) -> Option<Stri
     who.map(unless::broken_disk)
 }
 
-/// Returns a voter that lost `entry` with its disk, if such losses account for all missing copies.
-fn lost_copy(raft: &Raft, world: &World<Raft>, entry: UnderReplicated) -> Option<NodeId> {
+/// Returns a voter that lost the entry with its disk, if such losses explain all missing copies.
+fn lost_copy(raft: &Raft, world: &World<Raft>, shortage: UnderReplicated) -> Option<NodeId> {
+    let UnderReplicated { index, entry, voters, have, needed } = shortage;
     let has_lost = |(id, server, _): &(NodeId, &Server, NodeStatus)| {
-        entry.voters.has(*id)
-            && !has_on_disk(server, entry.position)
-            && server.disk.lost.is_some_and(|lost| lost.index >= entry.position.index)
+        let was_written = has_entry(&server.disk.log, index, entry)
+            || server.disk.lost.is_some_and(|lost| lost.index >= index);
+        voters.has(*id) && was_written && !has_on_disk(server, index, entry)
     };
     let lost: Vec<NodeId> = servers(raft, world).filter(has_lost).map(|(id, ..)| id).collect();
-    lost.first().copied().filter(|_| entry.have + lost.len() >= entry.needed)
+    lost.first().copied().filter(|_| have + lost.len() >= needed)
 }
 
 /// Returns the reason why a leader may not have noticed yet that it has lost its majority.
@@ -72,7 +73,9 @@ pub(super) fn why_still_leading(raft: &Raft, world: &World<Raft>) -> Option<Stri
     if !raft.is_enabled(Line::QuorumCheck) {
         return None;
     }
-    let (id, server) = isolated_leaders(raft, world).find(|(id, _)| world.is_up(*id))?;
+    let Some((id, server)) = isolated_leaders(raft, world).find(|(id, _)| world.is_up(*id)) else {
+        return isolated_leaders(raft, world).next().map(|(id, _)| unless::paused_leader(id));
+    };
     let voters = raft.voters(server);
     let crashed_in_step = |other: &NodeId| {
         world.slot(*other).status == NodeStatus::Down

@@ -1,21 +1,25 @@
 //! Raft's guarantees: their wording, how each is checked, and under which settings it is promised.
-//! Some violations, such as two leaders in one term, are detected in `history.rs`. The sentences
-//! for violations are in `violations.rs`, and the faults that excuse them are in `excuses.rs`.
+//! Some violations, such as two leaders in one term, are detected in `history.rs`, and `logs.rs`
+//! compares logs and disks. The sentences for violations are in `violations.rs`, and the faults
+//! that excuse them are in `excuses.rs`.
 //!
 //! Five guarantees come from Figure 3 of the Raft paper. The others cover elections, clients and
 //! the event stream. The event stream tells its subscribers when the factory machine's status
 //! changes.
 
 use super::excuses;
-use super::history::Violation;
+use super::history::{HighWaterMarks, Violation};
+use super::logs::{complete, durable, in_order, matching, same};
 use super::violations::{broken, open, unless};
-use crate::engine::log::{Log, Payload, Position};
+use crate::engine::algorithm::Line;
+use crate::engine::log::Payload;
 use crate::engine::machine::Status;
+use crate::engine::run_end::working_server;
 use crate::engine::state::{Role, Server, Subscription};
 use crate::engine::voters::Voters;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
+use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use crate::lesson::Switch;
-use crate::sim::When::{Always, Sometimes};
+use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::{NodeId, Property, Status as NodeStatus, World};
 use crate::text::{because, obstacle};
 use crate::{Raft, ReadsBy, Replication};
@@ -66,7 +70,7 @@ pub const COMMITTED: &str = "committed";
 /// Reachability: every voter shuts the machine down, which is the scenario's goal.
 pub const STOPPED: &str = "stopped";
 
-type Outcome = Result<(), String>;
+pub(super) type Outcome = Result<(), String>;
 
 /// The guarantees, ranked by how directly a user would notice a violation.
 pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
@@ -78,7 +82,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .exported_as("At most one leader in a term")
     .reported("two nodes led the same term", "no term has had two leaders")
     .ranked(4)
-    .checked(|id| guarantee(id, Always, one_leader).of_history().given(replicated)),
+    .checked(|id| of_consensus(id, one_leader).of_history()),
     Guarantee::new(
         ONE_VOTE,
         "Each node votes at most once per term",
@@ -87,10 +91,10 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .exported_as("At most one vote of a node in a term")
     .reported("a node voted twice in one term", "no node has voted twice in one term")
     .ranked(8)
-    .checked(|id| guarantee(id, Always, one_vote).of_history().given(replicated)),
+    .checked(|id| of_consensus(id, one_vote).of_history()),
     Guarantee::new(
         APPEND_ONLY,
-        "A leader never deletes entries from its log",
+        "A leader deletes no entry from its log, except by taking a snapshot",
         "Only followers delete entries, where those of their leader conflict.",
     )
     .exported_as("A leader never cuts its own log")
@@ -99,50 +103,55 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no leader has deleted entries from its own log"
     )
     .ranked(11)
-    .checked(|id| guarantee(id, Always, append_only).of_history().given(replicated)),
+    .checked(|id| of_consensus(id, append_only).of_history()),
     Guarantee::new(
         COMPLETE,
-        "Every new leader has all committed entries (leader completeness)",
+        "A leader has all entries committed in earlier terms (leader completeness)",
         "Nodes reject candidates whose logs are behind their own, so a majority that has an entry \
          elects only a node that has it, too.",
     )
     .exported_as("A leader has every entry that was committed before its term")
     .reported("a leader lacked a committed entry", "no leader has lacked a committed entry")
     .ranked(5)
-    .checked(|id| guarantee(id, Always, complete).given(replicated)),
+    .checked(|id| of_consensus(id, complete)),
     Guarantee::new(
         FORWARD,
-        "Terms and commit indexes never go back",
+        "Saved terms never go back, and commit indexes only in a crash",
         "Terms are on disk. After a restart a node learns again how far its log is committed.",
     )
     .exported_as("Terms and commit indexes never fall")
-    .reported("a node's term or commit index went back", "no term or commit index has gone back")
+    .reported(
+        "a node's term or commit index went back",
+        "no saved term has gone back, nor a running node's commit index"
+    )
     .ranked(12)
-    .checked(|id| guarantee(id, Always, forward).given(replicated)),
+    .checked(|id| of_consensus(id, forward)),
     Guarantee::new(
         NOT_DEPOSED,
-        "No single node ends the term of a leader that a majority follows",
+        "Only a candidate that a majority has backed deposes a working leader",
         "A node becomes a candidate only if a majority would vote for it (PreVote), and nodes that \
          hear a leader would not.",
     )
+    .exported_as("No single node ends the term of a leader that a majority follows")
     .reported(
         "a candidate without a majority deposed a working leader",
         "no candidate without a majority has deposed a working leader"
     )
     .ranked(15)
-    .checked(|id| guarantee(id, Always, not_deposed).given(uses_prevote)),
+    .checked(|id| of_consensus(id, not_deposed).given(uses_prevote)),
     Guarantee::new(
         CAN_COMMIT,
-        "Every leader can commit its whole log",
+        "A leader with entries to commit has one from its own term",
         "A leader counts copies only of entries from its own term, which commit all earlier ones. \
          So it needs such an entry.",
     )
+    .exported_as("Every leader can commit its whole log")
     .reported(
         "a leader had no entry of its own term to commit its log with",
-        "no leader has been unable to commit its whole log"
+        "no leader has lacked an entry of its own term to commit its log with"
     )
     .ranked(16)
-    .checked(|id| guarantee(id, Always, can_commit).given(replicated)),
+    .checked(|id| of_consensus(id, can_commit)),
     Guarantee::new(
         HEARD,
         "A leader without a majority steps down",
@@ -153,7 +162,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no leader was left without a majority"
     )
     .ranked(18)
-    .checked(|id| final_guarantee!(id, heard).given(checks_quorum))
+    .checked(|id| guarantee(id, Finally, heard).within(has_consensus).given(checks_quorum))
     .excused(excuses::why_still_leading),
     Guarantee::new(
         ELECTED,
@@ -169,16 +178,16 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .checked(|id| final_guarantee!(id, elected).given(only_probabilistic)),
     Guarantee::new(
         MATCHING,
-        "Logs that share an entry share all entries before it (log matching)",
+        "Logs with the same term at an index are equal up to there (log matching)",
         "A follower takes entries only if it has the one before them.",
     )
     .exported_as("Logs that agree on an entry agree on all before it")
     .reported(
-        "two logs shared an entry but differed before it",
+        "two logs had the same term at an index but were not equal up to there",
         "no two logs have differed before an entry that they share"
     )
     .ranked(9)
-    .checked(|id| guarantee(id, Always, matching).given(replicated)),
+    .checked(|id| of_consensus(id, matching)),
     Guarantee::new(
         SAME,
         "All nodes apply the same entry at the same index",
@@ -187,13 +196,13 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .exported_as("No two nodes apply different entries at one index")
     .reported(
         "two different entries took the same place in the log",
-        "no two different entries have been committed at the same index"
+        "no two different entries have been applied at the same index"
     )
     .ranked(2)
-    .checked(|id| guarantee(id, Always, same).of_history().given(replicated)),
+    .checked(|id| guarantee(id, Always, same).given(replicated)),
     Guarantee::new(
         IN_ORDER,
-        "Nodes apply only committed entries",
+        "Nodes apply only committed entries, and commit only entries they have",
         "On every node the last applied entry is committed, and the last committed one is in the \
          log.",
     )
@@ -203,11 +212,12 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no node has applied an uncommitted entry"
     )
     .ranked(10)
-    .checked(|id| guarantee(id, Always, in_order).given(replicated)),
+    .checked(|id| of_consensus(id, in_order)),
     Guarantee::new(
         DURABLE,
         "Every committed entry is on a majority of disks",
-        "A node answers when an entry is on its disk, and a leader counts these answers.",
+        "A node answers when an entry is on its disk, and a leader counts these answers. While the \
+         voters change, a majority of the new ones is enough.",
     )
     .exported_as("What is committed is on the disks of a majority")
     .reported(
@@ -215,7 +225,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no committed entry has been on too few disks"
     )
     .ranked(6)
-    .checked(|id| guarantee(id, Always, durable).given(replicated))
+    .checked(|id| of_consensus(id, durable))
     .excused(excuses::damaged_copy),
     Guarantee::new(
         COPIED,
@@ -223,8 +233,8 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "With an empty log it could acknowledge nothing, and a majority might have to wait for it.",
     )
     .reported(
-        "a node became a voter with an empty log",
-        "no node has become a voter with an empty log"
+        "a node became a voter before it had copied the log",
+        "no node has become a voter before it had copied the log"
     )
     .ranked(17)
     .checked(|id| guarantee(id, Always, copied).of_history().given(replicated))
@@ -268,7 +278,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no event has been published too early or out of order"
     )
     .ranked(13)
-    .checked(|id| guarantee(id, Always, published).of_history().given(replicated)),
+    .checked(|id| of_consensus(id, published).of_history()),
     Guarantee::new(
         TAKEN,
         "A subscriber gets every event once, in order",
@@ -280,7 +290,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .checked(|id| guarantee(id, Always, taken).of_history().within(all_events_taken)),
     Guarantee::new(
         ALONE,
-        "A leader answers alone only while no other node leads (lease)",
+        "A leader answers alone only until another node is elected (lease)",
         "Nodes that hear a leader vote for no other one until an election timeout is over, and by \
          then the lease is over, too.",
     )
@@ -301,20 +311,20 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     Guarantee::new(
         COMMITTED,
         "An entry is committed",
-        "At some moment a majority has an entry on disk.",
+        "At some moment a leader has counted a majority for an entry, and commits it.",
     )
     .reported("an entry was committed", "no entry has been committed")
     .ranked(21)
     .checked(|id| guarantee(id, Sometimes, committed).given(replicated)),
     Guarantee::new(
         STOPPED,
-        "The machine is shut down on every node",
-        "At some moment every node has applied an alert, and none has applied a reset after it.",
+        "The machine is shut down on every voting node",
+        "At some moment every voter has applied an alert, and none has applied a reset after it.",
     )
     .exported_as("The machine is shut down on all nodes")
     .reported(
-        "the machine was shut down on every node",
-        "no alert has shut the machine down on every node"
+        "the machine was shut down on every voting node",
+        "no alert has shut the machine down on every voting node"
     )
     .ranked(22)
     .checked(|id| guarantee(id, Sometimes, stopped).given(replicated)),
@@ -327,6 +337,15 @@ pub(crate) fn for_settings(raft: &Raft) -> Vec<Property<Raft>> {
         GUARANTEES.properties_for(raft).into_iter().partition(is_optional);
     all.append(&mut optional);
     all
+}
+
+/// Creates a guarantee about leaders, terms or commits, which exist only with replication.
+fn of_consensus(id: &'static str, holds: fn(&Raft, &World<Raft>) -> Outcome) -> Property<Raft> {
+    guarantee(id, Always, holds).given(replicated).within(has_consensus)
+}
+
+fn has_consensus(raft: &Raft, _: &World<Raft>) -> Outcome {
+    require(raft.replication == Replication::Raft, open::NO_CONSENSUS)
 }
 
 fn replicated(raft: &Raft) -> Outcome {
@@ -370,7 +389,7 @@ fn only_probabilistic(raft: &Raft) -> Outcome {
     Err(built_in.unwrap_or_else(|| unless::NO_DEADLINE.to_string()))
 }
 
-fn no_violation(world: &World<Raft>, kind: Violation) -> Outcome {
+pub(super) fn no_violation(world: &World<Raft>, kind: Violation) -> Outcome {
     match world.history().wrong.get(&kind) {
         Some(message) => Err(message.clone()),
         None => Ok(()),
@@ -389,11 +408,7 @@ fn append_only(_: &Raft, world: &World<Raft>) -> Outcome {
     no_violation(world, Violation::LeaderCut)
 }
 
-pub(crate) fn same(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Violation::Applied)
-}
-
-pub(crate) fn once(_: &Raft, world: &World<Raft>) -> Outcome {
+fn once(_: &Raft, world: &World<Raft>) -> Outcome {
     no_violation(world, Violation::Twice)
 }
 
@@ -417,8 +432,12 @@ fn all_events_taken(raft: &Raft, world: &World<Raft>) -> Outcome {
     Ok(())
 }
 
-pub(super) fn alone(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Violation::Alone)
+pub(super) fn alone(raft: &Raft, world: &World<Raft>) -> Outcome {
+    no_violation(world, Violation::Alone)?;
+    match &world.history().late_read {
+        Some(message) if !raft.is_enabled(Line::AskBeforeRead) => Err(message.clone()),
+        _ => Ok(()),
+    }
 }
 
 pub(super) fn linearizable(_: &Raft, world: &World<Raft>) -> Outcome {
@@ -436,41 +455,22 @@ pub(super) fn servers<'w>(
     })
 }
 
-/// Returns the nodes that have not crashed and consider themselves leaders.
-fn leaders<'w>(
-    raft: &Raft,
-    world: &'w World<Raft>,
-) -> impl Iterator<Item = (NodeId, &'w Server)> + use<'w> {
-    let leads = |(_, server, status): &(NodeId, &Server, NodeStatus)| {
-        *status != NodeStatus::Down && matches!(server.role, Role::Leader(_))
-    };
-    servers(raft, world).filter(leads).map(|(id, server, _)| (id, server))
-}
-
-/// Checks Leader Completeness. By Log Matching, it suffices to check that each leader has the last
-/// entry that was committed in an earlier term.
-fn complete(raft: &Raft, world: &World<Raft>) -> Outcome {
-    let history = world.history();
-    for (id, server) in leaders(raft, world) {
-        let earlier = history.frontier.iter().rev().find(|(term, _)| **term < server.term);
-        let Some((commit_term, position)) = earlier else { continue };
-        let has = server.log.term(position.index) == Some(position.term);
-        if !has && server.log.base().index < position.index {
-            return Err(broken::complete(id, server.term, position.index, *commit_term));
-        }
-    }
-    Ok(())
-}
-
 fn forward(raft: &Raft, world: &World<Raft>) -> Outcome {
-    for (id, server, status) in servers(raft, world) {
-        let reached = world.history().reached.get(&id).copied().unwrap_or_default();
-        if server.term.min(server.disk.term) < reached.term {
-            return Err(broken::earlier_term(id, server.disk.term, reached.term));
-        }
-        if status != NodeStatus::Down && server.commit < reached.commit {
-            return Err(broken::earlier_commit(id, server.commit, reached.commit));
-        }
+    servers(raft, world).try_for_each(|node @ (id, ..)| {
+        check_high_water_marks(node, world.history().reached.get(&id).copied().unwrap_or_default())
+    })
+}
+
+/// Checks that a server has not fallen behind the term and the commit index that it had `reached`.
+pub(crate) fn check_high_water_marks(
+    (id, server, status): (NodeId, &Server, NodeStatus),
+    reached: HighWaterMarks,
+) -> Outcome {
+    if server.term.min(server.disk.term) < reached.term {
+        return Err(broken::earlier_term(id, server.disk.term, reached.term));
+    }
+    if status != NodeStatus::Down && server.commit < reached.commit {
+        return Err(broken::earlier_commit(id, server.commit, reached.commit));
     }
     Ok(())
 }
@@ -493,7 +493,8 @@ fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
             || server.role == Role::Follower(Some(leader)) && server.term == term
     };
     let voters = raft.voters(deposed);
-    let followers = servers(raft, world).filter(follows).filter(|(id, ..)| voters.has(*id)).count();
+    let alive = servers(raft, world).filter(|(.., status)| *status != NodeStatus::Down);
+    let followers = alive.filter(follows).filter(|(id, ..)| voters.has(*id)).count();
     let needed = voters.majority();
     let is_followed = followers + usize::from(voters.has(leader)) >= needed;
     let prevotes = world.history().prevote_count(deposed.term);
@@ -512,16 +513,17 @@ fn can_commit(raft: &Raft, world: &World<Raft>) -> Outcome {
         let last = server.log.last();
         last.index > server.commit && last.term != server.term
     };
-    match leaders(raft, world).find(stuck) {
+    match raft.leaders(world).find(stuck) {
         None => Ok(()),
         Some((id, server)) => Err(broken::can_commit(id, server.term, server.log.last())),
     }
 }
 
-/// Returns the number of running voters that `id` is connected to, including itself.
+/// Returns the number of working voters that `id` is connected to, including itself.
 pub(super) fn reachable_voters(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
     let both = |other: &NodeId| world.reaches(id, *other) && world.reaches(*other, id);
-    voters.iter().filter(|other| world.is_up(*other) && (*other == id || both(other))).count()
+    let answers = |other: &NodeId| working_server(world, *other).is_some() && both(other);
+    voters.iter().filter(|other| *other == id || answers(other)).count()
 }
 
 /// Returns the leaders that do not reach a majority of their voters, including paused leaders.
@@ -529,31 +531,30 @@ pub(super) fn isolated_leaders<'w>(
     raft: &'w Raft,
     world: &'w World<Raft>,
 ) -> impl Iterator<Item = (NodeId, &'w Server)> {
-    leaders(raft, world).filter(|(id, server)| {
+    raft.leaders(world).filter(|(id, server)| {
         let voters = raft.voters(server);
-        let paused_self = usize::from(!world.is_up(*id) && voters.has(*id));
-        reachable_voters(voters, world, *id) + paused_self < voters.majority()
+        reachable_voters(voters, world, *id) < voters.majority()
     })
 }
 
-fn heard(raft: &Raft, world: &World<Raft>) -> FinalFinding {
-    if let Some((id, server)) = isolated_leaders(raft, world).find(|(id, _)| world.is_up(*id)) {
-        let voters = raft.voters(server);
-        let reached = reachable_voters(voters, world, id);
-        return Err(Unmet::Broken(broken::heard(id, server.term, reached, voters.count())));
-    }
-    let paused = isolated_leaders(raft, world).next();
-    paused.map_or(Ok(()), |(id, _)| Err(Unmet::NotJudged(open::paused_leader(id))))
+fn heard(raft: &Raft, world: &World<Raft>) -> Outcome {
+    let running = isolated_leaders(raft, world).find(|(id, _)| world.is_up(*id));
+    let Some((id, server)) = running.or_else(|| isolated_leaders(raft, world).next()) else {
+        return Ok(());
+    };
+    let voters = raft.voters(server);
+    Err(broken::heard(id, server.term, reachable_voters(voters, world, id), voters.count()))
 }
 
 fn elected(raft: &Raft, world: &World<Raft>) -> FinalFinding {
     let voters = raft.latest_voters(world);
-    let groups = world.groups(voters.iter(), |id| voters.iter().filter(|it| *it != id).collect());
+    let working = voters.iter().filter(|id| working_server(world, *id).is_some());
+    let groups = world.groups(working, |id| voters.iter().filter(|it| *it != id).collect());
     let is_majority = |group: &&Vec<NodeId>| group.len() >= voters.majority();
     let Some(group) = groups.iter().find(is_majority) else {
         return Err(Unmet::NotJudged(open::NO_MAJORITY.to_string()));
     };
-    if leaders(raft, world).any(|(id, _)| group.contains(&id)) {
+    if raft.leaders(world).any(|(id, _)| group.contains(&id)) {
         Ok(())
     } else {
         let why = raft.obstacle(world).filter(|_| raft.replication == Replication::Raft);
@@ -561,97 +562,18 @@ fn elected(raft: &Raft, world: &World<Raft>) -> FinalFinding {
     }
 }
 
-/// Checks Log Matching, but only for the most recently modified log and from the modified index on.
-/// Earlier entries were checked when they were written.
-pub(crate) fn matching(raft: &Raft, world: &World<Raft>) -> Outcome {
-    let Some((modified, from)) = world.history().touched else { return Ok(()) };
-    let Some(server) = world.node(modified).server() else { return Ok(()) };
-    for (id, other, _) in servers(raft, world).filter(|(id, ..)| *id != modified) {
-        if let Some(index) = first_divergence(&server.log, &other.log, from) {
-            return Err(broken::matching([modified, id], index));
-        }
-    }
-    Ok(())
-}
-
-/// Returns the first index at which two logs violate Log Matching. The entries at that index
-/// differ, although the logs have the same term at that index or at a later one. Only indexes from
-/// `from - 1` on are examined.
-fn first_divergence(a: &Log, b: &Log, from: u32) -> Option<u32> {
-    let last = a.last().index.min(b.last().index);
-    let first = from.max(a.first()).max(b.first());
-    let common = (first..=last).rev().find(|index| a.term(*index) == b.term(*index))?;
-    let before = first - 1;
-    if a.term(before) != b.term(before) {
-        return Some(before);
-    }
-    (first..=common).find(|index| a.get(*index) != b.get(*index))
-}
-
-fn in_order(raft: &Raft, world: &World<Raft>) -> Outcome {
-    for (id, server, _) in servers(raft, world) {
-        let (applied, commit, last) = (server.applied, server.commit, server.log.last().index);
-        if applied > commit || commit > last {
-            return Err(broken::in_order(id, applied, commit, last));
-        }
-    }
-    Ok(())
-}
-
-/// A committed entry that is on too few disks.
-#[derive(Copy, Clone)]
-pub(super) struct UnderReplicated {
-    pub position: Position,
-    pub voters: Voters,
-    /// Number of voters that have the entry on disk.
-    pub have: usize,
-    /// Number of voters that must have it.
-    pub needed: usize,
-}
-
-pub(super) fn has_on_disk(server: &Server, position: Position) -> bool {
-    let log = &server.disk.log;
-    log.base().index >= position.index || log.term(position.index) == Some(position.term)
-}
-
-/// Returns the last committed entry, if it is on too few disks.
-pub(super) fn under_replicated(raft: &Raft, world: &World<Raft>) -> Option<UnderReplicated> {
-    let history = world.history();
-    let position = *history.frontier.last_key_value()?.1;
-    let voters = history.voters.unwrap_or(raft.initial_voters());
-    let have = servers(raft, world)
-        .filter(|(id, server, _)| voters.has(*id) && has_on_disk(server, position))
-        .count();
-    // After a membership change, the leader may have committed the entry under a newer
-    // configuration. So require only enough copies that every majority of `voters` includes one.
-    let needed = if history.has_changed_voters() {
-        voters.count() + 1 - voters.majority()
-    } else {
-        voters.majority()
-    };
-    (have < needed).then_some(UnderReplicated { position, voters, have, needed })
-}
-
-fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
-    under_replicated(raft, world).map_or(
-        Ok(()),
-        |UnderReplicated { position, voters, have, .. }| {
-            Err(broken::durable(position.index, (have, voters.count()), voters.majority()))
-        },
-    )
-}
-
-/// Returns the leader that has just promoted a node which has acknowledged none of the log, and
-/// that node.
+/// Returns the leader that has just promoted a node which has not copied the log, and that node. A
+/// node that has acknowledged a round of copying may lack the entries that were appended since.
 pub(super) fn empty_voter(raft: &Raft, world: &World<Raft>) -> Option<(NodeId, NodeId)> {
     let leader = world.history().changed_voters()?;
     let server = world.node(leader).server()?;
     let (index, voters) = server.log.voters()?;
-    let lead = server.lead()?;
     let before = voters_before(raft, server, index);
-    let is_empty = |id: &NodeId| lead.peers.get(id).is_some_and(|peer| peer.matched.is_none());
-    let empty = voters.iter().find(|id| !before.has(*id) && is_empty(id))?;
-    Some((leader, empty))
+    let new = voters.iter().find(|id| !before.has(*id))?;
+    let copied = world.node(new).server()?.log.last().index;
+    let has_acknowledged = server.lead()?.peers.get(&new)?.matched.is_some();
+    let has_log = copied + 1 >= index || (has_acknowledged && copied > 0);
+    (!has_log).then_some((leader, new))
 }
 
 fn copied(raft: &Raft, world: &World<Raft>) -> Outcome {

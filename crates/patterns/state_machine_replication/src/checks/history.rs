@@ -6,14 +6,15 @@
 //! clients, and what the event stream has delivered to its subscribers. Its timestamps are in
 //! simulation time, and do not come from a node's clock.
 
+use super::appends::Appends;
 use super::calls::Calls;
-use super::deliveries::Deliveries;
+use super::deliveries::{Deliveries, is_change_of};
 use super::leaderless::Campaigns;
 use super::timings::Timings;
 use super::violations::broken;
 use crate::engine::log::{Entry, Payload, Position};
 use crate::engine::machine::{Occurrence, Request};
-use crate::engine::message::{Note, Why};
+use crate::engine::message::{Item, Note, Why};
 use crate::engine::rules::Refusal;
 use crate::engine::voters::Voters;
 use crate::kit::history::DisplayOnly;
@@ -34,12 +35,17 @@ pub struct History {
     pub leaders: SortedMap<u32, NodeId>,
     /// The nodes that currently consider themselves leaders, with their terms.
     pub leading: SortedMap<NodeId, u32>,
-    /// The last vote of each node: the term and the candidate.
-    votes: SortedMap<NodeId, (u32, NodeId)>,
+    /// The candidate of each (voter, term), for the terms that the voter could return to when it
+    /// last voted.
+    votes: SortedMap<(NodeId, u32), NodeId>,
+    /// The entries that leaders have appended.
+    pub(super) appends: Appends,
     /// The highest term and commitIndex of each node.
     pub reached: SortedMap<NodeId, HighWaterMarks>,
     /// Every entry that any node has known to be committed, starting at index 1.
     committed: Vec<Entry>,
+    /// Whether leaders have committed different entries at one index. `committed` has the first.
+    has_rival_commits: bool,
     /// For each term, the position of the last entry that became committed during that term. The
     /// entry itself may be from an earlier term.
     pub frontier: SortedMap<u32, Position>,
@@ -50,9 +56,12 @@ pub struct History {
     all_voters: Voters,
     /// The request first applied at each index, starting at index 1.
     applied: Vec<Option<Request>>,
-    /// For each client, the log index at which each of its requests took effect, or 0 if it has
-    /// not. Element 0 is the request with sequence number 1.
-    effects: SortedMap<NodeId, Vec<u32>>,
+    /// For each (node, client), the log index at which each request took effect on that node, or 0
+    /// if it has not. Element 0 is the request with sequence number 1.
+    effects: SortedMap<(NodeId, NodeId), Vec<u32>>,
+    /// A description of the first read that a replaced leader answered without a lease. That is
+    /// harmless if the leader asked a majority first.
+    pub(super) late_read: Option<String>,
     /// The most recent log modification: the node and the first modified index.
     pub touched: Option<(NodeId, u32)>,
     /// A description of the first violation of each kind.
@@ -134,6 +143,7 @@ impl History {
         self.deposed = DisplayOnly(None);
         self.deposed_after_removal = None;
         self.changed_voters = DisplayOnly(None);
+        self.calls.begin_step();
     }
 
     pub(crate) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
@@ -165,13 +175,13 @@ impl History {
             } => {
                 self.refusals.0.insert((*candidate, who), (*term, *why));
             }
-            Note::Installed { .. } => {
-                self.installed.0.insert(who);
+            Note::Installed { last } => self.record_install(who, last.index),
+            Note::Logged { prev, entries } => self.record_append(now, who, *prev, entries),
+            Note::TakesUp { request, index } => {
+                let term = self.leading.get(&who).copied().unwrap_or(0);
+                let entry = Entry { term, what: Payload::Apply(*request) };
+                self.record_append(now, who, Position::new(term, index - 1), &[entry]);
             }
-            Note::Logged { prev, entries } => {
-                self.record_append(now, who, prev.index + 1, entries.len() as u32);
-            }
-            Note::TakesUp { index, .. } => self.record_append(now, who, *index, 1),
             Note::Cut { from, .. } => self.record_truncation(who, *from),
             Note::Saved { term, .. } => {
                 let reached = self.reached.entry(who).or_default();
@@ -191,10 +201,13 @@ impl History {
             Note::Damaged => {
                 self.damaged.insert(who);
             }
+            Note::ReadReplies { .. } if self.late_read.is_none() => {
+                self.late_read = self.read_after_replacement(who);
+            }
             Note::ReadsAlone { op, .. } => self.record_lease_read(who, *op),
             Note::Published { number, item } => {
-                let committed = self.committed.len() as u32;
-                if let Some(message) = self.deliveries.publish(*number, *item, committed) {
+                let out_of_order = self.deliveries.publish(*number, *item);
+                if let Some(message) = out_of_order.or_else(|| self.uncommitted_change(*item)) {
                     self.wrong.entry(Violation::Published).or_insert(message);
                 }
             }
@@ -264,7 +277,7 @@ impl History {
 
     /// Whether the committed configuration lacks a node that has voted.
     fn has_removed_voter(&self) -> bool {
-        self.voters.is_some_and(|voters| self.votes.keys().any(|id| !voters.has(*id)))
+        self.voters.is_some_and(|voters| self.votes.keys().any(|(id, _)| !voters.has(*id)))
     }
 
     /// Whether `id` was a voter in any configuration that a node switched to.
@@ -308,6 +321,20 @@ impl History {
         &self.committed
     }
 
+    /// Returns the request that was first applied at `index`, if any.
+    pub(super) fn applied_at(&self, index: u32) -> Option<Request> {
+        *self.applied.get(index as usize - 1)?
+    }
+
+    /// Describes a change of the machine's status that no committed entry causes.
+    fn uncommitted_change(&self, item: Item) -> Option<String> {
+        let Item::Transition(transition) = item else { return None };
+        let log = self.committed.get(..transition.index as usize);
+        let is_committed =
+            log.is_some_and(|log| self.has_rival_commits || is_change_of(log, transition));
+        (!is_committed).then(|| broken::published_early(transition))
+    }
+
     fn record_violation(&mut self, kind: Violation, describe: impl FnOnce() -> String) {
         self.wrong.entry(kind).or_insert_with(describe);
     }
@@ -327,18 +354,27 @@ impl History {
         }
     }
 
-    /// Records a lease read, and a violation if a later term already has a leader.
     fn record_lease_read(&mut self, who: NodeId, op: OpId) {
         self.lease_reads.0.insert((op, who));
-        let led = self.leading.get(&who).copied().unwrap_or(0);
-        let latest = self.leaders.last_key_value().map(|(term, by)| (*term, *by));
-        if let Some((term, by)) = latest.filter(|(term, _)| *term > led) {
-            self.record_violation(Violation::Alone, || broken::reads_alone((who, led), (by, term)));
+        if let Some(message) = self.read_after_replacement(who) {
+            self.wrong.entry(Violation::Alone).or_insert(message);
         }
     }
 
+    /// Describes a read that `who` answers now, if its term or a later one has another leader.
+    fn read_after_replacement(&self, who: NodeId) -> Option<String> {
+        let led = self.leading.get(&who).copied().unwrap_or(0);
+        let latest = self.leaders.last_key_value().map(|(term, by)| (by, term));
+        let mut leaders = latest.into_iter().chain(self.leading.iter());
+        let (by, term) = leaders.find(|(by, term)| **by != who && **term >= led)?;
+        Some(broken::reads_alone((who, led), (*by, *term)))
+    }
+
     fn record_vote(&mut self, who: NodeId, term: u32, candidate: NodeId) {
-        if let Some((_, first)) = self.votes.insert(who, (term, candidate)).filter(|v| v.0 == term)
+        // A crash can take a node back to the last term that it has saved, but no further.
+        let saved = self.reached.get(&who).map_or(0, |reached| reached.term);
+        self.votes.retain(|(voter, voted_in), _| *voter != who || *voted_in >= saved);
+        if let Some(first) = self.votes.insert((who, term), candidate)
             && first != candidate
         {
             self.record_violation(Violation::Votes, || {
@@ -347,11 +383,25 @@ impl History {
         }
     }
 
-    /// Records that `who` appended `count` entries, starting at index `from`.
-    fn record_append(&mut self, now: Time, who: NodeId, from: u32, count: u32) {
-        self.touched = Some((who, from));
-        if self.leading.contains_key(&who) {
-            (from..from + count).for_each(|index| self.figures.record_append(now, index));
+    /// Records that `who` appended `entries` after `prev`. A leader appends one at a time.
+    fn record_append(&mut self, now: Time, who: NodeId, prev: Position, entries: &[Entry]) {
+        self.touched = Some((who, prev.index + 1));
+        if let [entry] = entries
+            && self.leading.contains_key(&who)
+        {
+            self.figures.record_append(now, prev.index + 1);
+            self.appends.record(prev, *entry);
+        }
+    }
+
+    /// Records that a snapshot of the entries up to `last` has replaced the state of `who`.
+    fn record_install(&mut self, who: NodeId, last: u32) {
+        self.installed.0.insert(who);
+        self.effects.retain(|(node, _), _| *node != who);
+        for index in 1..=last.min(self.committed.len() as u32) {
+            if let Payload::Apply(request) = self.committed[index as usize - 1].what {
+                self.record_effect(who, request, index);
+            }
         }
     }
 
@@ -373,6 +423,11 @@ impl History {
     ) {
         let reached = self.reached.entry(who).or_default();
         reached.commit = reached.commit.max(index);
+        let is_leader = self.leading.contains_key(&who);
+        // A leader that applies uncommitted entries may compact them before it commits them.
+        let compacted = (is_leader && entries.is_empty())
+            .then(|| self.appends.uncommitted_until(Position::new(term, index)));
+        let entries = compacted.as_deref().unwrap_or(entries);
         let first = index + 1 - entries.len() as u32;
         for (index, entry) in (first..).zip(entries) {
             match self.committed.get(index as usize - 1) {
@@ -384,11 +439,13 @@ impl History {
                     self.figures.record_commit(now, index);
                     let position = Position::new(entry.term, index);
                     self.frontier.insert(term, position);
+                    self.appends.record_commit(position);
                 }
                 Some(first) if first != entry => {
-                    let terms = [first.term, entry.term];
+                    let both = [*first, *entry];
+                    self.has_rival_commits |= is_leader;
                     self.record_violation(Violation::Applied, || {
-                        broken::two_entries(who, index, terms)
+                        broken::two_entries(who, index, both)
                     });
                 }
                 _ => {}
@@ -409,19 +466,25 @@ impl History {
         if occurrence == Occurrence::Again {
             return;
         }
-        let effects = self.effects.entry(request.client).or_default();
-        let at = request.sequence as usize - 1;
-        if effects.len() <= at {
-            effects.resize(at + 1, 0);
-        }
-        let before = effects[at];
-        if before == 0 {
-            effects[at] = index;
-        } else if before != index {
+        let before = self.record_effect(who, request, index);
+        if before != index {
             let indexes = [before, index];
             self.record_violation(Violation::Twice, || {
                 broken::applied_twice(who, request.ask, indexes)
             });
         }
+    }
+
+    /// Records that `request` takes effect on `who`, and returns the index at which it first did.
+    fn record_effect(&mut self, who: NodeId, request: Request, index: u32) -> u32 {
+        let effects = self.effects.entry((who, request.client)).or_default();
+        let at = request.sequence as usize - 1;
+        if effects.len() <= at {
+            effects.resize(at + 1, 0);
+        }
+        if effects[at] == 0 {
+            effects[at] = index;
+        }
+        effects[at]
     }
 }

@@ -58,7 +58,7 @@ pub(crate) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
         mean(Span(leaderless_us), later.len() as u32),
         split.map(|first| f64::from(u8::from(first == ElectionOutcome::Split))),
         count(timings.abandoned_candidacies() as usize),
-        count(history.leaders.len()),
+        count(timings.wins.0 as usize),
         Some(down.as_ms()),
         count(history.committed().len()),
         count(latencies.len()),

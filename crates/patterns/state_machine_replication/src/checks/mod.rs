@@ -2,6 +2,7 @@
 //! from the paper and about lease reads, which the rules and the experiments share.
 
 pub(crate) mod alerts;
+mod appends;
 pub mod calls;
 pub mod deliveries;
 mod excuses;
@@ -10,6 +11,7 @@ pub mod history;
 pub(crate) mod leaderless;
 pub(crate) mod leadership;
 pub(crate) mod lease_runs;
+pub(crate) mod logs;
 pub mod measures;
 pub(crate) mod model_checks;
 pub mod paper;

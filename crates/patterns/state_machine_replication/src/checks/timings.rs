@@ -27,6 +27,8 @@ pub struct Timings {
     pub split_votes: u32,
     /// Number of times that a candidate gave up because too many voters had rejected it.
     outvoted: DisplayOnly<u32>,
+    /// Number of elections won. With a broken rule, a term can have several winners.
+    pub(super) wins: DisplayOnly<u32>,
 }
 
 /// Outcome of the first election in a leaderless period.
@@ -50,6 +52,7 @@ impl Default for Timings {
             commits: (Span(0), 0),
             split_votes: 0,
             outvoted: DisplayOnly(0),
+            wins: DisplayOnly(0),
         }
     }
 }
@@ -60,6 +63,7 @@ impl Timings {
             Note::Stands { term, round: Round::Real } if self.leaderless_since.is_some() => {
                 self.first_campaign_term.get_or_insert(*term);
             }
+            Note::Leads { .. } => self.wins.0 += 1,
             Note::SplitVote { .. } => self.split_votes += 1,
             Note::StepsDown { why: Why::Outvoted, .. } => self.outvoted.0 += 1,
             _ => {}
@@ -74,7 +78,8 @@ impl Timings {
     /// Records that a leader was elected for `term`.
     pub(crate) fn record_leader(&mut self, now: Time, term: u32) {
         if let Some(since) = self.leaderless_since.take() {
-            let first = if self.first_campaign_term == Some(term) {
+            // The winner may have become a candidate while the old leader still led.
+            let first = if self.first_campaign_term.is_none_or(|first| term <= first) {
                 ElectionOutcome::Won
             } else {
                 ElectionOutcome::Split

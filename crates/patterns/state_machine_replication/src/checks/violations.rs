@@ -17,6 +17,10 @@ pub mod unless {
     pub const MID_STEP_CRASH: &str =
         "a node crashed in the middle of a step, perhaps only a moment ago";
 
+    pub fn paused_leader(who: NodeId) -> String {
+        format!("{} stays paused, so it cannot step down", node(who))
+    }
+
     pub fn wrong_clock(who: NodeId) -> String {
         format!("the clock of {} is wrong, so it may notice too late", node(who))
     }
@@ -35,14 +39,8 @@ pub mod unless {
 
 /// Reasons why a guarantee is not judged at the end of a run.
 pub mod open {
-    use crate::sim::NodeId;
-    use crate::text::node;
-
-    pub const NO_MAJORITY: &str = "no majority of the nodes is running and connected at the end";
-
-    pub fn paused_leader(who: NodeId) -> String {
-        format!("{} leads without a majority, but it is paused and cannot step down", node(who))
-    }
+    pub const NO_CONSENSUS: &str = "without replication there are no leaders, terms or commits";
+    pub const NO_MAJORITY: &str = "no majority of the nodes is working and connected at the end";
 
     pub fn not_taken(subscriber: &str, number: u32) -> String {
         format!("{subscriber} is subscribed, but has not received event {number} when the run ends")
@@ -52,7 +50,7 @@ pub mod open {
 /// Descriptions of violations.
 pub mod broken {
     use crate::checks::calls::Call;
-    use crate::engine::log::Position;
+    use crate::engine::log::{Entry, Payload, Position};
     use crate::engine::machine::{Action, Transition};
     use crate::engine::message::Item;
     use crate::kit::words::pluralize;
@@ -113,16 +111,41 @@ pub mod broken {
     }
 
     pub fn matching([a, b]: [NodeId; 2], index: u32) -> String {
-        format!("{} and {} share a later entry, but not entry {index}", node(a), node(b))
+        format!(
+            "{} and {} differ in entry {index}, but have the same term there or later",
+            node(a),
+            node(b)
+        )
     }
 
-    /// Describes two conflicting entries at one index. `was` is the term of the committed entry,
-    /// and `is` the term of the entry that conflicts with it.
-    pub fn two_entries(who: NodeId, index: u32, [was, is]: [u32; 2]) -> String {
+    /// Describes the commit of the entry `is` at an index at which `was` is committed.
+    pub fn two_entries(who: NodeId, index: u32, [was, is]: [Entry; 2]) -> String {
         format!(
-            "{} takes entry {index} of term {is} for committed, and that of term {was} was",
-            node(who)
+            "{} commits {} as entry {index}, where {} is already committed",
+            node(who),
+            entry(is),
+            entry(was)
         )
+    }
+
+    fn entry(Entry { term, what }: Entry) -> String {
+        match what {
+            Payload::Noop => format!("the no-op of term {term}"),
+            Payload::Apply(request) => format!("“{}” of term {term}", request.ask),
+            Payload::Voters(_) => format!("a membership change of term {term}"),
+        }
+    }
+
+    /// Describes two entries that were applied at one index. One of them may hold `request`.
+    pub fn two_applied(index: u32, request: Option<Action>) -> String {
+        match request {
+            Some(ask) => format!("both “{ask}” and a different entry are applied at index {index}"),
+            None => format!("two different entries are applied at index {index}"),
+        }
+    }
+
+    pub fn misplaced(who: NodeId, index: u32) -> String {
+        format!("{} applies an entry at index {index} that is not committed there", node(who))
     }
 
     pub fn two_requests(who: NodeId, index: u32, [was, is]: [Action; 2]) -> String {
@@ -153,13 +176,13 @@ pub mod broken {
     }
 
     pub fn copied(who: NodeId, new: NodeId) -> String {
-        format!("{} adds {}, which has not copied any of the log", node(who), node(new))
+        format!("{} adds {}, which has not copied the log", node(who), node(new))
     }
 
     /// Describes a leader that serves a read under its lease after a successor was elected.
     pub fn reads_alone((who, term): (NodeId, u32), (other, later): (NodeId, u32)) -> String {
         format!(
-            "{} answers a read by the lease of term {term}, and {} was elected for term {later}",
+            "{} answers a read alone in term {term}, and {} was elected for term {later}",
             node(who),
             node(other)
         )

@@ -100,7 +100,9 @@ impl Raft {
     /// Raises commitIndex to `index`. Never lowers it.
     pub(crate) fn commit_to(&self, s: &mut Server, index: u32, io: &mut Context<'_, Self>) {
         if index > s.commit {
-            let entries = s.log.slice(s.commit + 1, index - s.commit).to_vec();
+            // Without the consistency check, the log may end before `index`.
+            let count = if index <= s.log.last().index { index - s.commit } else { 0 };
+            let entries = s.log.slice(s.commit + 1, count).to_vec();
             s.commit = index;
             io.note(Note::Committed { index, term: s.term, entries });
         }

@@ -199,7 +199,7 @@ pub enum Note {
     /// A follower's log failed the AppendEntries consistency check.
     Mismatch { at: Position, hint: Position },
     /// A node in `term` advanced its commitIndex to `index`. `entries` holds the newly committed
-    /// entries that are in its log.
+    /// entries, and is empty unless all of them are in its log.
     Committed { index: u32, term: u32, entries: Vec<Entry> },
     /// A node has applied a request.
     Applied { index: u32, request: Request, turn: Occurrence },

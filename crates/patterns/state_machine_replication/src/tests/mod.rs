@@ -28,6 +28,7 @@ mod sweep_results;
 mod theory;
 mod votes;
 mod verdicts;
+mod violations;
 
 use super::Raft;
 use crate::engine::message::Note;

@@ -2,7 +2,7 @@
 
 use super::run;
 use crate::Raft;
-use crate::checks::guarantees::{DURABLE, ELECTED, HEARD, TAKEN};
+use crate::checks::guarantees::{DURABLE, ELECTED, HEARD, IN_ORDER, MATCHING, ONE_LEADER, TAKEN};
 use crate::engine::algorithm::RULES;
 use crate::run::trace::PropertyStatus;
 use testing::{assert_holds, assert_not_judged, excuse, property_status, rules};
@@ -38,9 +38,17 @@ fn the_election_is_not_judged_without_a_connected_majority() {
 }
 
 #[test]
-fn a_paused_leader_without_a_majority_is_not_judged() {
-    let trace = run("skip=all&do=350ms.split.C.A,B,D,E~360ms.pause.C");
-    assert!(assert_not_judged(&trace, HEARD).contains("Node C"));
+fn a_leader_that_stays_paused_without_a_majority_is_excused() {
+    let query = "skip=all&do=350ms.split.C.A,B,D,E~360ms.pause.C";
+    assert!(excuse::<Raft>(query, HEARD).is_some_and(|why| why.contains("Node C")));
+}
+
+#[test]
+fn without_replication_nothing_about_leaders_terms_or_commits_is_judged() {
+    let trace = run("replication=none");
+    for id in [ONE_LEADER, HEARD, MATCHING, IN_ORDER, DURABLE] {
+        assert_not_judged(&trace, id);
+    }
 }
 
 #[test]
@@ -63,6 +71,6 @@ fn the_excuse_names_a_disk_that_held_the_lost_entry() {
 
 #[test]
 fn harmless_faults_excuse_no_broken_rule() {
-    let harmless = "1us.clock.A.0,10%~2us.clock.A.0,100%~3us.damage.C";
+    let harmless = "1us.clock.A.0,10%~2us.clock.A.0,100%~3us.damage.A";
     rules::no_rule_is_excused_by::<Raft>(&RULES, harmless);
 }

@@ -7,7 +7,7 @@ mod buttons;
 mod requests;
 mod watches;
 
-use crate::checks::guarantees::{matching, once, same};
+use crate::checks::logs::same;
 use crate::engine::client::Order;
 use crate::engine::commands::SEPARATOR;
 use crate::engine::machine::{self, Action};
@@ -79,8 +79,8 @@ pub(crate) struct FreePlay {
     /// Whether the learner caused the latest fault. With long timeouts, the election after a fault
     /// of Chaos can come long after Chaos has ended.
     is_provoked: bool,
-    /// For each guarantee about logs, whether the feed has reported its violation.
-    reported: [bool; 3],
+    /// Whether the feed has reported that unreplicated logs differ.
+    has_reported_logs: bool,
 }
 
 impl Play<Raft> for FreePlay {
@@ -250,14 +250,11 @@ impl Play<Raft> for FreePlay {
 }
 
 impl FreePlay {
-    /// Reports unreplicated logs that differ. This replaces the guarantees' own incidents, which
-    /// assume one shared log: they take a request at two indexes for a duplicate.
+    /// Reports unreplicated logs that differ. This replaces the guarantee's own incident, which
+    /// assumes one shared log.
     fn compare_logs(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
-        let before = self.reported;
-        for (is_reported, check) in self.reported.iter_mut().zip([matching, same, once]) {
-            *is_reported = *is_reported || check(moment.protocol, moment.world).is_err();
-        }
-        if self.reported != before {
+        if !self.has_reported_logs && same(moment.protocol, moment.world).is_err() {
+            self.has_reported_logs = true;
             let reason = "Without replication, each node logs only the requests that reach it.";
             journal.incident("The nodes have different logs.", reason);
         }

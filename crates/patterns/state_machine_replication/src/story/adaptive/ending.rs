@@ -2,7 +2,7 @@
 //! about the machine. The wording is in `wording/ending.rs`.
 
 use super::wording::{self as text, Vacancy};
-use crate::checks::guarantees::{ELECTED, LINEARIZABLE, MATCHING, SAME};
+use crate::checks::guarantees::{ELECTED, LINEARIZABLE, SAME};
 use crate::engine::machine::Status;
 use crate::engine::message::{ChangeStatus, Note};
 use crate::engine::run_end::working_server;
@@ -17,7 +17,7 @@ pub(super) fn ending(run: &Finished<'_, Raft>) -> Epilogue {
     failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
     ending.harm(&[LINEARIZABLE], text::IMPOSSIBLE_RESULTS);
     if raft.replication == Replication::None {
-        ending.harm(&[SAME, MATCHING], text::DIFFERENT_REQUESTS);
+        ending.harm(&[SAME], text::DIFFERENT_REQUESTS);
         ending.harm(&[ELECTED], text::NEVER_A_LEADER);
     }
     if raft.lacks_leader(world) {

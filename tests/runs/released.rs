@@ -69,6 +69,7 @@ const CORRECTED: &[(&str, &str)] = &[
         BIND_COST,
     ),
     ("/state-machine-replication?loss=20%&seed=3", "the run ended while work could still finish"),
+    ("/state-machine-replication?workload=steady", "a late rejection erased an acknowledgment"),
     (
         "/two-phase-commit?protocol=three-phase&participants=3&amount=67842&balance=585791&\
          concurrent=2&delay=102.367ms&force=380.324ms&vote_timeout=6.047246s&retry=2.101699s&\

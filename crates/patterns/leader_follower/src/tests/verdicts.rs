@@ -65,9 +65,9 @@ fn a_harmless_failover_excuses_no_broken_rule() {
 #[test]
 fn a_save_is_lost_if_another_address_takes_its_position() {
     let trace = run(&format!(
-        "{PLAIN}&replication=semi&off=fence,only-newer&do=0.hold.A-B.1~30ms.dup.A-B.1~520ms.deliver.A-B.1~\
-         0.drop.A-C.1~10ms.save.Ben.elm~\
-         15ms.cut.M-A~300ms.failover.M~450ms.save.Ana.pine~550ms.save.Ben.oak~2s.reload.Ana.B"
+        "{PLAIN}&replication=semi&off=fence,only-newer&do=0.hold.A-B.1~0.drop.A-C.1~\
+         10ms.save.Ben.elm~15ms.cut.M-A~30ms.dup.A-B.1~300ms.failover.M~450ms.save.Ana.pine~\
+         520ms.deliver.A-B.1~550ms.save.Ben.oak~2s.reload.Ana.B"
     ));
     assert_violated(&trace, DURABLE);
     assert_violated(&trace, OWN_WRITES);

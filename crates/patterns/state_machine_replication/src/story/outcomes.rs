@@ -180,8 +180,7 @@ fn unsent(run: &Run, requests: &[Request], act: &PlannedIntervention) -> Option<
 fn violation(verdict: &Verdict) -> Option<Outcome> {
     let PropertyStatus::Broken(at, _) = verdict.standing else { return None };
     let result = match verdict.name {
-        COMPLETE => "The nodes disagree about which inputs are committed.",
-        SAME => "The nodes apply different entries at the same place in the log.",
+        COMPLETE | SAME => "The nodes disagree about an entry that has already been applied.",
         ONCE => "A request takes effect twice.",
         _ => return None,
     };

@@ -95,7 +95,7 @@ fn no_committed_entry_is_lost_from_figure_8b_on() {
     let check = Raft::checks().iter().find(|check| check.params.contains("old-terms"));
     let opening = check.expect("a check of the mistake").bounds.opening;
     let base_checker = checker("force=off&batch=1", 2, Vec::new());
-    proves_only(&Checker { opening, ..base_checker }, &[COMPLETE, SAME], 724_246);
+    proves_only(&Checker { opening, ..base_checker }, &[COMPLETE, SAME], 711_802);
 }
 
 /// Guards against a vacuous model: the same search finds a counterexample when a rule is missing.

@@ -5,13 +5,13 @@ use super::history::AnsweredView;
 use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::message::BOOK;
-use crate::engine::placement::{COORDINATOR, Key, name};
+use crate::engine::placement::{APP, COORDINATOR, Key, NodeSet, name};
 use crate::engine::protocol::{coordinator, shards};
 use crate::engine::shard::Shard;
 use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use crate::settings::Placement;
 use crate::sim::When::Always;
-use crate::sim::{NodeId, World};
+use crate::sim::{NodeId, SortedSet, Status, World};
 use pieces::{Guarantee, Guarantees, guarantees};
 
 pub(crate) const ONE_OWNER: &str = "one_owner";
@@ -68,9 +68,9 @@ pub(crate) const GUARANTEES: Guarantees<Sharding> = guarantees![
         SETTLED,
         "Every move finishes, and each cart is stored only at its owner",
         "This is judged at the end of a run. It needs the nodes of the move to be up and \
-         connected.",
+         connected. It does not ask whether a cart was lost on its way.",
     )
-    .reported("a move was left unfinished", "every move finished, with each cart at its owner")
+    .reported("a move was left unfinished", "every move finished, and no cart stayed behind")
     .checked(|id| final_guarantee!(id, settled))
     .excused(|_, world| Some(format!("the move cannot finish while {}", blocking_outage(world)?)))
     .exported_as(SETTLED)
@@ -83,30 +83,46 @@ fn has_ring(store: &Sharding) -> Finding {
 }
 
 fn one_owner(store: &Sharding, world: &World<Sharding>) -> Finding {
-    // Two nodes can disagree about a cart's owner only if one of them has an outdated map.
-    let newest = shards(world).map(|(_, shard)| shard.map.version).max().unwrap_or(0);
-    let serves = |id: NodeId, shard: &Shard, key: Key| {
-        store.hashing.owner(shard.map.nodes, key) == id
-            && !(store.is_on(Line::WaitForCart) && shard.awaited_from(store, id, key).is_some())
-    };
-    let is_behind =
-        |(id, it): &(NodeId, &Shard)| it.map.version < newest && it.map.nodes.contains(*id);
-    for (id, shard) in shards(world).filter(is_behind) {
-        for &key in shard.carts.keys().filter(|key| serves(id, shard, **key)) {
-            let mut newer = shards(world).filter(|(_, it)| it.map.version > shard.map.version);
-            if let Some((rival, _)) = newer.find(|(other, it)| serves(*other, it, key)) {
-                let (one, other) = (name(id), name(rival));
-                return Err(format!("{one} and {other} would both answer for cart {key}"));
-            }
+    let running = || shards(world).filter(|(id, _)| world.slot(*id).status != Status::Down);
+    let maps: SortedSet<NodeSet> = running().flat_map(|(_, it)| served_maps(store, it)).collect();
+    if maps.len() < 2 {
+        return Ok(());
+    }
+    let stored = shards(world).flat_map(|(_, shard)| shard.stored().map(|(key, _)| key));
+    let created = stored.filter(|key| !store.hashing.is_initial_cart(**key));
+    for &key in store.hashing.carts.iter().chain(created) {
+        // Comparing the maps first saves asking every node about each of 1,000 carts.
+        let mut owners = maps.iter().map(|nodes| store.hashing.owner(*nodes, key));
+        let first = owners.next();
+        if owners.all(|owner| Some(owner) == first) {
+            continue;
+        }
+        let mut answering = running().filter(|(id, shard)| would_answer(store, *id, shard, key));
+        if let (Some((one, _)), Some((other, _))) = (answering.next(), answering.next()) {
+            let (one, other) = (name(one), name(other));
+            return Err(format!("{one} and {other} would both answer for cart {key}"));
         }
     }
     Ok(())
 }
 
+/// Returns the nodes of each map whose requests `shard` serves. Without the owner check, it also
+/// serves those that the previous map has routed to it.
+fn served_maps(store: &Sharding, shard: &Shard) -> impl Iterator<Item = NodeSet> + use<> {
+    let previous = (!store.is_on(Line::CheckOwner)).then_some(shard.map.previous);
+    std::iter::once(shard.map.nodes).chain(previous)
+}
+
+fn would_answer(store: &Sharding, id: NodeId, shard: &Shard, key: Key) -> bool {
+    served_maps(store, shard).any(|nodes| store.hashing.owner(nodes, key) == id)
+        && !(store.is_on(Line::WaitForCart) && shard.awaited_from(store, id, key).is_some())
+}
+
 pub(crate) fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
     let Some(view) = &world.history().last_view else { return Ok(()) };
     missing_item(store, view).map_or(Ok(()), |item| {
-        Err(format!("{} returned cart {} without “{item}”", name(view.by), view.key))
+        let by = if view.by == APP { "the app server's cache".into() } else { name(view.by) };
+        Err(format!("{by} returned cart {} without “{item}”", view.key))
     })
 }
 

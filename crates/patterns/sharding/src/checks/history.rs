@@ -19,9 +19,12 @@ pub struct History {
     /// The first cart that moved needlessly, with its old and its new node. A move is needless if
     /// neither of the two nodes is joining or leaving.
     pub(crate) needless_move: Option<(Key, NodeId, NodeId)>,
-    /// The map that the first join or leave produced.
-    pub(crate) first_change: Option<Map>,
-    /// Number of carts handed off, for each version of the map.
+    /// The map that the first join produced.
+    pub(crate) first_join: Option<Map>,
+    /// The carts that were handed off and have not arrived, by new owner and key, each with the
+    /// version of the map that moves it.
+    pub(crate) in_transit: SortedMap<(NodeId, Key), u32>,
+    /// Number of carts that have arrived at a new owner, for each version of the map.
     pub(crate) moved: SortedMap<u32, u32>,
     /// Number of requests that timed out.
     pub(crate) unanswered: u32,
@@ -42,9 +45,12 @@ impl History {
     pub(crate) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         match note {
             Note::Asked { request, .. } => {
-                let expected = self.confirmed.iter().filter(|(key, _)| *key == request.key);
-                self.pending
-                    .insert(request.id, (now, expected.map(|(_, item)| item.clone()).collect()));
+                self.pending.insert(request.id, (now, self.confirmed_items(request.key)));
+            }
+            Note::Cached { key, items } => {
+                let expected = self.confirmed_items(*key);
+                let view = AnsweredView { key: *key, by: node, shown: items.clone(), expected };
+                self.last_view = Some(view);
             }
             Note::Answered { request, by, items } => {
                 let Some((began, expected)) = self.pending.remove(&request.id) else { return };
@@ -64,14 +70,31 @@ impl History {
                 self.pending.remove(&request.id);
                 self.unanswered += 1;
             }
-            Note::Published(map) => self.first_change = self.first_change.or(Some(*map)),
+            Note::Published(map) if map.joined().is_some() => {
+                self.first_join.get_or_insert(*map);
+            }
             Note::HandedOff { map, to, keys } => {
-                *self.moved.entry(map.version).or_default() += keys.len() as u32;
+                self.in_transit.extend(keys.iter().map(|key| ((*to, *key), map.version)));
                 if map.nodes.contains(node) && map.previous.contains(*to) {
                     self.needless_move = self.needless_move.or(Some((keys[0], node, *to)));
                 }
             }
+            Note::Imported(keys) => {
+                for version in keys.iter().filter_map(|key| self.in_transit.remove(&(node, *key))) {
+                    *self.moved.entry(version).or_default() += 1;
+                }
+            }
             _ => {}
         }
+    }
+
+    /// Returns the number of carts that have arrived at a new owner.
+    pub(crate) fn moved_in_all(&self) -> u32 {
+        self.moved.values().sum()
+    }
+
+    fn confirmed_items(&self, cart: Key) -> Vec<String> {
+        let of_cart = self.confirmed.iter().filter(|(key, _)| *key == cart);
+        of_cart.map(|(_, item)| item.clone()).collect()
     }
 }

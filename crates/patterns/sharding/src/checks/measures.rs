@@ -8,17 +8,17 @@
 use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Origin};
-use crate::engine::placement::{Key, Map};
+use crate::engine::placement::{APP, Key, Map};
 use crate::engine::protocol::{is_open, shards};
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, quantity};
 use crate::lesson::{Metric, Run, Theory};
 use crate::settings::{Hashes, Placement};
-use crate::sim::{DeliveryStatus, SortedSet};
+use crate::sim::{DeliveryStatus, SortedSet, World};
 
 /// The sentences with which exercises report a metric.
 pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("moved", Count("cart", "carts"), "the nodes handed off {}")
+    quantity("moved", Count("cart", "carts"), "{} moved to another node")
         .if_zero("no cart has moved yet"),
     quantity("fullest", Count("cart", "carts"), "the fullest node ended with {}"),
     quantity("unanswered", Count("request", "requests"), "{} got no answer")
@@ -29,12 +29,12 @@ pub(crate) const QUANTITIES: &[Quantity] = &[
 
 pub(crate) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> {
     let history = run.world.history();
-    let first_join = history.first_change.filter(|map| map.joined().is_some());
-    let at_join = first_join.map(|map| moved_percent(store, run, map));
-    let moved: u32 = history.moved.values().sum();
-    let fullest = shards(run.world).map(|(_, shard)| shard.carts.len() as f64).fold(0.0, f64::max);
-    // A crash of the app server loses its open requests without a timeout.
-    let lost = history.pending.keys().filter(|id| !is_open(run.world, **id)).count();
+    let at_join = history.first_join.map(|map| moved_percent(store, run, map));
+    let moved = history.moved_in_all();
+    let fullest = most_carts(run.world) as f64;
+    // An app server that has crashed or stays paused never lets its open requests time out.
+    let is_lost = |id: &&u32| !run.world.is_up(APP) || !is_open(run.world, **id);
+    let lost = history.pending.keys().filter(is_lost).count();
     let unanswered = history.unanswered + lost as u32;
     let points = store.settings.nodes * store.settings.vnodes;
     vec![
@@ -53,10 +53,15 @@ pub(crate) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> 
     ]
 }
 
-/// Returns the percentage of the carts that the first change, `map`, has moved. The base is the
+/// Returns the largest number of carts on one disk, including those that are being handed off.
+pub(crate) fn most_carts(world: &World<Sharding>) -> usize {
+    shards(world).map(|(_, shard)| shard.stored().count()).max().unwrap_or(0)
+}
+
+/// Returns the percentage of the carts that the first join, `map`, has moved. The base is the
 /// carts that existed when the change began, and those that were created in time to move with it.
 fn moved_percent(store: &Sharding, run: &Run<'_, Sharding>, map: Map) -> f64 {
-    let published = run.flights.iter().find(|it| matches!(it.message, Message::NewMap(_)));
+    let published = run.flights.iter().find(|it| it.message == Message::NewMap(map));
     let began = published.map_or(u32::MAX, |it| it.sent_by);
     let added = run.flights.iter().filter_map(|it| match (&it.message, it.journey) {
         (Message::Ask { request, .. }, DeliveryStatus::Arrived(at)) if at < began => {
@@ -65,8 +70,10 @@ fn moved_percent(store: &Sharding, run: &Run<'_, Sharding>, map: Map) -> f64 {
         _ => None,
     });
     let carts: SortedSet<Key> = store.hashing.carts.iter().copied().chain(added).collect();
-    let moved = run.world.history().moved.get(&map.version).map_or(0, |count| *count as usize);
-    let created_later = moved.saturating_sub(store.hashing.moved_count(map, carts.as_slice()));
+    let history = run.world.history();
+    let moved = history.moved.get(&map.version).map_or(0, |count| *count as usize);
+    let sent = moved + history.in_transit.values().filter(|it| **it == map.version).count();
+    let created_later = sent.saturating_sub(store.hashing.moved_count(map, carts.as_slice()));
     100.0 * moved as f64 / (carts.len() + created_later) as f64
 }
 
@@ -114,7 +121,8 @@ pub(crate) fn theory(store: &Sharding) -> Vec<Theory> {
         },
     ];
     let views = store.traffic_total();
-    if views > 0 {
+    // The formula assumes that every request reaches a node.
+    if views > 0 && !settings.cache {
         let is_hot = |index: &u32| store.traffic_key(*index) == store.hashing.hot_cart;
         let hot_share = (0..views).filter(is_hot).count() as f64 / f64::from(views);
         all.push(Theory {

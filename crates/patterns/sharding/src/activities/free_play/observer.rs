@@ -3,6 +3,7 @@
 
 use crate::Sharding;
 use crate::checks::guarantees::fresh;
+use crate::checks::measures::most_carts;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Items, Message, Note, Request};
 use crate::engine::placement::{APP, COORDINATOR, Key, Map, name};
@@ -12,7 +13,7 @@ use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::{Moment, Tone};
 use crate::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
 use crate::settings::{Hashes, Placement};
-use crate::sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, SortedSet, Status, Time};
+use crate::sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, Status, Time};
 use std::collections::VecDeque;
 
 const ADD_NODE: Task = Task {
@@ -72,10 +73,6 @@ struct Move {
 pub(super) struct Observer {
     requests: SortedMap<u32, OpenRequest>,
     moving: Option<Move>,
-    /// The carts that were handed off and have not arrived, each with its new owner.
-    in_transit: SortedSet<(NodeId, Key)>,
-    /// Number of carts that have arrived at a new owner.
-    moved: u64,
     /// The entries of the coordinator's postponed changes, in their order.
     postponed: VecDeque<Option<EntryId>>,
     /// The faults that are not repaired: the entry, the start, and the node or `None` for a cut.
@@ -118,10 +115,9 @@ impl Observer {
                 self.fail(now, &open, "The app server crashed and lost the request.", journal);
             }
         }
-        let fullest = shards(now.world).map(|(_, shard)| shard.carts.len()).max();
         journal.count(ANSWERED, self.answered, Tone::Plain);
         journal.count(UNANSWERED, self.unanswered, Tone::Bad);
-        journal.count(FULLEST, fullest.unwrap_or(0) as u64, Tone::Plain);
+        journal.count(FULLEST, most_carts(now.world) as u64, Tone::Plain);
     }
 
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {
@@ -130,14 +126,7 @@ impl Observer {
                 journal.pend(journal.action(), &format!("Waiting for {}", name(*to)));
                 self.requests.insert(request.id, OpenRequest::new(now, journal));
             }
-            Note::HandedOff { to, keys, .. } => {
-                self.in_transit.extend(keys.iter().map(|key| (*to, *key)));
-            }
-            Note::Imported(keys) => {
-                let arrived = keys.iter().filter(|key| self.in_transit.remove(&(node, **key)));
-                self.moved += arrived.count() as u64;
-                journal.count(MOVED, self.moved, Tone::Plain);
-            }
+            Note::Imported(_) => journal.count(MOVED, moved_so_far(now), Tone::Plain),
             Note::Held { key, .. } => self.on_held(now, node, *key, journal),
             Note::Answered { request, by, items } => {
                 self.on_answer(now, request, (*by, items), journal);
@@ -162,7 +151,7 @@ impl Observer {
                     journal.tell(entry, &format!("The move needs {} to run again.", name(node)));
                 }
                 journal.pend(entry, "Move in progress");
-                let next = Move { entry, began: now.step.time, moved_before: self.moved };
+                let next = Move { entry, began: now.step.time, moved_before: moved_so_far(now) };
                 let earlier = self.moving.replace(next).and_then(|it| it.entry);
                 journal.tell(earlier, "The next change began before this move had finished.");
                 score_share(now, journal);
@@ -231,8 +220,8 @@ impl Observer {
 
     fn on_finished(&mut self, now: &Now<'_>, map: Map, journal: &mut Journal) {
         let Some(Move { entry, began, moved_before }) = self.moving.take() else { return };
-        let moved = (self.moved - moved_before) as usize;
-        journal.count(MOVED, self.moved, Tone::Plain);
+        let moved = (moved_so_far(now) - moved_before) as usize;
+        journal.count(MOVED, moved_so_far(now), Tone::Plain);
         let stored: usize = shards(now.world).map(|(_, shard)| shard.carts.len()).sum();
         let all = stored.max(now.protocol.hashing.carts.len()).max(moved);
         let is_minimal = now.protocol.settings.vnodes > 0 && moved > 1;
@@ -305,6 +294,10 @@ fn score_share(now: &Now<'_>, journal: &mut Journal) {
 
 fn shard<'m>(now: &Now<'m>, node: NodeId) -> Option<&'m Shard> {
     shards(now.world).find(|(id, _)| *id == node).map(|(_, shard)| shard)
+}
+
+fn moved_so_far(now: &Now<'_>) -> u64 {
+    now.world.history().moved_in_all().into()
 }
 
 fn cart_count(now: &Now<'_>, node: NodeId) -> u64 {

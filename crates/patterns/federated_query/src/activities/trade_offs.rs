@@ -90,6 +90,9 @@ fn tell_partial(run: &Played<'_>) -> Outcome {
     if run.value() == Some(0.0) {
         return received(run, "complete", "The result is complete.");
     }
+    if run.first("has-result").is_some_and(|at| !has_result(run.trace, at, PARTIAL_FLAG)) {
+        return received(run, "partial", "The result is partial, but does not say so.");
+    }
     received(run, "partial", "The result is partial, and says what is missing.")
 }
 

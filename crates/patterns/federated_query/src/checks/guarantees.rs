@@ -4,14 +4,14 @@
 
 use super::history::Event;
 use super::violations::{broken, unless};
-use crate::engine::algorithm::Line;
 use crate::engine::answer::{Answer, Consistency, Read};
-use crate::engine::cast::ENGINE;
-use crate::engine::query_engine::{RunningQuery, Stage, SubQueryRun};
-use crate::kit::guarantees::guarantee;
+use crate::engine::cast::Node;
+use crate::engine::source::Source;
+use crate::kit::guarantees::{guarantee, require};
+use crate::lesson::Switch;
 use crate::sim::When::{Always, Sometimes};
-use crate::sim::{LocalTime, Span, World};
-use crate::{Federation, Known};
+use crate::sim::{LocalTime, NodeId, Span, World};
+use crate::{Federation, Known, Moment};
 use pieces::{Guarantee, Guarantees, guarantees};
 
 #[doc(hidden)]
@@ -32,7 +32,7 @@ pub const MISSING_REPORTED: &str = "said";
 pub const NEEDED: &str = "needed";
 /// A result claims a consistent snapshot only if it has one.
 pub const MOMENT: &str = "moment";
-/// Liveness: some query gets a complete result.
+/// Liveness: the engine computes a complete result.
 pub const WHOLE: &str = "whole";
 /// Failover: a source is missing only after all its replicas were tried.
 pub const TRIED: &str = "tried";
@@ -120,8 +120,8 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
     Guarantee::new(
         MISSING_REPORTED,
         "The result names everything that is missing from it",
-        "For every sub-query the result has rows, or it names the source as missing, or there was \
-         nothing to ask for.",
+        "The result has the rows of every source that holds some of them, or it names that source \
+         as missing.",
     )
     .exported_as("What is missing from an answer is said in it")
     .reported(
@@ -131,14 +131,15 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
     .ranked(2)
     .checked(|id| {
         guarantee(id, Always, |it, world| {
-            results(world).try_for_each(|result| check_missing_reported(it, result))
+            results(world).try_for_each(|result| check_missing_reported(it, world, result))
         })
         .of_history()
     }),
     Guarantee::new(
         NEEDED,
         "Only sources that can contribute are queried",
-        "A source is left out when the catalog proves that it has none of the rows.",
+        "A source is left out when the catalog proves that it has none of the rows. A hash join \
+         reads whole tables, and the central copy reads every source.",
     )
     .exported_as("Only sources that can contribute are asked")
     .reported(
@@ -167,12 +168,12 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
     .excused(clock_changed),
     Guarantee::new(
         WHOLE,
-        "A query gets a complete result",
+        "The engine computes a complete result",
         "The result has rows from every source that is needed, and none of its data is older than \
          the bound.",
     )
     .exported_as("A question is answered in full")
-    .reported("a query got a complete result", "no query has got a complete result")
+    .reported("the engine computed a complete result", "no complete result has been computed")
     .ranked(12)
     .checked(|id| guarantee(id, Sometimes, check_complete).of_history()),
     Guarantee::new(
@@ -197,9 +198,7 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
         "no source has read data that was older than the bound",
     )
     .ranked(8)
-    .checked(|id| {
-        guarantee(id, Always, check_source_freshness).of_history().given(has_freshness_bound)
-    })
+    .checked(|id| guarantee(id, Always, check_source_freshness).given(sends_bound_to_sources))
     .excused(clock_changed),
     Guarantee::new(
         FORWARD,
@@ -208,7 +207,7 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
     )
     .reported("a replica went back to older data", "no replica has gone back to older data")
     .ranked(9)
-    .checked(|id| guarantee(id, Always, check_monotonic).of_history())
+    .checked(|id| guarantee(id, Always, check_monotonic))
     .excused(clock_changed),
     Guarantee::new(
         ORDER,
@@ -246,6 +245,12 @@ fn results(world: &Cluster) -> impl Iterator<Item = &Answer> {
 
 fn has_freshness_bound(it: &Federation) -> CheckResult {
     it.freshness.map(|_| ()).ok_or_else(|| unless::NO_BOUND.to_string())
+}
+
+fn sends_bound_to_sources(it: &Federation) -> CheckResult {
+    has_freshness_bound(it)?;
+    require(it.centralised == Switch::Off, unless::COPIES_ANY_AGE)?;
+    require(it.cut != Moment::Common, unless::READS_THE_PAST)
 }
 
 fn knows_every_unit(it: &Federation) -> CheckResult {
@@ -286,7 +291,7 @@ fn check_staleness(it: &Federation, result: &Answer) -> CheckResult {
     let Some(bound) = it.freshness else { return Ok(()) };
     let is_unreported = |read: &&Read| !result.stale.contains(&read.source);
     for read in result.reads.iter().filter(is_unreported) {
-        let age: Span = result.finished_at.since(read.as_of);
+        let age: Span = result.finished_at.since(read.true_as_of);
         if age > bound {
             return Err(broken::bound(&it.source_name(read.source), age, bound));
         }
@@ -303,14 +308,17 @@ fn check_counted_once(result: &Answer) -> CheckResult {
     Ok(())
 }
 
-fn check_missing_reported(it: &Federation, result: &Answer) -> CheckResult {
-    for at in &result.absent {
-        let source = it.split.parts[*at as usize].query.source;
-        if !result.missing.contains(&source) {
-            return Err(broken::unreported_missing(result.number, &it.source_name(source)));
-        }
+fn check_missing_reported(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
+    let mut lacking = it.lacking_sources(result, world.history()).into_iter();
+    let Some(source) = lacking.find(|source| !result.missing.contains(source)) else {
+        return Ok(());
+    };
+    let name = it.source_name(source);
+    if result.absent.iter().any(|at| it.split.parts[*at as usize].query.source == source) {
+        Err(broken::unreported_missing(result.number, &name))
+    } else {
+        Err(broken::overlooked(result.number, &name))
     }
-    Ok(())
 }
 
 /// Checks that a result claims a consistent snapshot only if it has one.
@@ -326,19 +334,9 @@ pub(crate) fn check_snapshot(it: &Federation, world: &Cluster, result: &Answer) 
 }
 
 fn check_complete(it: &Federation, world: &Cluster) -> CheckResult {
-    let is_fresh = |result: &Answer, read: &Read| {
-        it.freshness.is_none_or(|bound| result.finished_at.since(read.as_of) <= bound)
-    };
-    // A stale catalog can make the planner skip a needed source, which `result.absent` does not
-    // record. Detect this by comparing the rows with those of a single database.
-    let skipped = |result: &Answer| {
-        !it.is_enabled(Line::ProveFirst)
-            && it.check_result(result, world.history()).is_err()
-            && it.unit_error(result, world.history()).is_none_or(|error| !error.is_only_cause)
-    };
     let is_complete = |result: &Answer| {
-        let all_fresh = result.reads.iter().all(|read| is_fresh(result, read));
-        result.absent.is_empty() && all_fresh && !skipped(result)
+        let is_fresh = it.freshness.is_none_or(|bound| result.true_age() <= bound);
+        is_fresh && !it.is_partial(result, world.history())
     };
     if results(world).any(is_complete) { Ok(()) } else { Err(broken::WHOLE.to_string()) }
 }
@@ -357,36 +355,48 @@ fn check_pruning(it: &Federation, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-/// Checks that the engine gave up on a sub-query only after sending it to every eligible replica.
+/// Checks that the engine gave up on a sub-query only after sending it to every replica.
 fn check_failover(it: &Federation, world: &Cluster) -> CheckResult {
-    let Some(engine) = world.node(ENGINE).engine() else { return Ok(()) };
-    let last = engine.last.iter().map(|last| &last.running);
-    let sub_queries =
-        engine.running.values().chain(last).flat_map(|one: &RunningQuery| &one.sub_queries);
-    for sub in sub_queries.filter(|sub: &&SubQueryRun| sub.stage == Stage::Missing) {
-        let source = sub.query.source;
-        let was_tried = |id| sub.attempts.iter().any(|attempt| attempt.to == id);
-        let mut replicas = sub.query.replicas.iter().filter(|at| **at < it.replicas.into());
-        if let Some(untried) = replicas.find(|at| !was_tried(it.replica(source, **at as u16))) {
-            let id = it.replica(source, *untried as u16);
-            return Err(broken::tried(&it.source_name(source), &it.node_in_sentence(id)));
+    for (source, asked) in world.history().given_up.iter() {
+        let mut replicas = (0..it.replicas).map(|at| it.replica(*source, at));
+        if let Some(untried) = replicas.find(|id| !asked.contains(id)) {
+            return Err(broken::tried(&it.source_name(*source), &it.node_in_sentence(untried)));
         }
     }
     Ok(())
 }
 
-fn check_source_freshness(it: &Federation, world: &Cluster) -> CheckResult {
-    world.history().events.iter().try_for_each(|event| match event {
-        Event::ServedStale(who, age) => Err(broken::served_stale(&it.node_in_sentence(*who), *age)),
-        _ => Ok(()),
+fn source_nodes(world: &Cluster) -> impl Iterator<Item = (NodeId, &Source)> {
+    world.nodes().filter_map(|(id, node)| match node {
+        Node::Source(source) => Some((id, source)),
+        _ => None,
     })
 }
 
+fn check_source_freshness(it: &Federation, world: &Cluster) -> CheckResult {
+    let Some(bound) = it.freshness else { return Ok(()) };
+    for (id, source) in source_nodes(world) {
+        let age = source.serving.as_ref().and_then(|(_, result)| result.age);
+        if let Some(age) = age.filter(|age| *age > bound) {
+            return Err(broken::served_stale(&it.node_in_sentence(id), age));
+        }
+    }
+    Ok(())
+}
+
+/// Judges a feed by its version, which no clock affects. Other sources have only a timestamp.
 fn check_monotonic(it: &Federation, world: &Cluster) -> CheckResult {
-    world.history().events.iter().try_for_each(|event| match event {
-        Event::Regressed(who) => Err(broken::forward(&it.node_in_sentence(*who))),
-        _ => Ok(()),
-    })
+    for (id, source) in source_nodes(world) {
+        let went_back = if source.ticks.is_empty() {
+            world.history().events.contains(&Event::Regressed(id))
+        } else {
+            (source.ticks.len() as u32) < source.highest_version
+        };
+        if went_back {
+            return Err(broken::forward(&it.node_in_sentence(id)));
+        }
+    }
+    Ok(())
 }
 
 fn check_sold_once(it: &Federation, world: &Cluster) -> CheckResult {

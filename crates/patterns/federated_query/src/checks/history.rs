@@ -1,10 +1,10 @@
 //! The record of a run that `guarantees.rs` and `measures.rs` read: price updates, sub-queries and
 //! query results, and totals such as failovers, cache hits and lost money.
 
-use crate::engine::answer::{Answer, Consistency};
+use crate::engine::answer::Answer;
 use crate::engine::message::{Note, SubId, Tick, Why};
 use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::SortedMap;
+use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{LocalTime, NodeId, Span, Time};
 use std::rc::Rc;
 
@@ -28,6 +28,10 @@ pub struct History {
     pub now: DisplayOnly<Time>,
     /// The run's first hedged sub-query. Only `compat/predictions.rs` reads it.
     pub(crate) first_hedge: DisplayOnly<Option<SubId>>,
+    /// The nodes that each open sub-query was sent to, by query number and sub-query index.
+    asked: SortedMap<(u32, u8), SortedSet<NodeId>>,
+    /// The sources that the engine has given up on, each with the nodes that it had asked.
+    pub(crate) given_up: SortedSet<(u8, SortedSet<NodeId>)>,
 }
 
 /// An event that the guarantees check.
@@ -37,9 +41,7 @@ pub enum Event {
     Sent(SubId, u8),
     /// A query has a result.
     Answered(Rc<Answer>),
-    /// A source served data of this age, which is older than the query's freshness bound allows.
-    ServedStale(NodeId, Span),
-    /// A replica went back to older data.
+    /// A replica applied an update with an older timestamp than that of its data.
     Regressed(NodeId),
     /// A feed's primary, which acts as the stock exchange, executed a sell order a second time.
     SoldAgain(NodeId),
@@ -52,8 +54,8 @@ pub struct Stats {
     pub open: SortedMap<u32, Time>,
     /// The latency of each finished query, as seen by the portfolio manager who sent it.
     pub latencies: Vec<Span>,
-    /// The age of each result's oldest input.
-    pub ages: Vec<Span>,
+    /// The results that the manager has received, one for each query.
+    pub(crate) results: DisplayOnly<Vec<Rc<Answer>>>,
     /// The time at which the first query was sent.
     pub first: Option<Time>,
     /// The time at which the last result arrived.
@@ -66,12 +68,6 @@ pub struct Stats {
     pub failed_over: u32,
     /// Number of sub-queries served from the cache or the central copy.
     pub cache_hits: u32,
-    /// Number of partial results.
-    pub partial: u32,
-    /// Number of results that report stale data.
-    pub stale: u32,
-    /// Number of results that claim a consistent snapshot.
-    pub consistent: u32,
     /// Number of sales.
     pub sold: u32,
     /// The manager's total loss in cents: the amount that she expected from her sales minus the
@@ -94,7 +90,7 @@ impl History {
                 stats.open.insert(op.number, now);
                 stats.first.get_or_insert(now);
             }
-            Note::Sent { id, source, why, .. } => {
+            Note::Sent { id, source, to, why } => {
                 stats.sent += 1;
                 stats.hedged += u32::from(*why == Why::Hedged);
                 stats.failed_over += u32::from(matches!(why, Why::TimedOut | Why::Rejected));
@@ -102,13 +98,24 @@ impl History {
                     self.first_hedge.0.get_or_insert(*id);
                 }
                 self.events.push(Event::Sent(*id, *source));
+                let asked = self.asked.entry((id.query, id.sub_query)).or_default();
+                // A query that is run again reuses its ids.
+                if *why == Why::First {
+                    asked.clear();
+                }
+                asked.insert(*to);
+            }
+            Note::RowsReceived { id, .. } => {
+                self.asked.remove(&(id.query, id.sub_query));
+            }
+            Note::Missing { id, source } => {
+                let asked = self.asked.remove(&(id.query, id.sub_query));
+                self.given_up.insert((*source, asked.unwrap_or_default()));
             }
             Note::CacheHit { .. } => stats.cache_hits += 1,
-            Note::Answered { answer } => {
-                stats.record_answer(answer);
-                self.events.push(Event::Answered(answer.clone()));
-            }
-            Note::Received { op, .. } => {
+            Note::Answered { answer } => self.events.push(Event::Answered(answer.clone())),
+            Note::Received { op, answer } => {
+                stats.results.0.push(answer.clone());
                 if let Some(sent_at) = stats.open.remove(&op.number) {
                     stats.latencies.push(now.since(sent_at));
                 }
@@ -119,7 +126,6 @@ impl History {
                 stats.lost += (expected - paid) * shares;
             }
             Note::Copied { bytes, .. } => stats.copied = *bytes,
-            Note::ServedStale { age, .. } => self.events.push(Event::ServedStale(who, *age)),
             Note::Regressed { .. } => self.events.push(Event::Regressed(who)),
             Note::SoldAgain { .. } => self.events.push(Event::SoldAgain(who)),
             _ => {}
@@ -154,14 +160,5 @@ impl History {
         // The intervals are closed: at the instant of an update, a source may read either the old
         // or the new price.
         from <= to
-    }
-}
-
-impl Stats {
-    fn record_answer(&mut self, answer: &Answer) {
-        self.ages.push(answer.age());
-        self.partial += u32::from(!answer.missing.is_empty());
-        self.stale += u32::from(!answer.stale.is_empty());
-        self.consistent += u32::from(answer.consistency == Consistency::Consistent);
     }
 }

@@ -2,6 +2,8 @@
 //! Also computes the theoretical latency, if a formula applies under the current settings. The
 //! labels are in `text/metrics.rs`.
 
+use super::guarantees::check_snapshot;
+use crate::engine::answer::{Answer, Consistency};
 use crate::engine::formats::Formats;
 use crate::engine::message::Message;
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
@@ -11,7 +13,7 @@ use crate::sim::Span;
 use crate::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
 
 /// Returns the metrics of a run.
-pub(crate) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
+pub(crate) fn metrics(it: &Federation, run: &Run<'_, Federation>) -> Vec<Metric> {
     let stats = &run.world.history().stats;
     let mean = |all: &[Span]| {
         let sum: f64 = all.iter().map(|span| span.as_ms()).sum();
@@ -31,19 +33,28 @@ pub(crate) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
     let (reply_bytes, replies) =
         reply_sizes.fold((0, 0), |(bytes, count), more| (bytes + more, count + 1));
     let finished = stats.latencies.len() as f64;
+    let results = &stats.results.0;
+    let ages: Vec<Span> = results.iter().map(|result| result.true_age()).collect();
+    let count_results = |counts: &dyn Fn(&Answer) -> bool| {
+        Some(results.iter().filter(|result| counts(result)).count() as f64)
+    };
+    let is_of_one_moment = |result: &Answer| {
+        result.consistency == Consistency::Consistent
+            && check_snapshot(it, run.world, result).is_ok()
+    };
     // The order must match `text::METRICS`.
     let values = [
         mean(&stats.latencies),
         p99,
         (finished > 0.0).then(|| reply_bytes as f64 / finished),
-        mean(&stats.ages),
+        mean(&ages),
         duration_ms
             .filter(|duration_ms| *duration_ms > 0.0)
             .map(|duration_ms| finished * 1_000.0 / duration_ms),
         Some(finished),
-        count(stats.partial),
-        count(stats.stale),
-        count(stats.consistent),
+        count_results(&|result| it.is_partial(result, run.world.history())),
+        count_results(&|result| !result.stale.is_empty()),
+        count_results(&is_of_one_moment),
         count(stats.sent),
         count(replies),
         count(stats.hedged),

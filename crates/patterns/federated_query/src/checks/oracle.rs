@@ -1,6 +1,7 @@
 //! The check that a federated query returns the same result as a single database (the guarantee
 //! `equal`). If the two results differ, it reports their totals or the first value that differs.
-//! This file also computes what a result's total would be at current prices.
+//! This file also finds the sources whose rows a result lacks, and computes what its total would be
+//! at current prices.
 //!
 //! The single database is the test oracle. It holds each source's data in the version that the
 //! query engine read, and the query is evaluated again on that data.
@@ -8,13 +9,13 @@
 use super::history::History;
 use super::violations::broken;
 use crate::Federation;
-use crate::engine::algorithm::broken_rules;
+use crate::engine::algorithm::{Line, broken_rules};
 use crate::engine::answer::Answer;
 use crate::engine::data;
 use crate::engine::evaluation_cache::{concatenated, evaluate};
 use crate::engine::message::Tick;
 use crate::engine::prices::total;
-use crate::engine::relation::{Error, Relation, Snapshot, Tables};
+use crate::engine::relation::{Error, Relation, Row, Snapshot, Tables};
 use crate::engine::split::Request;
 use std::rc::Rc;
 
@@ -38,20 +39,22 @@ enum Prices {
 
 impl Federation {
     /// Returns the query's tables as a single database would hold them. `versions` returns the
-    /// price updates to apply to a source. `absent` says which of a source's tables to leave out.
+    /// price updates to apply to a source. `select` gets a source, a table's name and its rows, and
+    /// returns the rows to include, if any.
     fn central_snapshot(
         &self,
         versions: impl Fn(u8) -> Vec<Tick>,
-        absent: impl Fn(u8, &str) -> bool,
+        select: impl Fn(u8, &str, &Relation) -> Option<Relation>,
         prices: Prices,
     ) -> Snapshot {
         let query = &self.split.plan.query;
         let mut all = Snapshot::new();
         for name in query.tables() {
             let mut parts = Vec::new();
-            for source in (0..self.data.sources.len() as u8).filter(|it| !absent(*it, &name)) {
+            for source in 0..self.data.sources.len() as u8 {
                 let tables = self.tables(source, &versions(source), query);
-                parts.extend(tables.table(&name).cloned().map(|rows| match prices {
+                let selected = tables.table(&name).and_then(|rows| select(source, &name, rows));
+                parts.extend(selected.map(|rows| match prices {
                     Prices::True => rows,
                     Prices::Adapted => self.adapt(source, self.in_unit_of(source, rows)),
                 }));
@@ -69,12 +72,55 @@ impl Federation {
         history: &History,
         prices: Prices,
     ) -> Result<Relation, Error> {
-        let version = |source: u8| {
-            let read = answer.reads.iter().rev().find(|read| read.source == source);
-            history.version(source, read.map_or(1, |read| read.version))
+        let version = |source| version_read(answer, history, source);
+        let select =
+            |source, table: &str, rows: &Relation| self.if_answered(answer, source, table, rows);
+        evaluate(&self.split.plan.query, &self.central_snapshot(version, select, prices))
+    }
+
+    /// Returns the sources whose rows a result lacks, whether or not it names them.
+    pub(crate) fn lacking_sources(&self, answer: &Answer, history: &History) -> Vec<u8> {
+        let unanswered = answer.absent.iter().map(|at| self.split.parts[*at as usize].query.source);
+        let overlooked = self.all_sources().filter(|it| self.is_overlooked(answer, history, *it));
+        unanswered.chain(overlooked).collect()
+    }
+
+    /// Returns whether a result lacks the rows of any source.
+    pub(crate) fn is_partial(&self, answer: &Answer, history: &History) -> bool {
+        !self.lacking_sources(answer, history).is_empty()
+    }
+
+    /// Returns whether a result lacks rows that `source` was never asked for, because a stale
+    /// catalog does not list them there.
+    fn is_overlooked(&self, answer: &Answer, history: &History, source: u8) -> bool {
+        if !self.known.is_stale() || self.is_enabled(Line::ProveFirst) {
+            return false;
+        }
+        let version = |source| version_read(answer, history, source);
+        let select = |holder, table: &str, rows: &Relation| {
+            let rows = self.if_answered(answer, holder, table, rows)?;
+            if holder == source { self.requestable(source, table, rows) } else { Some(rows) }
         };
-        let absent = |source, table: &str| self.is_table_missing(answer, source, table);
-        evaluate(&self.split.plan.query, &self.central_snapshot(version, absent, prices))
+        let reduced = self.central_snapshot(version, select, Prices::Adapted);
+        let Ok(reduced) = evaluate(&self.split.plan.query, &reduced) else { return false };
+        let Ok(whole) = self.expected(answer, history, Prices::Adapted) else { return false };
+        !same_rows(&reduced, &whole) && !same_rows(&answer.rows, &whole)
+    }
+
+    /// Returns those `rows` of a table at `source` that the plan can ask for. A bind join sends
+    /// only the keys in the catalog's range.
+    fn requestable(&self, source: u8, table: &str, rows: Relation) -> Option<Relation> {
+        let mut parts = self.split.plan.parts.iter().filter(|part| part.source.0 as u8 == source);
+        let (part, fragment) = parts.find_map(|part| {
+            Some((part, part.fragments.iter().find(|(name, _)| **name == *table)?))
+        })?;
+        let Some(range) = self.trusted_range(fragment).filter(|_| part.bind.is_some()) else {
+            return Some(rows);
+        };
+        let column = rows.schema().find(&range.column).ok()?;
+        let listed: Vec<Row> =
+            rows.rows().iter().filter(|row| range.admits(&row[column])).cloned().collect();
+        Some(Relation::new_unchecked(rows.schema().clone(), listed))
     }
 
     /// Returns the error of a result, if a misread unit is among its causes.
@@ -116,20 +162,34 @@ impl Federation {
         })
     }
 
-    /// Returns whether the sub-query that reads `table` at `source` got no reply with rows.
-    fn is_table_missing(&self, answer: &Answer, source: u8, table: &str) -> bool {
+    /// Returns `rows`, unless the sub-query that reads `table` at `source` got no reply with rows.
+    fn if_answered(
+        &self,
+        answer: &Answer,
+        source: u8,
+        table: &str,
+        rows: &Relation,
+    ) -> Option<Relation> {
         let part = |at: &u8| &self.split.parts[*at as usize].query;
         let reads = |it: &Rc<Request>| it.tables.iter().any(|name| **name == *table);
-        answer.absent.iter().map(part).any(|it| it.source == source && reads(it))
+        let is_absent = answer.absent.iter().map(part).any(|it| it.source == source && reads(it));
+        (!is_absent).then(|| rows.clone())
     }
 
     /// Returns the total, in cents, that a result would have with the latest prices.
     pub(crate) fn current_total(&self, answer: &Answer, history: &History) -> Option<i64> {
         let latest = |source: u8| history.version(source, u32::MAX);
-        let absent = |source, table: &str| self.is_table_missing(answer, source, table);
-        let central = self.central_snapshot(latest, absent, Prices::True);
+        let select =
+            |source, table: &str, rows: &Relation| self.if_answered(answer, source, table, rows);
+        let central = self.central_snapshot(latest, select, Prices::True);
         evaluate(&self.split.plan.query, &central).ok().as_ref().and_then(total)
     }
+}
+
+/// Returns the price updates in the version of `source` that the engine read for `answer`.
+fn version_read(answer: &Answer, history: &History, source: u8) -> Vec<Tick> {
+    let read = answer.reads.iter().rev().find(|read| read.source == source);
+    history.version(source, read.map_or(1, |read| read.version))
 }
 
 fn same_rows(a: &Relation, b: &Relation) -> bool {

@@ -5,6 +5,8 @@ use crate::text::{money, short_duration};
 /// Reasons why a guarantee does not apply.
 pub mod unless {
     pub const NO_BOUND: &str = "there is no freshness bound";
+    pub const READS_THE_PAST: &str = "sources read the data of one past moment, however old it is";
+    pub const COPIES_ANY_AGE: &str = "the central copy takes data of any age";
     pub const STALE_CATALOG: &str = "a stale catalog proves nothing";
     pub const CHANGED_UNIT: &str = "a feed has switched to cents, and its adapter expects dollars";
     pub const SKEWED: &str = "a clock was set, and the age of data is measured with two clocks";
@@ -85,6 +87,13 @@ pub mod broken {
 
     pub fn unreported_missing(number: u32, source: &str) -> String {
         format!("the result of query {number} lacks the rows of {source} and does not say so")
+    }
+
+    pub fn overlooked(number: u32, source: &str) -> String {
+        format!(
+            "the result of query {number} lacks rows that {source} was not asked for, and does not \
+             say so"
+        )
     }
 
     pub fn needed(source: &str) -> String {

@@ -33,6 +33,8 @@ pub struct Read {
     pub received_at: LocalTime,
     /// Number of rows.
     pub rows: u64,
+    /// `as_of` as it would be with the `time-at-source` rule on. Only the checks use it.
+    pub(crate) true_as_of: LocalTime,
 }
 
 /// Whether the prices in a result form a consistent snapshot.
@@ -79,9 +81,9 @@ pub struct Answer {
 impl Read {
     /// Returns the provenance of the rows in a sub-query's reply.
     pub(crate) fn of(sub_query: u8, source: u8, reply: &Reply) -> Read {
-        let Reply { from, version, since, as_of, received_at, .. } = *reply;
+        let Reply { from, version, since, as_of, received_at, true_as_of, .. } = *reply;
         let rows = reply.rows.rows().len() as u64;
-        Read { sub_query, source, from, version, since, as_of, received_at, rows }
+        Read { sub_query, source, from, version, since, as_of, received_at, rows, true_as_of }
     }
 }
 
@@ -113,6 +115,12 @@ impl Answer {
     /// Returns the age of the oldest input when the result was computed.
     pub fn age(&self) -> Span {
         let ages = self.reads.iter().map(|read| self.finished_at.since(read.as_of));
+        ages.max().unwrap_or(Span(0))
+    }
+
+    /// Like `age`, but independent of the times that the sources have claimed.
+    pub(crate) fn true_age(&self) -> Span {
+        let ages = self.reads.iter().map(|read| self.finished_at.since(read.true_as_of));
         ages.max().unwrap_or(Span(0))
     }
 

@@ -59,6 +59,7 @@ pub enum Message {
     /// - `since`: when that version became current.
     /// - `as_of`: when it was last known to be current.
     /// - `served_at`: when the source finished computing the rows.
+    /// - `true_as_of`: `as_of` as it would be with `time-at-source` on. Only the checks use it.
     Rows {
         id: SubId,
         version: u32,
@@ -66,6 +67,7 @@ pub enum Message {
         as_of: LocalTime,
         served_at: LocalTime,
         rows: Relation,
+        true_as_of: LocalTime,
     },
     /// Source to engine: the sub-query is rejected, because the data is too stale.
     TooOld { id: SubId, as_of: LocalTime },

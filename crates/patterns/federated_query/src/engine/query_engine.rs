@@ -143,6 +143,8 @@ pub struct Reply {
     pub rows: Relation,
     /// Whether the rows come from the cache or the central copy.
     pub is_cached: bool,
+    /// `as_of` as it would be with the `time-at-source` rule on. Only the checks use it.
+    pub(crate) true_as_of: LocalTime,
 }
 
 /// A finished query.
@@ -207,7 +209,7 @@ impl Federation {
                         self.dispatch_queued(node, io);
                     }
                 }
-                Message::Rows { id, version, since, as_of, served_at: done, rows } => {
+                Message::Rows { id, version, since, as_of, served_at: done, rows, true_as_of } => {
                     let received_at = io.now();
                     let (latency, is_cached) = (Span(0), false);
                     let reply = Reply {
@@ -220,6 +222,7 @@ impl Federation {
                         latency,
                         rows,
                         is_cached,
+                        true_as_of,
                     };
                     self.on_rows(node, id, reply, io);
                 }

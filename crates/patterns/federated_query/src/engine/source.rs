@@ -37,6 +37,8 @@ pub struct Source {
     /// The price paid for each executed sell order, in cents per share, keyed by the manager's node
     /// id and the order number. Survives a crash.
     pub sold: SortedMap<(NodeId, u32), i64>,
+    /// The highest version that a replica has had. Only the checks use it.
+    pub(crate) highest_version: u32,
 }
 
 /// A sub-query at a source.
@@ -63,6 +65,8 @@ pub struct JobResult {
     pub since: LocalTime,
     /// The latest moment at which this version is known to have been current.
     pub as_of: LocalTime,
+    /// The age of the data when it was read, if there is a freshness bound. Only the checks use it.
+    pub(crate) age: Option<Span>,
 }
 
 /// A version of a source's data: the number of price updates that it includes, and the latest
@@ -77,6 +81,7 @@ impl Source {
             as_of: self.as_of,
             speed: self.speed,
             sold: self.sold.clone(),
+            highest_version: self.highest_version,
             ..Source::default()
         }
     }
@@ -171,6 +176,7 @@ impl Federation {
         if as_of < node.as_of {
             io.note(Note::Regressed { from: node.as_of, to: as_of });
         }
+        node.highest_version = node.highest_version.max(ticks.len() as u32);
         (node.ticks, node.as_of) = (ticks, as_of);
     }
 
@@ -253,7 +259,8 @@ impl Federation {
                     let duration = self.service_time(node, scanned, rows.bytes(), io);
                     let since = ticks.last().map_or(INITIAL_TICK.at, |tick| tick.at).min(as_of);
                     let version = version as u32;
-                    node.serving = Some((job, JobResult { rows, version, since, as_of }));
+                    let age = self.freshness.map(|_| io.now().since(as_of));
+                    node.serving = Some((job, JobResult { rows, version, since, as_of, age }));
                     io.arm(Timer::Served, duration);
                 }
             }
@@ -261,12 +268,14 @@ impl Federation {
     }
 
     fn finish_job(&self, node: &mut Source, io: &mut Context<'_, Self>) {
-        if let Some((job, JobResult { mut rows, version, since, as_of })) = node.serving.take() {
+        if let Some((job, result)) = node.serving.take() {
+            let JobResult { mut rows, version, since, as_of: true_as_of, .. } = result;
             rows.request_checksum = job.query.checksum();
             node.served += 1;
             let (id, served_at) = (job.id, io.now());
-            let as_of = if io.line(Line::TimeAtSource) { as_of } else { served_at };
-            io.send(job.from, Message::Rows { id, version, since, as_of, served_at, rows });
+            let as_of = if io.line(Line::TimeAtSource) { true_as_of } else { served_at };
+            let reply = Message::Rows { id, version, since, as_of, served_at, rows, true_as_of };
+            io.send(job.from, reply);
         }
         self.start_next_job(node, io);
     }

@@ -253,7 +253,7 @@ impl Federation {
     /// Returns the key range that the catalog lists for a fragment, given as a table name and an
     /// index. Returns `None` if there is no range, or if the catalog is stale and so may be wrong.
     /// With the `prove-first` rule off, even a stale catalog is trusted.
-    fn trusted_range(&self, fragment: &(Name, u32)) -> Option<&Range> {
+    pub(crate) fn trusted_range(&self, fragment: &(Name, u32)) -> Option<&Range> {
         let trusts = !self.known.is_stale() || !self.is_enabled(Line::ProveFirst);
         let table = self.known.table(&fragment.0).filter(|_| trusts)?;
         table.fragments.get(fragment.1 as usize)?.range.as_ref()

@@ -197,7 +197,7 @@ fn the_plan_names_what_its_result_lacks() {
 fn a_source_is_dropped_silently() {
     let trace = run_experiment("say-missing");
     assert_eq!(assert_violated(&trace, MISSING_REPORTED), broken::unreported_missing(1, "Feed B"));
-    assert_eq!(metric(&trace, "partial"), 0.0);
+    assert_eq!(metric(&trace, "partial"), 1.0);
 }
 
 /// In a burst of queries, one step of the engine can finish one query and start the next. The check

@@ -10,14 +10,14 @@ pub const METRICS: &[(&str, &str)] = &[
     ("answered", "Results"),
     ("partial", "Partial results"),
     ("stale", "Results that say they are stale"),
-    ("one_moment", "Results with prices from the same moment"),
+    ("one_moment", "Results that rightly claim one moment"),
     ("sub_queries", "Sub-queries sent"),
     ("replies", "Replies with rows"),
     ("hedged", "Sub-queries sent twice because slow"),
     ("failed_over", "Sub-queries sent to the next replica"),
     ("remembered", "Sub-queries found in the cache"),
     ("copied_bytes", "Bytes of the central copy"),
-    ("lost_dollars", "Lost by trading on results, $"),
+    ("lost_dollars", "Lost on confirmed sales, $"),
 ];
 
 pub const LONGEST: &str = "longest service time + 4 delays";

@@ -132,7 +132,8 @@ impl Requests {
         journal: &mut Journal,
     ) -> Option<Arrival> {
         let Query { entry, sent_at, detour, .. } = self.queries.remove(&answer.number)?;
-        let (wait, is_partial) = (moment.step.time.since(sent_at), !answer.absent.is_empty());
+        let wait = moment.step.time.since(sent_at);
+        let is_partial = moment.protocol.is_partial(answer, moment.world.history());
         journal.request(Request { wait, is_bad: is_partial });
         let (lesson, number) = (moment.protocol, answer.number);
         let has_outage =
@@ -141,7 +142,8 @@ impl Requests {
         let has_survived = has_copy(lesson) && has_outage && !is_partial;
         journal.task(goals::SURVIVE, self.has_acted && has_survived);
         self.stale += u64::from(!answer.stale.is_empty());
-        let age = if answer.reads.is_empty() { Figure::None } else { Figure::Span(answer.age()) };
+        let age =
+            if answer.reads.is_empty() { Figure::None } else { Figure::Span(answer.true_age()) };
         journal.score(
             goals::AGE,
             age,

@@ -31,7 +31,7 @@ impl DistortedGaps {
             }
             Note::Slept { .. } => self.was_evident = true,
             Note::Heard { service, gap, learning, .. } => {
-                let has_waited = self.resumed == Some(now);
+                let has_waited = self.has_resumed_at(now);
                 let is_distorted = has_waited || self.waited.contains(service);
                 if is_distorted && *learning == GapHandling::Learns {
                     self.recorded.push((*service, *gap));
@@ -56,6 +56,11 @@ impl DistortedGaps {
             Fault::Crash(MONITOR) => *self = DistortedGaps::default(),
             _ => {}
         }
+    }
+
+    /// Whether a pause of the monitor has ended at `now`.
+    pub(crate) fn has_resumed_at(&self, now: Time) -> bool {
+        self.resumed == Some(now)
     }
 
     /// Returns the silence that the monitor would allow without the distorted gaps, if they are the

@@ -1,21 +1,22 @@
-//! Declares the guarantees of both detectors, and judges those of the heartbeat monitor and its
-//! failovers. In a run, each guarantee holds, breaks, or is not judged. SWIM's are judged in
+//! Declares the guarantees of both detectors, and judges the invariants of the heartbeat monitor
+//! and its failovers. In a run, each guarantee holds, breaks, or is not judged. The monitor's
+//! guarantees about the end of a run are judged in `liveness.rs`, and SWIM's in
 //! `swim/guarantees.rs`.
 //!
 //! φ is the monitor's level of suspicion that a service has crashed. It grows with the service's
 //! silence, the time since its last heartbeat.
 
 use super::history::{Evidence, ServiceHistory, Violation};
+use super::liveness;
 use super::swim::guarantees as swim;
 use super::swim::violations::unless::IMPOSSIBLE;
 use super::violations::{broken, unless};
 use crate::engine::algorithm::Line;
-use crate::engine::message::{GATEWAY, Level, MONITOR, ORCHESTRATOR, STANDBY, Site};
-use crate::engine::monitor::{Confirmed, Incident, Monitor, TIMER_TOLERANCE};
+use crate::engine::message::{GATEWAY, Level, MONITOR, Site};
+use crate::engine::monitor::{Confirmed, Monitor, TIMER_TOLERANCE};
 use crate::engine::protocol::Node;
-use crate::engine::service::Process;
 use crate::engine::watch::Watch;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
+use crate::kit::guarantees::{final_guarantee, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{NodeId, Span, World};
 use crate::{Action, Detector, FailureDetector, Mistake, Model};
@@ -55,14 +56,14 @@ type Cluster = World<FailureDetector>;
 pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     Guarantee::new(
         RISES,
-        "φ never falls while a service is silent",
+        "φ stays finite and never falls while a service is silent",
         "After every heartbeat the formula is tried for silences from 0 to far beyond the \
          threshold. φ is a number all the way, and it is never negative.",
     )
     .exported_as("φ is never negative and never falls while a service is silent")
-    .reported("φ did not rise steadily with the silence", "no silence has made φ fall")
+    .reported("φ did not rise steadily with the silence", "no silence has made φ fall or overflow")
     .ranked(9)
-    .checked(|id| guarantee(id, Always, phi_is_monotonic))
+    .checked(|id| guarantee(id, Always, phi_is_monotonic).within(computes_phi))
     .only_if(uses_monitor),
     Guarantee::new(
         RESET,
@@ -75,13 +76,14 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         "no heartbeat has left φ at or above a threshold",
     )
     .ranked(8)
-    .checked(|id| guarantee(id, Always, heartbeat_resets_phi))
+    .checked(|id| guarantee(id, Always, heartbeat_resets_phi).within(computes_phi))
     .only_if(uses_monitor),
     Guarantee::new(
         EXACTLY,
         "A service is suspected exactly while φ is at or above the threshold",
         "Nothing is polled. At every heartbeat the monitor works out when φ will reach each \
-         threshold, and sets a timer for that microsecond.",
+         threshold, and sets a timer for that microsecond. Without φ, the timeout is the \
+         threshold.",
     )
     .exported_as("Suspected exactly while φ has reached the threshold")
     .reported(
@@ -163,10 +165,11 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .only_if(uses_monitor),
     Guarantee::new(
         LATEST,
-        "Traffic follows the latest order",
+        "Traffic follows the latest confirmed order",
         "Orders can overtake each other on their way. One that arrives late must not undo a newer \
          one.",
     )
+    .exported_as("Traffic follows the latest order")
     .reported(
         "traffic did not follow the latest order",
         "no traffic has gone against the latest order",
@@ -186,12 +189,14 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         "no service that stayed down was left unsuspected",
     )
     .ranked(2)
-    .checked(|id| final_guarantee!(id, complete))
+    .checked(|id| final_guarantee!(id, liveness::complete))
+    .excused(liveness::why_undetected)
     .only_if(uses_monitor),
     Guarantee::new(
         SERVED,
         "In the end all clients are served, if a server for them is up",
-        "Traffic goes to the service or to the standby, whichever works.",
+        "Traffic goes to the service or to the standby, whichever works. A cut connection stops \
+         heartbeats and orders, but not the requests of clients.",
     )
     .exported_as("In the end all traffic is served, if anybody is left to serve it")
     .reported(
@@ -199,7 +204,8 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         "all clients were served in the end, wherever a server was up",
     )
     .ranked(1)
-    .checked(|id| final_guarantee!(id, served).given(fails_over))
+    .checked(|id| final_guarantee!(id, liveness::served).given(fails_over))
+    .excused(liveness::why_stranded)
     .only_if(uses_monitor),
     Guarantee::new(
         ACCURATE,
@@ -221,9 +227,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .reported("the monitor detected a crash", "no crash has been detected")
     .ranked(12)
     .checked(|id| {
-        guarantee(id, Sometimes, crash_detected)
-            .of_history()
-            .given(|_| Err(unless::NOTHING_CRASHES.to_string()))
+        guarantee(id, Sometimes, crash_detected).given(|_| Err(unless::NOTHING_CRASHES.to_string()))
     })
     .only_if(uses_monitor),
     Guarantee::new(
@@ -261,7 +265,9 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         "no older news has replaced newer news",
     )
     .ranked(20)
-    .checked(|id| guarantee(id, Always, swim::updates_are_monotonic).of_history())
+    .checked(|id| {
+        guarantee(id, Always, swim::updates_are_monotonic).of_history().within(swim::has_news)
+    })
     .only_if(uses_swim),
     Guarantee::new(
         swim::REFUTES,
@@ -285,13 +291,15 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .exported_as("No life begins twice")
     .reported("a member used an instance number twice", "no instance number has been used twice")
     .ranked(22)
-    .checked(|id| guarantee(id, Always, swim::instances_are_unique).of_history())
+    .checked(|id| {
+        guarantee(id, Always, swim::instances_are_unique).of_history().within(swim::has_instances)
+    })
     .only_if(uses_swim),
     Guarantee::new(
         swim::TIME,
         "No member is declared dead before its time to refute is over",
         "On the clock of the member that declares it dead, the suspicion has lasted for the \
-         multiplier times the period at least.",
+         multiplier times the period at least. Without a suspicion, there is no time at all.",
     )
     .exported_as("Nobody is declared dead before its time to refute is up")
     .reported(
@@ -300,14 +308,18 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     )
     .ranked(16)
     .checked(|id| {
-        guarantee(id, Always, swim::time_to_refute).of_history().given(swim::requires_suspicion)
+        guarantee(id, Always, swim::time_to_refute)
+            .of_history()
+            .given(swim::requires_suspicion)
+            .within(swim::has_probes)
     })
     .only_if(uses_swim),
     Guarantee::new(
         swim::WAIT,
-        "Within 2n − 1 periods each member is pinged by each other",
+        "A running member pings each one on its list within 2n − 1 periods",
         "Members go through rounds in random order. So two pings of one member by the same other \
-         are never further apart than two rounds, however often members come and go.",
+         are never further apart than two rounds, however often members come and go. Those that \
+         are listed as dead or as having left do not count.",
     )
     .exported_as("Within 2n − 1 periods everybody is probed by everybody")
     .reported(
@@ -319,19 +331,22 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         guarantee(id, Always, swim::probe_wait_is_bounded)
             .of_history()
             .given(swim::requires_round_robin)
+            .within(swim::has_probes)
     })
     .only_if(uses_swim),
     Guarantee::new(
         swim::HASTY,
-        "No member is suspected because another one was paused",
+        "No member suspects another one because of its own pause",
         "A member that was paused has missed answers. That proves nothing about the others.",
     )
+    .exported_as("No member is suspected because another one was paused")
     .reported(
         "a member suspected another one because of its own pause",
         "no member has suspected another one because of its own pause",
     )
     .ranked(17)
     .checked(|id| guarantee(id, Always, swim::ignores_own_pause).of_history())
+    .excused(swim::unnoticed_pause)
     .only_if(uses_swim),
     Guarantee::new(
         swim::LEARN,
@@ -352,7 +367,8 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     Guarantee::new(
         swim::SOON,
         "All members soon know that a crashed one was declared dead",
-        "That takes no longer than log₂ n periods, as long as each member passes the news on.",
+        "That takes no longer than log₂ n periods, rounded up, as long as each member passes the \
+         news on. Members that are down or have left do not count.",
     )
     .reported("the news of a crash spread too slowly", "no news of a crash spread too slowly")
     .ranked(24)
@@ -365,7 +381,8 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         swim::REUNITED,
         "In the end connected members know each other",
         "After a partition each side has declared the other one dead. Members that can reach each \
-         other again take each other for alive again.",
+         other again take each other for alive again, or at worst for suspect. A member that takes \
+         itself for dead has left the group.",
     )
     .reported(
         "a member could reach another one but did not list it as alive",
@@ -412,6 +429,10 @@ fn why_inaccurate(detector: &FailureDetector) -> String {
     .to_string()
 }
 
+fn computes_phi(detector: &FailureDetector, _: &Cluster) -> CheckResult {
+    require(detector.model.is_graded(), unless::NO_PHI)
+}
+
 fn fails_over(detector: &FailureDetector) -> CheckResult {
     match detector.action {
         Action::Failover => Ok(()),
@@ -437,7 +458,7 @@ fn hidden_pause(detector: &FailureDetector, world: &Cluster) -> Option<String> {
     is_excused.then(|| unless::HIDDEN_PAUSE.to_string())
 }
 
-fn monitor(world: &Cluster) -> Option<&Monitor> {
+pub(super) fn monitor(world: &Cluster) -> Option<&Monitor> {
     world.node(MONITOR).monitor()
 }
 
@@ -514,7 +535,11 @@ fn not_caused_by_pause(
 ) -> CheckResult {
     let Evidence { service, silence, gaps } = evidence;
     let needed = detector.crossing(gaps, detector.threshold());
-    if silence.0 > needed.0 + TIMER_TOLERANCE.0 {
+    let history = world.history();
+    let is_late = silence.0 > needed.0 + TIMER_TOLERANCE.0;
+    // A service that has been down for this long would have been suspected without the pause too.
+    let is_deserved = history.time_since_failure(*service).is_some_and(|time| time >= needed);
+    if is_late && history.distorted.has_resumed_at(history.now) && !is_deserved {
         return Err(broken::awake(*service, *silence, needed));
     }
     match undistorted_limit(detector, world, evidence) {
@@ -542,97 +567,24 @@ fn no_violation(world: &Cluster, is_relevant: fn(&Violation) -> bool) -> CheckRe
 
 /// Checks that the gateway routes each service's traffic as the monitor last ordered. Normally,
 /// traffic goes to the service itself. While the monitor handles a failure, the route is checked
-/// only once the gateway has confirmed the order.
+/// once the gateway has confirmed the order, or if it has gone back to an earlier one.
 fn follows_latest_order(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let (Some(monitor), Node::Gateway(gateway)) = (monitor(world), world.node(GATEWAY)) else {
         return Ok(());
     };
-    for (service, (site, _)) in &gateway.routes {
+    for (service, (site, number)) in &gateway.routes {
         let ordered = match monitor.cases.get(service).map(|incident| &incident.order) {
             None => Some(Site::Own),
             Some(Some(order)) if order.confirmed == Confirmed::Yes => Some(order.to),
             Some(_) => None,
         };
-        if ordered.is_some_and(|to| to != *site) {
+        if ordered.is_some_and(|to| to != *site)
+            || world.history().has_undone_order(*service, *number)
+        {
             return Err(broken::latest(*service, *site));
         }
     }
     Ok(())
-}
-
-/// Checks that the monitor had time to detect every failure: the monitor is running, and each
-/// failed service is either suspected or has been silent long enough to reach the threshold.
-fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResult {
-    let history = world.history();
-    let Some(monitor) = monitor(world).filter(|_| !history.is_halted(MONITOR)) else {
-        return Err(unless::MONITOR_IS_DOWN.to_string());
-    };
-    if monitor.inbox.is_some() {
-        return Err(unless::MONITOR_IS_PAUSED.to_string());
-    }
-    let now = world.slot(MONITOR).clock.local(history.now);
-    for (service, watch) in monitor.watches.iter() {
-        let silence = watch.silence(now).unwrap_or(Span(0));
-        let Some(service_history) = history.accounts.get(service) else { continue };
-        let has_failed = history.is_dead(*service) || !history.serves(*service, service_history);
-        let needed = detector.crossing(&watch.gaps, detector.threshold());
-        if has_failed && watch.level != Level::Suspected && silence < needed {
-            return Err(unless::too_early(*service, needed));
-        }
-    }
-    Ok(())
-}
-
-/// Like `had_time_to_detect`, but also requires that the gateway has confirmed every routing order,
-/// unless the rule that resends orders is switched off.
-fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckResult {
-    had_time_to_detect(detector, world)?;
-    let Some(monitor) = monitor(world) else { return Ok(()) };
-    let is_unconfirmed = |incident: &Incident| {
-        incident.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No)
-    };
-    if detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(is_unconfirmed) {
-        let has_orders = detector.action == Action::Failover;
-        Err(if has_orders { unless::NOT_MOVED_YET } else { unless::NOT_REPLACED_YET }.to_string())
-    } else {
-        Ok(())
-    }
-}
-
-fn complete(detector: &FailureDetector, world: &Cluster) -> FinalFinding {
-    had_time_to_detect(detector, world).map_err(Unmet::NotJudged)?;
-    let suspects = |service: &NodeId| {
-        let watch = monitor(world).and_then(|monitor| monitor.watches.get(service));
-        watch.is_some_and(|watch| watch.level == Level::Suspected)
-    };
-    let missed = |service: &NodeId| world.history().is_dead(*service) && !suspects(service);
-    match detector.watched().find(missed) {
-        None => Ok(()),
-        Some(service) => Err(Unmet::Broken(broken::complete(service))),
-    }
-}
-
-fn served(detector: &FailureDetector, world: &Cluster) -> FinalFinding {
-    let history = world.history();
-    let needed = [(GATEWAY, "gateway"), (ORCHESTRATOR, "orchestrator"), (STANDBY, "standby")];
-    let halted = needed.into_iter().find(|(node, _)| history.is_halted(*node));
-    let unserved = || history.accounts.iter().filter(|(id, it)| !history.serves(**id, it));
-    if let Some(((service, _), (_, role))) = unserved().next().zip(halted) {
-        return Err(Unmet::NotJudged(unless::unserved(*service, &unless::not_running(role))));
-    }
-    had_time_to_fail_over(detector, world).map_err(Unmet::NotJudged)?;
-    let mut finding = Ok(());
-    for (service, account) in unserved() {
-        let obstacle = if account.site == Site::Own && account.process == Process::Collecting {
-            unless::COLLECTING
-        } else if monitor(world).is_none_or(|it| !it.watches.contains_key(service)) {
-            unless::NOT_WATCHED
-        } else {
-            return Err(Unmet::Broken(broken::served(*service)));
-        };
-        finding = finding.and(Err(Unmet::NotJudged(unless::unserved(*service, obstacle))));
-    }
-    finding
 }
 
 fn accurate(detector: &FailureDetector, world: &Cluster) -> CheckResult {

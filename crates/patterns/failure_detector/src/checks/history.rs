@@ -33,7 +33,8 @@ pub struct Suspicion {
     /// Start of the interval.
     pub at: Time,
     /// End of the interval. Normally, this is when the service's next heartbeat arrived. If a
-    /// wrongly suspected service really fails before then, the interval ends at that failure.
+    /// wrongly suspected service really fails before then, the interval ends at that failure. It
+    /// also ends if the monitor crashes.
     pub ended: Option<Time>,
     /// Whether the service had really failed when the suspicion began.
     pub truth: Truth,
@@ -123,6 +124,12 @@ pub struct History {
     halted: SortedSet<NodeId>,
     /// The nodes that are crashed.
     crashed: SortedSet<NodeId>,
+    /// The services that the monitor suspects.
+    suspected: SortedSet<NodeId>,
+    /// The service of each routing order, oldest first.
+    orders: Vec<NodeId>,
+    /// Number of times that the gateway has moved each service's traffic.
+    moves: SortedMap<NodeId, u32>,
     /// The gaps that the monitor's pauses have distorted.
     pub(crate) distorted: DistortedGaps,
     /// The history of the SWIM members.
@@ -155,13 +162,19 @@ impl History {
                 self.record_suspicion(Evidence { service, silence, gaps });
             }
             Note::Slept { .. } => self.slept += 1,
-            Note::Orders { service, to: Site::Standby, .. } if !self.was_suspected(*service) => {
-                self.breaches.push(Violation::Unfounded { service: *service });
+            Note::Orders { service, to, .. } => {
+                self.orders.push(*service);
+                if *to == Site::Standby && !self.was_suspected(*service) {
+                    self.breaches.push(Violation::Unfounded { service: *service });
+                }
             }
             Note::Ready { service } => {
                 self.ready.insert(*service);
             }
-            Note::Moved { service, to } => self.service_history(*service).site = *to,
+            Note::Moved { service, to } => {
+                self.service_history(*service).site = *to;
+                *self.moves.entry(*service).or_default() += 1;
+            }
             Note::Swim(note) => return self.swim.record(now, node, note),
             _ => {}
         }
@@ -177,11 +190,7 @@ impl History {
                 self.crashed.insert(*node);
                 self.record_failure(*node);
                 if *node == MONITOR {
-                    // The monitor forgets which heartbeats it has seen, so accepting an old one
-                    // after its restart is not a violation.
-                    self.accounts
-                        .values_mut()
-                        .for_each(|service_history| service_history.newest = (0, 0));
+                    self.record_monitor_crash();
                 }
             }
             Fault::Pause(node) => {
@@ -203,6 +212,16 @@ impl History {
         }
         self.update_downtime();
         self.swim.record_fault(now, fault);
+    }
+
+    /// The monitor forgets its suspicions. It also forgets which heartbeats it has seen, so
+    /// accepting an old one after its restart is not a violation.
+    fn record_monitor_crash(&mut self) {
+        self.suspected.clear();
+        for service_history in self.accounts.values_mut() {
+            service_history.newest = (0, 0);
+            service_history.end_suspicion(self.now);
+        }
     }
 
     fn advance(&mut self, now: Time) {
@@ -244,12 +263,8 @@ impl History {
         if service_history.failures.last().is_some_and(|last| last.ended.is_none()) {
             return;
         }
-        let open =
-            service_history.suspicions.last_mut().filter(|suspicion| suspicion.ended.is_none());
-        let detected_at = open.map(|suspicion| {
-            suspicion.ended = Some(now);
-            now
-        });
+        service_history.end_suspicion(now);
+        let detected_at = self.suspected.contains(&service).then_some(now);
         service_history.failures.push(Failure { at: now, found: detected_at, ended: None });
     }
 
@@ -267,16 +282,16 @@ impl History {
         let outage = was == Level::Suspected || newest.0 > service_history.newest.0;
         if newest <= service_history.newest {
             self.breaches.push(Violation::Stale { service, number: newest.1 });
-        } else if gap_handling == GapHandling::Learns && outage && service_history.newest.0 > 0 {
+        }
+        if gap_handling == GapHandling::Learns && outage && service_history.newest.0 > 0 {
             self.breaches.push(Violation::Learnt { service, gap });
         }
         if newest.0 > service_history.newest.0 {
             service_history.convicted = None;
         }
         service_history.newest = newest.max(service_history.newest);
-        if let Some(suspicion) = service_history.suspicions.last_mut() {
-            suspicion.ended.get_or_insert(now);
-        }
+        service_history.end_suspicion(now);
+        self.suspected.remove(&service);
     }
 
     fn record_suspicion(&mut self, evidence: Evidence) {
@@ -295,6 +310,20 @@ impl History {
         service_history.suspicions.push(Suspicion { at: now, ended: None, truth });
         service_history.convicted = Some(evidence.clone());
         self.verdicts.push(evidence);
+        self.suspected.insert(service);
+    }
+
+    /// Returns how long ago `service` failed, if it has not recovered.
+    pub(crate) fn time_since_failure(&self, service: NodeId) -> Option<Span> {
+        let failure = self.accounts.get(&service)?.failures.last()?;
+        failure.ended.is_none().then(|| self.now.since(failure.at))
+    }
+
+    /// Returns whether the order `number`, which now routes `service`, has undone a newer one. The
+    /// traffic has then moved more often than the orders up to that one explain.
+    pub(crate) fn has_undone_order(&self, service: NodeId, number: u32) -> bool {
+        let orders = self.orders.iter().take(number as usize).filter(|it| **it == service).count();
+        self.moves.get(&service).is_some_and(|moves| *moves as usize > orders)
     }
 
     /// Returns whether the traffic of `service` is currently served.
@@ -354,6 +383,12 @@ impl History {
 }
 
 impl ServiceHistory {
+    fn end_suspicion(&mut self, now: Time) {
+        if let Some(suspicion) = self.suspicions.last_mut() {
+            suspicion.ended.get_or_insert(now);
+        }
+    }
+
     /// Returns the service's total downtime up to `end`.
     pub fn unserved(&self, end: Time) -> Span {
         let open = self.down.map_or(Span(0), |since| end.since(since));

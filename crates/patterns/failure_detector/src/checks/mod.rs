@@ -3,6 +3,7 @@
 pub(crate) mod distorted_gaps;
 pub mod guarantees;
 pub mod history;
+pub(crate) mod liveness;
 pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod swim;

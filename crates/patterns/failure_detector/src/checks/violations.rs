@@ -3,7 +3,7 @@
 
 /// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
 pub mod unless {
-    use crate::engine::message::name;
+    use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, name};
     use crate::sim::{NodeId, Span};
 
     pub const NO_FAILOVER: &str = "without failover, clients wait for the restart";
@@ -26,10 +26,28 @@ pub mod unless {
     pub const MONITOR_IS_PAUSED: &str = "the monitor was still collecting garbage at the end";
     pub const NOT_MOVED_YET: &str = "the run ended before the gateway had confirmed its last order";
     pub const COLLECTING: &str = "it is still collecting garbage";
-    pub const NOT_WATCHED: &str = "the monitor does not watch it";
+    pub(crate) const NO_PHI: &str = "a monitor with a timeout computes no φ";
 
-    pub fn not_running(role: &str) -> String {
-        format!("the {role} is not running")
+    fn in_sentence(node: NodeId) -> String {
+        match node {
+            MONITOR => "the monitor".to_string(),
+            GATEWAY => "the gateway".to_string(),
+            ORCHESTRATOR => "the orchestrator".to_string(),
+            STANDBY => "the standby".to_string(),
+            service => name(service),
+        }
+    }
+
+    pub(crate) fn not_running(node: NodeId) -> String {
+        format!("{} is not running", in_sentence(node))
+    }
+
+    pub(crate) fn cannot_reach(from: NodeId, to: NodeId) -> String {
+        format!("{} cannot reach {}", in_sentence(from), in_sentence(to))
+    }
+
+    pub(crate) fn no_way_back(obstacle: &str) -> String {
+        format!("the standby is not running, and the traffic cannot move back while {obstacle}")
     }
 
     pub fn unserved(service: NodeId, obstacle: &str) -> String {

@@ -2,15 +2,15 @@
 
 /// The metrics of a run, each as its name in exports and its label on the page.
 pub const METRICS: &[(&str, &str)] = &[
-    ("failures", "Services that crashed"),
+    ("failures", "Crashes of services"),
     ("detected", "Crashes that were found"),
     ("detection_ms", "From crash to suspicion, ms"),
     ("missed_ms", "Time crashed and not suspected, ms"),
     ("alerts", "Alerts"),
-    ("false_alarms", "Live services suspected"),
+    ("false_alarms", "Suspicions of live services"),
     ("false_alarms_per_hour", "False alarms per service and hour"),
     ("mistake_ms", "How long a false alarm lasts, ms"),
-    ("needless", "Live services restarted"),
+    ("needless", "Restarts of live services"),
     ("downtime_ms", "Clients without answers, all services, ms"),
     ("failed_requests", "Requests without an answer, at 100/s a service"),
     ("availability", "Availability, %"),

@@ -13,7 +13,7 @@ use crate::engine::swim::all_to_all::MAX_SILENT_PERIODS;
 use crate::engine::swim::member::{Member, Phase};
 use crate::engine::swim::member_status::MemberStatus;
 use crate::engine::swim::{Config, Order, suspicion};
-use crate::kit::guarantees::{FinalFinding, Unmet};
+use crate::kit::guarantees::{FinalFinding, Unmet, require};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span, Status, World};
 
@@ -73,6 +73,12 @@ pub(crate) fn ignores_own_pause(_: &FailureDetector, world: &Cluster) -> CheckRe
     no_violation(violations(world).blamed_after_pause.map(|(who, about)| broken::hasty(who, about)))
 }
 
+/// Returns a reason to waive `HASTY` if a member has blamed another despite its guard for pauses.
+pub(crate) fn unnoticed_pause(protocol: &FailureDetector, world: &Cluster) -> Option<String> {
+    let has_blamed = violations(world).blamed_after_pause.is_some();
+    (has_blamed && protocol.is_enabled(Line::BlameNoOther)).then(|| unless::SHORT_PAUSE.to_string())
+}
+
 pub(crate) fn accurate(_: &FailureDetector, world: &Cluster) -> CheckResult {
     no_violation(violations(world).false_death.map(|(who, about)| broken::live(who, about)))
 }
@@ -88,6 +94,18 @@ fn requires_probes(protocol: &FailureDetector) -> CheckResult {
     }
 }
 
+pub(crate) fn has_probes(protocol: &FailureDetector, _: &Cluster) -> CheckResult {
+    requires_probes(protocol)
+}
+
+pub(crate) fn has_news(protocol: &FailureDetector, _: &Cluster) -> CheckResult {
+    require(protocol.swim.probe != Order::Everybody, unless::NO_NEWS)
+}
+
+pub(crate) fn has_instances(protocol: &FailureDetector, _: &Cluster) -> CheckResult {
+    require(protocol.swim.probe != Order::Everybody, unless::NO_INSTANCES)
+}
+
 pub(crate) fn requires_suspicion(protocol: &FailureDetector) -> CheckResult {
     requires_probes(protocol)?;
     match protocol.swim.suspicion {
@@ -98,6 +116,9 @@ pub(crate) fn requires_suspicion(protocol: &FailureDetector) -> CheckResult {
 
 pub(crate) fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((after, who, about)) = world.history().swim.shortest else { return Ok(()) };
+    if protocol.swim.suspicion == 0 {
+        return Err(broken::no_time(who, about));
+    }
     let min_timeout = suspicion::min_timeout(protocol.swim.suspicion, 1, protocol.swim.period);
     if after >= min_timeout { Ok(()) } else { Err(broken::time(who, about, after, min_timeout)) }
 }
@@ -169,7 +190,7 @@ pub fn bound(config: &Config) -> Span {
 }
 
 /// Returns the members that are in the group and have not crashed, including paused ones.
-fn survivors(world: &Cluster) -> impl Iterator<Item = (NodeId, &Member)> {
+pub(super) fn survivors(world: &Cluster) -> impl Iterator<Item = (NodeId, &Member)> {
     let all = world.nodes().filter(|(id, _)| world.slot(*id).status != Status::Down);
     all.filter_map(|(id, node)| match node {
         Node::Member(member) if member.phase == Phase::In => Some((id, member)),
@@ -198,6 +219,11 @@ fn had_time_to_notice(
     since.is_some_and(|since| history.now.since(since) > bound(&protocol.swim))
 }
 
+/// Returns whether all running members have used up their periods, so that none can learn more.
+fn have_stopped(world: &Cluster) -> bool {
+    world.nodes().all(|(id, _)| !world.is_up(id) || world.slot(id).timers.is_empty())
+}
+
 fn lists_as_living(member: &Member, who: NodeId) -> bool {
     member.roster.get(&who).copied().is_some_and(MemberStatus::is_living)
 }
@@ -213,7 +239,7 @@ pub(crate) fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -
                 unless::paused(watcher, who)
             } else if world.slot(watcher).clock.rate_ppm() != TRUE_RATE_PPM {
                 unless::wrong_clock(watcher, who)
-            } else if had_time_to_notice(protocol, world, watcher, who) {
+            } else if have_stopped(world) || had_time_to_notice(protocol, world, watcher, who) {
                 return Err(Unmet::Broken(broken::learn(watcher, who, member.roster[&who])));
             } else {
                 unless::too_early(watcher, who, bound(&protocol.swim))
@@ -224,18 +250,27 @@ pub(crate) fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -
     finding
 }
 
-/// Checks that news of the run's first crash spreads in time. If each member passes an update to
+/// Checks that the news of each crash spreads in time. If each member passes an update to
 /// one other member per period, the update reaches n members in about log₂ n periods.
 pub(crate) fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> FinalFinding {
     let (history, config) = (&world.history().swim, &protocol.swim);
-    let Some(crash) = &history.crash else { return Ok(()) };
-    let declared = crash.declared.ok_or_else(|| Unmet::NotJudged(unless::undeclared(crash.who)))?;
-    let periods = u64::from(config.members.next_power_of_two().trailing_zeros());
-    let known = crash.known_to_all_at(config.members);
-    if known.unwrap_or(history.now).since(declared) > config.period.times(periods) {
-        return Err(Unmet::Broken(broken::soon(crash.who, periods)));
+    if let Some(crash) = history.crash.as_ref().filter(|_| history.disseminations.is_empty()) {
+        return Err(Unmet::NotJudged(unless::undeclared(crash.who)));
     }
-    known.map(|_| ()).ok_or_else(|| Unmet::NotJudged(unless::still_spreading(crash.who)))
+    let periods = u64::from(config.members.next_power_of_two().trailing_zeros());
+    let mut finding = Ok(());
+    for news in &history.disseminations {
+        let known = news.known_to_all_at(world);
+        let is_late =
+            known.unwrap_or(history.now).since(news.declared) > config.period.times(periods);
+        if is_late || (known.is_none() && have_stopped(world)) {
+            return Err(Unmet::Broken(broken::soon(news.who, periods)));
+        }
+        if known.is_none() {
+            finding = finding.and(Err(Unmet::NotJudged(unless::still_spreading(news.who))));
+        }
+    }
+    finding
 }
 
 pub(crate) fn reunited(_: &FailureDetector, world: &Cluster) -> FinalFinding {

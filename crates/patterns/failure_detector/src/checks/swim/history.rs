@@ -2,6 +2,7 @@
 //! metrics read. It includes the timeline of the first crash, and whether a member was still alive
 //! when it was declared dead.
 
+use super::dissemination::Dissemination;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Note, ProbeOutcome, Source};
 use crate::sim::sorted::{SortedMap, SortedSet};
@@ -42,8 +43,6 @@ pub struct Crash {
     pub suspected: Option<Time>,
     /// Time at which it was first declared dead.
     pub declared: Option<Time>,
-    /// The time at which each member marked the crashed member as dead.
-    pub learned_at: SortedMap<NodeId, Time>,
     /// The members that crashed later and may never learn of this crash.
     pub crashed_later: SortedSet<NodeId>,
 }
@@ -70,7 +69,7 @@ pub struct History {
     /// Number of probes that ended with a known outcome, either answered or unanswered.
     pub judged: u64,
     /// Number of unanswered probes of undisturbed targets. A target is undisturbed if it has never
-    /// had a fault, such as a crash or a pause, and has never rejoined.
+    /// had a fault, such as a crash or a pause, and has never left or rejoined.
     pub unanswered: u64,
     /// Number of suspicions caused by a failed probe.
     pub suspicions: u32,
@@ -78,16 +77,24 @@ pub struct History {
     pub refutations: u32,
     /// Number of live members that were declared dead, counting each instance once.
     pub false_deaths: u32,
+    /// The progress of the news about each crashed instance that was declared dead.
+    pub(crate) disseminations: Vec<Dissemination>,
     own_incarnations: SortedMap<NodeId, Incarnation>,
-    /// The instances that have been declared dead: (member, instance number).
-    dead: SortedSet<(NodeId, u32)>,
+    /// The instances that were declared dead while they were alive: (member, instance number).
+    falsely_dead: SortedSet<(NodeId, u32)>,
+    /// The members that have crashed or left, and are not back in the group.
+    absent: SortedSet<NodeId>,
+    /// The members that have crashed, and have not started an instance since.
+    without_instance: SortedSet<NodeId>,
     left: SortedSet<NodeId>,
     down: SortedMap<NodeId, Time>,
     incarnation_raised_at: SortedMap<NodeId, Time>,
     disturbed_at: SortedMap<NodeId, Time>,
     /// The last member that ignored a pause of its own, and the moment at which it did so. This
-    /// happens only if the `blame-no-other` rule is off.
+    /// happens if the `blame-no-other` rule is off, or if the pause was too short to notice.
     ignored_pause: Option<(NodeId, Time)>,
+    paused: SortedSet<NodeId>,
+    resumed_at: SortedMap<NodeId, Time>,
 }
 
 impl History {
@@ -107,14 +114,17 @@ impl History {
                     crash.probed.get_or_insert(now);
                 }
             }
-            Note::Beats { .. } => self.periods += 1,
+            Note::Beats { .. } => self.record_heartbeats(who),
             Note::Learns { about, was: previous, is: entry, from } => {
                 self.check_update(who, *about, *previous, *entry);
                 self.record_update(now, who, *about, *previous, *entry, *from);
+                self.record_knowledge(who, *about, *entry);
             }
             Note::Misses { about, .. } => {
                 let of = self.own_incarnation(*about);
-                self.record_death(now, who, *about, of);
+                self.check_blame(who, *about);
+                self.record_death(who, *about, of);
+                self.record_knowledge(who, *about, MemberStatus::dead(of));
             }
             Note::Accused { is: entry, .. } if entry.state == State::Suspect => {
                 self.accused.insert(who);
@@ -126,20 +136,32 @@ impl History {
             }
             Note::Believes => {
                 self.offences.declared_self_dead.get_or_insert(who);
+                self.record_absence(who);
             }
             Note::Leaves { .. } => {
                 self.left.insert(who);
+                self.disturbed_at.insert(who, now);
+                self.record_absence(who);
             }
             Note::Begins { of } => {
                 self.left.remove(&who);
+                self.without_instance.remove(&who);
                 if of.life <= self.own_incarnation(who).life {
                     self.offences.reused_instance.get_or_insert((who, of.life));
                 }
                 let own = self.own_incarnation(who).max(*of);
                 self.own_incarnations.insert(who, own);
             }
+            // The pause has held up the ping-reqs. If the period ends now, no ack can be in time.
+            Note::AsksOthers { .. } if self.resumed_at.get(&who) == Some(&now) => {
+                self.ignored_pause = Some((who, now));
+            }
             Note::Overlooks { .. } => self.ignored_pause = Some((who, now)),
-            Note::Joined { .. } | Note::Founds | Note::Asleep { .. } => {
+            Note::Joined { .. } | Note::Founds => {
+                self.absent.remove(&who);
+                self.disturbed_at.insert(who, now);
+            }
+            Note::Asleep { .. } => {
                 self.disturbed_at.insert(who, now);
             }
             _ => {}
@@ -155,6 +177,8 @@ impl History {
         match fault {
             Fault::Crash(_) => {
                 self.down.insert(who, now);
+                self.without_instance.insert(who);
+                self.record_absence(who);
                 self.accused.remove(&who);
                 match &mut self.crash {
                     Some(crash) => {
@@ -165,6 +189,14 @@ impl History {
             }
             Fault::Restart(_) => {
                 self.down.remove(&who);
+                self.paused.remove(&who);
+            }
+            Fault::Pause(_) => {
+                self.paused.insert(who);
+            }
+            Fault::Resume(_) => {
+                self.paused.remove(&who);
+                self.resumed_at.insert(who, now);
             }
             _ => {}
         }
@@ -194,10 +226,11 @@ impl History {
         Some(down.max(incarnation_raised_at).max(disturbed_at))
     }
 
-    /// Returns the run's first crash, if it hit this member and the member is down now.
+    /// Returns the run's first crash, if it hit this instance and the member is down now.
     fn ongoing_crash(&mut self, who: NodeId) -> Option<&mut Crash> {
         let down = self.down.contains_key(&who);
-        self.crash.as_mut().filter(|crash| crash.who == who && down)
+        let life = self.own_incarnation(who).life;
+        self.crash.as_mut().filter(|crash| crash.who == who && crash.life == life && down)
     }
 
     fn check_update(
@@ -232,8 +265,8 @@ impl History {
             self.incarnation_raised_at.insert(about, now);
         }
         let is_own_decision = matches!(from, Source::Silence | Source::Unrefuted(_));
-        if is_own_decision && self.ignored_pause == Some((who, now)) {
-            self.offences.blamed_after_pause.get_or_insert((who, about));
+        if is_own_decision {
+            self.check_blame(who, about);
         }
         match (entry.state, from) {
             (State::Suspect, Source::Silence) => {
@@ -242,71 +275,89 @@ impl History {
                     crash.suspected.get_or_insert(now);
                 }
             }
-            (State::Dead, _) => {
+            (State::Dead, _) if is_own_decision => {
                 let time_to_refute = match from {
-                    Source::Unrefuted(time_to_refute) => Some(time_to_refute),
-                    Source::Silence => Some(Span(0)),
-                    _ => None,
+                    Source::Unrefuted(time_to_refute) => time_to_refute,
+                    _ => Span(0),
                 };
-                if let Some(time_to_refute) = time_to_refute
-                    && self.shortest.is_none_or(|(least, ..)| time_to_refute < least)
-                {
+                if self.shortest.is_none_or(|(least, ..)| time_to_refute < least) {
                     self.shortest = Some((time_to_refute, who, about));
                 }
-                self.record_death(now, who, about, entry.incarnation);
+                self.record_death(who, about, entry.incarnation);
             }
             _ => {}
         }
     }
 
-    /// Records that `who` marked the given incarnation of `about` as dead.
-    fn record_death(&mut self, now: Time, who: NodeId, about: NodeId, incarnation: Incarnation) {
-        let gone = self.down.contains_key(&about) || self.left.contains(&about);
-        let is_alive = !gone && self.own_incarnation(about).life == incarnation.life;
-        if self.dead.insert((about, incarnation.life)) && is_alive {
-            self.false_deaths += 1;
-            self.offences.false_death.get_or_insert((who, about));
+    /// Whether `member` is running an instance, even if it is paused.
+    fn is_alive(&self, member: NodeId) -> bool {
+        !self.without_instance.contains(&member) && !self.left.contains(&member)
+    }
+
+    /// Checks whether `who` accuses a running member just as it ignores its own pause.
+    fn check_blame(&mut self, who: NodeId, about: NodeId) {
+        let is_running = self.is_alive(about) && !self.paused.contains(&about);
+        if is_running && self.ignored_pause == Some((who, self.now)) {
+            self.offences.blamed_after_pause.get_or_insert((who, about));
         }
-        if let Some(crash) = &mut self.crash
-            && (crash.who, crash.life) == (about, incarnation.life)
-        {
-            if is_alive {
-                return;
+    }
+
+    /// Records that `who` declared the given incarnation of `about` dead.
+    fn record_death(&mut self, who: NodeId, about: NodeId, incarnation: Incarnation) {
+        let life = incarnation.life;
+        let is_current = self.own_incarnation(about).life == life;
+        if is_current && self.is_alive(about) {
+            self.false_deaths += u32::from(self.falsely_dead.insert((about, life)));
+            self.offences.false_death.get_or_insert((who, about));
+            return;
+        }
+        if let Some(crash) = self.crash.as_mut().filter(|it| (it.who, it.life) == (about, life)) {
+            crash.declared.get_or_insert(self.now);
+        }
+        // An earlier instance has ended in a crash, unless a false death made it start over.
+        let has_crashed = if is_current {
+            !self.left.contains(&about)
+        } else {
+            !self.falsely_dead.contains(&(about, life))
+        };
+        let is_same = |it: &Dissemination| (it.who, it.life) == (about, life) && !it.is_outdated;
+        if has_crashed && !self.disseminations.iter().any(is_same) {
+            self.disseminations.push(Dissemination::new(about, life, self.now, &self.absent));
+        }
+    }
+
+    /// Records that `who` now has `entry` about the member `about`.
+    fn record_knowledge(&mut self, who: NodeId, about: NodeId, entry: MemberStatus) {
+        for news in &mut self.disseminations {
+            if news.who == about && news.is_known_from(entry) {
+                news.stop_waiting_for(who, self.now);
             }
-            crash.declared.get_or_insert(now);
-            crash.learned_at.entry(who).or_insert(now);
+        }
+    }
+
+    fn record_absence(&mut self, who: NodeId) {
+        self.absent.insert(who);
+        for news in &mut self.disseminations {
+            news.stop_waiting_for(who, self.now);
+        }
+    }
+
+    /// Records a period of all-to-all heartbeats. They have no join, so this is how `who` returns.
+    fn record_heartbeats(&mut self, who: NodeId) {
+        self.periods += 1;
+        self.left.remove(&who);
+        self.absent.remove(&who);
+        self.without_instance.remove(&who);
+        for news in self.disseminations.iter_mut().filter(|news| news.who == who) {
+            news.is_outdated = true;
         }
     }
 }
 
 impl Crash {
     fn new(who: NodeId, life: u32, at: Time) -> Crash {
-        let (heard, crashed_later) = (SortedMap::new(), SortedSet::new());
-        Crash {
-            who,
-            life,
-            at,
-            probed: None,
-            suspected: None,
-            declared: None,
-            learned_at: heard,
-            crashed_later,
-        }
-    }
-
-    /// Returns the time by which all other members had learned of the crash, or `None` if that has
-    /// not happened yet. Members that crashed before learning of it are ignored. `members` is the
-    /// group size.
-    pub fn known_to_all_at(&self, members: u16) -> Option<Time> {
-        let mut last = self.declared?;
-        for id in (0..members).map(NodeId).filter(|id| *id != self.who) {
-            match self.learned_at.get(&id) {
-                Some(time) => last = last.max(*time),
-                None if self.crashed_later.contains(&id) => {}
-                None => return None,
-            }
-        }
-        Some(last)
+        let crashed_later = SortedSet::new();
+        Crash { who, life, at, probed: None, suspected: None, declared: None, crashed_later }
     }
 
     /// Returns the number of periods from the crash to `time`, rounded up and at least 1.

@@ -20,7 +20,11 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
         Some(crash.periods_until(time(crash)?, config.period) as f64)
     };
     let known = crash.and_then(|crash| {
-        Some(crash.periods_until(crash.known_to_all_at(config.members)?, config.period) as f64)
+        let news = history
+            .disseminations
+            .iter()
+            .find(|it| (it.who, it.life) == (crash.who, crash.life))?;
+        Some(crash.periods_until(news.known_to_all_at(run.world)?, config.period) as f64)
     });
     let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
     let (completed, silent) = (history.judged as f64, history.unanswered as f64);

@@ -11,6 +11,9 @@ pub mod unless {
     use super::{NodeId, Span, member, pluralize};
 
     pub const NO_PROBES: &str = "no member is pinged: heartbeats go to all";
+    pub(crate) const NO_NEWS: &str = "heartbeats to all carry no news about other members";
+    pub(crate) const NO_INSTANCES: &str = "with heartbeats to all, instances are not numbered";
+    pub(crate) const SHORT_PAUSE: &str = "the pause was too short for the member to notice it";
     pub const NO_TIME: &str = "there is no time to refute: a member that does not answer is dead";
     pub const AT_RANDOM: &str = "at random, a member may wait for any time";
     pub const UNPROBED: &str = "at random, a crashed member may never be pinged";
@@ -79,6 +82,10 @@ pub mod broken {
     pub fn time(who: NodeId, about: NodeId, after: Span, min_timeout: Span) -> String {
         let (who, about) = (member(who), member(about));
         format!("{who} declares {about} dead after {after}, but it had {min_timeout} at least")
+    }
+
+    pub(crate) fn no_time(who: NodeId, about: NodeId) -> String {
+        format!("{} declares {} dead without any time to refute", member(who), member(about))
     }
 
     pub fn wait(by: NodeId, who: NodeId, waited: u32, limit: u32) -> String {

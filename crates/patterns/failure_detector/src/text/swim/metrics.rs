@@ -7,7 +7,7 @@ pub const METRICS: &[(&str, &str)] = &[
     ("declared", "From crash to first declared dead, periods"),
     ("known", "From crash until all members know, periods"),
     ("messages", "Messages per member and period"),
-    ("unanswered", "Pings that a live member did not answer, %"),
+    ("unanswered", "Failed probes of members without faults, %"),
     ("false_deaths", "Live members declared dead"),
     ("suspicions", "Suspicions"),
     ("refutations", "Refutations"),

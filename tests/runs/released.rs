@@ -211,6 +211,7 @@ fn pins() -> Vec<Pin> {
             match correction {
                 "not judged" if word == "holds" => *word = correction.to_string(),
                 "promised" if !*is_promised => *is_promised = true,
+                "not promised" if *is_promised => *is_promised = false,
                 _ => panic!("{line}: this does not correct run {number}"),
             }
         }

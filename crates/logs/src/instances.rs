@@ -101,8 +101,12 @@ fn process_lanes(
     Vec::new()
 }
 
+/// Whether a field with this name holds a process ID.
+pub(super) fn is_pid(name: &str) -> bool {
+    name.ends_with(['d', 'D']) && is_in(&leaf(name), "pid procid")
+}
+
 fn pid(entry: &Entry) -> Option<&str> {
-    let is_pid = |name: &str| name.ends_with(['d', 'D']) && is_in(&leaf(name), "pid procid");
     entry.fields.iter().find(|(name, _)| is_pid(name)).map(|(_, value)| value.as_str())
 }
 

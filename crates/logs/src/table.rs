@@ -201,7 +201,8 @@ fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Opti
         // the other rows, so look for the text in a field such as "message" or "msg".
         let other =
             entry.fields.iter().find(|(name, _)| AMBIGUOUS_NAMES.contains(&leaf(name).as_str()));
-        entry.text = other.map(|(_, text)| text.clone()).unwrap_or_default();
+        let text = columns.labeled_text(&entry.fields).or(other.map(|(_, text)| text));
+        entry.text = text.cloned().unwrap_or_default();
     }
     Some(entry)
 }

@@ -89,7 +89,20 @@ async fn fallback_column(
             && reason_to_distrust(table, *at, origin).is_none()
     };
     let other = ranked.into_iter().map(|(_, at)| at).find(is_trusted);
+    let other = other.or_else(|| hinted_column(table, origin, notes));
     other.or_else(|| table.column_or_insert(FILE_HOST))
+}
+
+/// Returns a column such as `logging_pod`, unless other files give the lanes.
+fn hinted_column(table: &Table, origin: Origin<'_>, notes: &mut Notes) -> Option<usize> {
+    if !matches!(origin, Origin::OnlyFile(_)) {
+        return None;
+    }
+    let columns = Columns::named(table);
+    let sample = Sample::of(table);
+    let at = (0..table.names.len()).find(|at| columns.is_hinted_host(*at, &sample))?;
+    notes.add_general(format!("“{}” is used instead. That is a guess.", excerpt(&table.names[at])));
+    Some(at)
 }
 
 /// Returns a reason to doubt that `column` holds the host, despite its name. Returns `None` if the

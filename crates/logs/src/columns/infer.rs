@@ -16,10 +16,15 @@ use crate::words::prefix;
 const SAMPLE: usize = 200;
 
 impl Columns {
+    /// Returns the meanings that the names of a table's columns suggest.
+    pub(super) fn named(table: &Table) -> Columns {
+        Columns { meanings: meanings(&table.names), names: table.names.clone(), label: None }
+    }
+
     /// Infers the meanings of a table's columns. Adds a note for each meaning that is guessed from
     /// a column's contents instead of its name.
     pub(crate) async fn infer(table: &Table, notes: &mut Notes) -> Columns {
-        let mut columns = Columns { meanings: meanings(&table.names), names: table.names.clone() };
+        let mut columns = Columns::named(table);
         let sample = Sample::of(table);
         columns.check_clock(&sample, notes);
         columns.find_time(&sample, notes).await;
@@ -27,6 +32,11 @@ impl Columns {
             Some(host) => columns.choose(Meaning::Host, Some(host)),
             None => columns.improve_host(&table.rows, &sample),
         }
+        if let Some(better) = columns.better_host(&table.rows, &sample) {
+            columns.replace(Meaning::Host, better, notes);
+        }
+        yield_now().await;
+        columns.improve_event(&table.rows, &sample, notes);
         yield_now().await;
         columns.guess_missing(&table.rows, &sample, notes);
         if columns.is_named(Meaning::Message, &AMBIGUOUS_NAMES) && !columns.has_ids(&sample) {
@@ -69,6 +79,11 @@ impl Sample<'_> {
         count > 1 && self.distinct(at) == count
     }
 
+    /// Whether column `at` has values, and all of them are numbers.
+    pub(super) fn has_only_numbers(&self, at: usize) -> bool {
+        self.values(at).next().is_some() && self.values(at).all(|it| it.parse::<f64>().is_ok())
+    }
+
     /// Returns the time format that column `at` has in at least two thirds of the sampled rows, or
     /// `TimeFormat::Other` if there is none.
     pub(super) fn time_format(&self, at: usize) -> TimeFormat {
@@ -78,4 +93,10 @@ impl Sample<'_> {
             [TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay, TimeFormat::Date];
         all.into_iter().find(|it| 3 * count(it) >= 2 * self.0.len()).unwrap_or(TimeFormat::Other)
     }
+}
+
+pub(super) fn is_constant(rows: &[Row], at: usize) -> bool {
+    let mut values = rows.iter().map(|row| row.cell(at)).filter(|cell| !is_blank(cell));
+    let first = values.next();
+    values.all(|value| Some(value) == first)
 }

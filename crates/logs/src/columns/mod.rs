@@ -13,12 +13,16 @@
 //! | `date_parts` | Joins columns such as `Month` and `Day` |
 //! | `host` | Chooses the host column, or uses the file's name |
 //! | `unnamed` | Guesses the event and host columns from their contents |
+//! | `counters` | Recognizes numbers that are not hosts |
+//! | `labels` | Replaces a named column that holds only a label |
 //! | `clock_and_id` | Checks the columns that hold vector clocks or message IDs |
 
 mod clock_and_id;
+mod counters;
 pub(super) mod date_parts;
 pub(super) mod host;
 mod infer;
+mod labels;
 mod names;
 mod time;
 mod unnamed;
@@ -54,6 +58,8 @@ pub enum Meaning {
 pub struct Columns {
     names: Vec<String>,
     meanings: Vec<Meaning>,
+    /// The column that is named for the event, if another one has replaced it.
+    label: Option<usize>,
 }
 
 impl Columns {

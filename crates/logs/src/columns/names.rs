@@ -2,7 +2,7 @@
 //! by how reliable they are. The name of a time column may include a unit, as in `time_ms`.
 
 use super::Meaning;
-use crate::words::{is_in, prefix};
+use crate::words::{is_in, prefix, words};
 
 /// Known column names, as space-separated lists in [`normalize`]d form. Among names with the same
 /// meaning, an earlier one is more reliable.
@@ -27,6 +27,13 @@ pub(crate) const AMBIGUOUS_NAMES: [&str; 2] = ["message", "msg"];
 /// Fallback names for the column with the event's text, used only if no column has a better name.
 const FALLBACK_EVENT_NAMES: &str = "renderedmessage mt messagetemplate body content line payload \
     type eventtype request operation op method command";
+/// Last words of unknown names that suggest a host, as in `logging_pod`.
+const HOST_WORDS: &str = "host hostname node nodename pod podname server instance replica machine \
+    container worker member broker agent device site rank me who";
+/// Words that turn such a name into that of another machine, or of a quantity.
+const PEER_WORDS: &str = "remote peer client target upstream downstream backend leader primary \
+    master dest destination dst to from src source next prev previous other new old http request \
+    req headers url user attr forwarded virtual max min per is has";
 /// The fields that Elasticsearch, OpenSearch and Kibana add to each exported record.
 const ENVELOPE_NAMES: [&str; 9] = [
     "_index",
@@ -127,6 +134,51 @@ pub(super) fn is_envelope<S: AsRef<str>>(names: &[S], at: usize) -> bool {
 /// Whether `name` only hints at the event's text, as `type` does.
 pub(super) fn is_fallback_event(name: &str) -> bool {
     rank(name).is_none() && is_in(&leaf(name), FALLBACK_EVENT_NAMES)
+}
+
+/// The degree to which a column's name suggests the event's text, from the lowest.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum TextHint {
+    None,
+    /// A kind of event, as in `type`.
+    Kind,
+    /// A text that belongs to the event, as in `statement`.
+    Detail,
+    /// A name such as `record.message` or `log_text`.
+    Clear,
+}
+
+pub(super) fn text_hint(name: &str) -> TextHint {
+    let last = words(name).last().unwrap_or_default();
+    if is_in(last, "message msg text") || matches!(rank(name), Some((Meaning::Event, _))) {
+        TextHint::Clear
+    } else if is_in(last, "body content line payload statement query sql detail details summary") {
+        TextHint::Detail
+    } else if is_fallback_event(name) {
+        TextHint::Kind
+    } else {
+        TextHint::None
+    }
+}
+
+/// Whether `name` is not a known name, but hints at the host that wrote the record.
+pub(super) fn hints_at_host(name: &str) -> bool {
+    is_in(last_word(name), HOST_WORDS) && !names_peer(name) && rank(name).is_none()
+}
+
+pub(super) fn names_peer(name: &str) -> bool {
+    words(name).any(|word| is_in(word, PEER_WORDS))
+}
+
+/// Returns the word that says what a column is about: `pod` for `logging_pod_name`.
+pub(super) fn last_word(name: &str) -> &str {
+    let is_suffix = |word: &str| is_in(word, "name id num number no nr index idx");
+    words(name).filter(|word| !is_suffix(word)).last().unwrap_or(name)
+}
+
+/// Whether the field `path` is nested in an object called `parent`.
+pub(super) fn is_inside(path: &str, parent: &str) -> bool {
+    path.rsplit('.').skip(1).any(|it| it.eq_ignore_ascii_case(parent))
 }
 
 /// Whether these names identify both the host and the event.

@@ -1,19 +1,24 @@
 //! Guesses from their contents which columns of a log hold the event's text and the host, if the
-//! column names do not tell. A column of levels, sentences or source locations is never the host.
-//! A field that an export adds, such as `_type`, is never the text.
+//! column names do not tell. A column of levels, counts, sentences or source locations is never the
+//! host. A field that an export adds, such as `_type`, is never the text.
 
-use super::infer::Sample;
-use super::names::{is_envelope, is_fallback_event, leaf};
+use super::counters::{counts_up, is_named_counter};
+use super::infer::{Sample, is_constant};
+use super::names::{TextHint, hints_at_host, is_envelope, is_fallback_event, leaf, text_hint};
 use super::{Columns, Meaning};
-use crate::entry::{excerpt, is_blank};
+use crate::entry::excerpt;
+use crate::instances::is_pid;
 use crate::notes::Notes;
 use crate::table::Row;
 use crate::times::TimeFormat;
-use crate::words::{is_in, is_level, is_state, prefix};
+use crate::words::{is_in, is_level, is_state, prefix, words};
 
 /// Names of columns that hold short, repeating values other than hosts.
 const NO_HOSTS: &str = "level lvl severity levelname stream status statuscode code method path url \
     uri caller file func function line duration latency size bytes term state role type kind op";
+/// Words in the names of columns that say what a process is working on, and for whom.
+const SESSION_WORDS: &str = "user username db dbname database session remote client application \
+    backend query statement ps vxid xid transaction severity state func file";
 /// Maximum number of rows in which each row may have a host of its own.
 pub(super) const FEW_ROWS: usize = 10;
 /// Names of columns that number or describe their rows, and words that start the IDs of rows.
@@ -22,38 +27,40 @@ const ROW_NAMES: &str = "id uuid guid index idx seq sequence offset row step key
 
 impl Columns {
     /// Guesses the event and host columns if no name identifies them. Also replaces an event column
-    /// without a clear name if it is constant while another column has varying text.
+    /// without a clear name if it is constant or numeric while another column has varying text.
     pub(super) fn guess_missing(&mut self, rows: &[Row], sample: &Sample<'_>, notes: &mut Notes) {
         let (envelope, mut unassigned): (Vec<usize>, Vec<usize>) =
             self.indexes_of(Meaning::Other).iter().partition(|at| is_envelope(&self.names, **at));
         let named = self.index_of(Meaning::Event);
         let mut event = if named.is_none() { self.guess_event(&unassigned, sample) } else { None };
-        unassigned.retain(|at| Some(*at) != event);
-        let host = self.guess_host(&unassigned, sample);
+        unassigned.retain(|at| Some(*at) != event && Some(*at) != self.label);
+        let host = self.guess_host(&unassigned, rows, sample);
         // Each service may have an index of its own.
         let host = host.or_else(|| envelope.into_iter().find(|at| self.is_host_like(*at, sample)));
         let host = host.filter(|_| self.index_of(Meaning::Host).is_none());
         let uncertain = event.or(named.filter(|at| is_fallback_event(&self.names[*at])));
-        if uncertain.is_some_and(|at| is_constant(rows, at)) {
+        if uncertain.is_some_and(|at| is_constant(rows, at) || sample.has_only_numbers(at)) {
             unassigned.retain(|at| Some(*at) != host && has_varying_text(sample, *at));
             event = self.best_text(&unassigned, sample).or(event);
         }
         for (meaning, word, at) in [(Meaning::Host, "host", host), (Meaning::Event, "event", event)]
         {
             let Some(at) = at else { continue };
-            let reason = match self.index_of(meaning) {
-                Some(old) => format!("“{}” is the same in every event", excerpt(&self.names[old])),
-                None => format!("No column is named for the {word}"),
-            };
+            if self.has_any(&[meaning]) {
+                self.replace(meaning, at, notes);
+                continue;
+            }
             self.choose(meaning, Some(at));
             let name = excerpt(&self.names[at]);
-            notes.add_general(format!("{reason}, so “{name}” is used. That is a guess."));
+            notes.add_general(format!(
+                "No column is named for the {word}, so “{name}” is used. That is a guess."
+            ));
         }
     }
 
     fn guess_event(&self, candidates: &[usize], sample: &Sample<'_>) -> Option<usize> {
-        let varying: Vec<usize> =
-            candidates.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
+        let varies = |at: &usize| sample.distinct(*at) > 1 && !self.is_counter(*at, sample);
+        let varying: Vec<usize> = candidates.iter().copied().filter(varies).collect();
         // Prefer a varying column, because a constant one makes a useless event text. But if only
         // one column varies and the host is unknown, that column may be the host.
         let has_choice = varying.len() > usize::from(self.index_of(Meaning::Host).is_none());
@@ -73,10 +80,11 @@ impl Columns {
         candidates.iter().copied().max_by_key(|at| (is_hinted(&self.names[*at]), letters(*at)))
     }
 
-    /// Returns the first candidate that looks like host names. Failing that, returns the first one
-    /// with names that is constant or too short to tell. A column that differs in every row is
-    /// taken only from a short table, and only if it holds names, as opposed to numbers or IDs.
-    fn guess_host(&self, candidates: &[usize], sample: &Sample<'_>) -> Option<usize> {
+    /// Returns the first candidate that looks like host names, preferably one whose name hints at
+    /// that. Failing that, returns one with names that is too short to tell, then one that may be a
+    /// counter, and then a constant one. A column that differs in every row is taken only from a
+    /// short table, and only if it holds names, as opposed to numbers or IDs.
+    fn guess_host(&self, candidates: &[usize], rows: &[Row], sample: &Sample<'_>) -> Option<usize> {
         let is_roll_call = |at: usize| {
             sample.0.len() <= FEW_ROWS
                 && !is_in(&leaf(&self.names[at]), ROW_NAMES)
@@ -87,12 +95,48 @@ impl Columns {
                 && sample.distinct(*at) <= FEW_ROWS
                 && (!sample.never_repeats(*at) || is_roll_call(*at))
         };
-        let all = || candidates.iter().copied();
-        all().find(|at| self.is_host_like(*at, sample)).or_else(|| all().find(is_harmless))
+        let pid = candidates.iter().copied().find(|at| is_pid(&self.names[*at]));
+        let is_detail = |at: usize| pid.is_some_and(|pid| self.is_process_detail(at, pid, sample));
+        let all = || candidates.iter().copied().filter(|at| !is_detail(*at));
+        let varies = |at: &usize| !is_constant(rows, *at);
+        let is_hinted = |at: &usize| self.is_hinted_host(*at, sample);
+        let host_like = || all().filter(|at| self.is_host_like(*at, sample));
+        let is_plain = |at: &usize| Some(*at) == pid || !counts_up(rows, *at, candidates);
+        let is_full = |at: &usize| sample.values(*at).count() == sample.0.len();
+        all()
+            .find(|at| is_hinted(at) && varies(at))
+            .or_else(|| host_like().find(is_plain))
+            .or_else(|| all().filter(is_harmless).filter(is_full).filter(varies).find(is_plain))
+            .or_else(|| host_like().next())
+            .or_else(|| all().find(is_hinted))
+            .or_else(|| all().filter(is_harmless).find(varies))
+            .or_else(|| all().find(is_harmless))
+    }
+
+    /// Whether column `at` describes the work of the processes in column `pid`.
+    fn is_process_detail(&self, at: usize, pid: usize, sample: &Sample<'_>) -> bool {
+        let name = &self.names[at];
+        if at == pid || hints_at_host(name) {
+            return false;
+        }
+        describes_session(name)
+            || sample.has_only_numbers(at) && sample.distinct(pid) > sample.distinct(at)
+    }
+
+    /// Whether the name of column `at` hints at the host, and nearly all rows have a name in it.
+    pub(super) fn is_hinted_host(&self, at: usize, sample: &Sample<'_>) -> bool {
+        hints_at_host(&self.names[at])
+            && self.has_names(at, sample)
+            && 10 * sample.values(at).count() >= 9 * sample.0.len()
+            && (sample.0.len() <= FEW_ROWS || !sample.never_repeats(at))
+    }
+
+    fn is_counter(&self, at: usize, sample: &Sample<'_>) -> bool {
+        is_named_counter(&self.names[at], at, sample) && !hints_at_host(&self.names[at])
     }
 
     /// Whether column `at` is always filled with names, which vary but also repeat.
-    fn is_host_like(&self, at: usize, sample: &Sample<'_>) -> bool {
+    pub(super) fn is_host_like(&self, at: usize, sample: &Sample<'_>) -> bool {
         let rows = sample.0.len();
         let most = if rows <= FEW_ROWS { rows } else { rows * 3 / 4 };
         sample.values(at).count() == rows
@@ -102,27 +146,28 @@ impl Columns {
 
     fn has_names(&self, at: usize, sample: &Sample<'_>) -> bool {
         !is_in(&leaf(&self.names[at]), NO_HOSTS)
+            && text_hint(&self.names[at]) != TextHint::Clear
+            && !self.is_counter(at, sample)
             && 2 * sample.values(at).count() > sample.0.len()
             && sample.values(at).all(may_be_host)
     }
 }
 
-fn is_constant(rows: &[Row], at: usize) -> bool {
-    let mut values = rows.iter().map(|row| row.cell(at)).filter(|cell| !is_blank(cell));
-    let first = values.next();
-    values.all(|value| Some(value) == first)
-}
-
 /// Whether column `at` varies, and most rows have words in it, as opposed to numbers, IDs, levels,
 /// times or lists.
 fn has_varying_text(sample: &Sample<'_>, at: usize) -> bool {
-    let is_text = |value: &&str| {
-        let is_list = value.starts_with('[') && value.ends_with(']');
-        value.contains(char::is_alphabetic) && !(is_list || is_row_id(value) || is_level(value))
-    };
     sample.distinct(at) > 1
-        && 2 * sample.values(at).filter(is_text).count() > sample.0.len()
+        && 2 * sample.values(at).filter(|it| is_text(it)).count() > sample.0.len()
         && sample.time_format(at) == TimeFormat::Other
+}
+
+pub(super) fn describes_session(name: &str) -> bool {
+    words(name).any(|word| is_in(word, SESSION_WORDS))
+}
+
+pub(super) fn is_text(value: &str) -> bool {
+    let is_list = value.starts_with('[') && value.ends_with(']');
+    value.contains(char::is_alphabetic) && !(is_list || is_row_id(value) || is_level(value))
 }
 
 /// Whether `value` looks like `7`, `req-7` or a hash.

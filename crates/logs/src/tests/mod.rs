@@ -1,6 +1,7 @@
 //! Declares the tests of the log readers, and the helpers that the tests share.
 
 mod columns;
+mod counters_and_labels;
 mod directions;
 mod lanes;
 mod loggers;

@@ -58,6 +58,9 @@ fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String,
     let targets =
         Targets { total: options.total_column.clone(), feedback: options.feedback_column.clone() };
     if targets == Targets::default() {
+        if let Some(warning) = book.missing_work_warning() {
+            eprintln!("patternscope: {warning}");
+        }
         let is_per_student = options.gradebook || options.repeats.is_some();
         return Ok(grader.hand_ins_csv().filter(|_| !is_per_student).unwrap_or_else(|| book.csv()));
     }

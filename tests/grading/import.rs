@@ -7,30 +7,30 @@ use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, WRONG, records};
 use patternscope::exercise::gradebook::{Filled, Ids, Repeats, Targets};
 
-const GRADEBOOK: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (5),Lab (6),Score\n\
+pub const GRADEBOOK: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (5),Lab (6),Score\n\
     ,,,,,Manual Posting,Manual Posting,\n    Points Possible,,,,,20.00,10.00,(read only)\n\
     Ada Finch,101,s1,af,A,,,\nBo Wren,102,s2,bw,A,-1.00,,\n\
     Cy Lark,103,s3,cl,A,17.00,EX,85.00\nDi Teal,104,s4,dt,A,15.00,9.00,80.00\n";
-const WORKSHEET_HEAD: &str = "Identifier,Full name,Status,Grade,Maximum Grade,\
+pub const WORKSHEET_HEAD: &str = "Identifier,Full name,Status,Grade,Maximum Grade,\
     Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments";
 const FEEDBACK: &str = "R+W<N & W>=2\nGood";
 
 /// Fills in the total and the feedback under `headings`. An empty heading stands for no column.
-fn fill(tasks: &str, list: &str, files: &[(&str, &str)], headings: [&str; 2]) -> Filled {
+pub fn fill(tasks: &str, list: &str, files: &[(&str, &str)], headings: [&str; 2]) -> Filled {
     let grader = graded(tasks, Ids::Detect, &[&[("class.csv", list)], files].concat());
     let [total, feedback] = headings.map(|it| (!it.is_empty()).then(|| it.to_string()));
     let book = grader.gradebook(Repeats::Best);
     grader.filled_list(&book, &Targets { total, feedback }, &|_| FEEDBACK.into()).expect("a list")
 }
 
-fn column(filled: &Filled, heading: &str) -> Vec<String> {
+pub fn column(filled: &Filled, heading: &str) -> Vec<String> {
     let rows = records(&filled.csv);
     let at = rows[0].iter().position(|it| it == heading).expect(heading);
     rows[1..].iter().map(|row| row[at].clone()).collect()
 }
 
 /// Whether one warning has all `facts`.
-fn warns(filled: &Filled, facts: &[&str]) -> bool {
+pub fn warns(filled: &Filled, facts: &[&str]) -> bool {
     filled.warnings.iter().any(|warning| facts.iter().all(|it| warning.contains(it)))
 }
 
@@ -59,12 +59,13 @@ fn the_command_fills_in_only_final_results_of_listed_students() {
     let output = run(&folder, &[STALE, ".", "--total-column", "lab 3 (77)"]);
     let mut expected = records(CANVAS);
     expected.remove(1);
+    expected.retain(|row| row[0] != "Wren, Bo");
     expected.iter_mut().for_each(|row| row.truncate(6));
     expected[1][5] = "1".to_string();
     assert_eq!(records(&String::from_utf8_lossy(&output.stdout)), expected);
     let log = String::from_utf8_lossy(&output.stderr);
     assert!(log.contains("results for “Wren, Bo”") && log.contains("results for “larkcy”"));
-    for column in ["SIS User ID", "Student", "Lab 4"] {
+    for column in ["SIS User ID", "Student", "Section", "Lab 4"] {
         let result = grade(&folder, &[STALE, ".", "--feedback-column", column]);
         assert!(result.is_err_and(|why| why.contains(column)), "{column}");
     }
@@ -78,10 +79,11 @@ fn canvas_gets_only_its_identity_columns_and_students_without_work_keep_their_gr
     for (tasks, work, total) in
         [(STALE, RIGHT, "1"), (NUMBERS, GOOD, "1"), (&worksheet, &answers, "6")]
     {
-        for (list, kept) in [(GRADEBOOK, "9.00"), (&european, "9,00")] {
+        for list in [GRADEBOOK, &european] {
             let filled = fill(tasks, list, &[("finchada_101_1_a.txt", work)], ["Lab (6)", ""]);
             assert_eq!(records(&filled.csv)[0][4..], ["Section", "Lab (6)"]);
-            assert_eq!(column(&filled, "Lab (6)"), [total, "0", "EX", kept]);
+            assert_eq!(column(&filled, "Lab (6)"), [total, "0"]);
+            assert_eq!(column(&filled, "Student"), ["Ada Finch", "Bo Wren"]);
             assert!(warns(&filled, &["Cy Lark", "Di Teal"]), "{:?}", filled.warnings);
         }
     }
@@ -93,7 +95,7 @@ fn canvas_gets_only_its_identity_columns_and_students_without_work_keep_their_gr
 #[test]
 fn an_excuse_outlasts_a_hand_in() {
     let filled = fill(STALE, GRADEBOOK, &[("larkcy_103_1_a.txt", WRONG)], ["Lab (6)", ""]);
-    assert!(column(&filled, "Lab (6)")[2] == "EX" && warns(&filled, &["Cy Lark", "excused"]));
+    assert!(!filled.csv.contains("Cy Lark") && warns(&filled, &["Cy Lark", "excused"]));
 }
 
 #[test]
@@ -119,9 +121,9 @@ fn late_work_changes_no_other_row_of_moodles_worksheet() {
     let files = [("Flo_6_assignsubmission_file/a.txt", RIGHT)];
     for (total, expected) in [("Grade", ["0", "1"]), ("", ["", ""])] {
         let filled = fill(STALE, &list, &files, [total, "Feedback comments"]);
-        assert_eq!(records(&filled.csv)[..5], records(&list)[..5]);
-        assert_eq!(column(&filled, "Grade")[4..], expected);
-        assert_eq!(column(&filled, "Feedback comments")[5], "R+W&lt;N &amp; W&gt;&#61;2<br>Good");
+        assert_eq!(column(&filled, "Full name"), ["Ed", "Flo"]);
+        assert_eq!(column(&filled, "Grade"), expected);
+        assert_eq!(column(&filled, "Feedback comments")[1], "R+W&lt;N &amp; W&gt;&#61;2<br>Good");
         assert!(warns(&filled, &["Al", "Di"]) && warns(&filled, &["Bo", "Cy"]));
     }
 }
@@ -175,4 +177,43 @@ fn the_commands_feedback_links_to_the_site_in_quickjs() {
     assert!(table[2][7].contains(" https://example.org/lab/#/write?"), "{table:?}");
     assert!(with("example.org").is_err());
     assert!(String::from_utf8_lossy(&run(&folder, &args).stderr).contains("--site-url"));
+}
+
+#[test]
+fn a_locked_grade_is_left_out_and_named_in_any_language() {
+    for (heading, yes, no) in
+        [("Grade can be changed", "Yes", "No"), ("Muutettavissa", "Kyllä", "Ei")]
+    {
+        let head = WORKSHEET_HEAD.replace("Grade can be changed", heading);
+        let list =
+            format!("{head}\nParticipant 1,Al,x,,1,{no},-,-,\nParticipant 2,Bo,x,,1,{yes},-,-,");
+        let filled =
+            fill(STALE, &list, &[("Al_1_assignsubmission_file/a.txt", RIGHT)], ["Grade", ""]);
+        assert_eq!(column(&filled, "Full name"), ["Bo"]);
+        assert!(warns(&filled, &["Al", "cannot be changed"]), "{:?}", filled.warnings);
+    }
+}
+
+#[test]
+fn an_ordinary_list_has_no_warning_and_offers_only_columns_for_results() {
+    for (list, expected) in [
+        (GRADEBOOK, ["Essay (5)", "Lab (6)"]),
+        (MOODLE, ["Grade", "Feedback comments"]),
+        ("Name,Email,Section,Group project,Notes\nAl,a@x,A,,", ["Group project", "Notes"]),
+    ] {
+        let grader = graded(STALE, Ids::Detect, &[("class.csv", list)]);
+        assert_eq!(grader.target_headings().collect::<Vec<_>>(), expected);
+        assert_eq!(grader.gradebook(Repeats::Best).warnings, [""; 0]);
+    }
+}
+
+#[test]
+fn a_file_that_is_named_by_a_user_name_counts_for_that_student() {
+    let files = [("work/ALind.txt", RIGHT), ("work/broth2.txt", RIGHT), ("work/a.lind.txt", WRONG)];
+    let rows = "Ada Lind,alind,,a@x\nBen Roth,broth2,,b@x\nAl Lind,a.lind,,l@x\nCy Ott,cott,,c@x";
+    for last in ["Email", "Tutor"] {
+        let filled = fill(STALE, &format!("Name,Username,Lab,{last}\n{rows}"), &files, ["Lab", ""]);
+        assert_eq!(column(&filled, "Lab"), ["1", "1", "0", "0"], "{last}");
+        assert!(filled.warnings.len() == 1 && warns(&filled, &["found: “Cy Ott”."]));
+    }
 }

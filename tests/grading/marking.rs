@@ -230,7 +230,8 @@ fn comments_reach_the_csv_the_results_and_the_feedback() {
     let feedback = result.book.feedback(1, &comments, "Quorums", "");
     assert!(["Ben", "0.5 of 2", "Luck", "See me"].iter().all(|it| feedback.contains(it)));
     assert!(!feedback.contains("They overlap"), "{feedback}");
-    let table = records(&result.book.feedback_csv(&|at| format!("={at}\n\"Good\", Ben\n")));
+    let table =
+        records(&result.book.feedback_csv(&[None; 2], &|at| format!("={at}\n\"Good\", Ben\n")));
     assert_eq!(table[0], ["Name", "Student ID", "total", "possible", "feedback"]);
     let [total, possible] = [result.book.students[1].total(), result.book.possible().into()];
     let (total, possible) = (total.to_string(), possible.to_string());
@@ -405,5 +406,15 @@ fn unknown_fields_survive_a_file_the_device_and_an_edit() {
         assert_eq!(saved.matches("future").count(), 1);
         let saved: Value = serde_json::from_str(&saved).expect("JSON");
         assert_eq!(saved.pointer(&format!("{after}/future")), Some(&json!([1])));
+    }
+}
+
+#[test]
+fn all_bullets_of_a_comment_look_the_same() {
+    let book = marked(&mut two()).book;
+    for (comment, expected) in [("- one\n- f(2)", "• one\n• f(2)"), ("- a\n- b", "- a\n- b")] {
+        let feedback = |at| book.feedback(at, &[comment; 4], "", "");
+        let table = records(&book.feedback_csv(&[None; 2], &feedback));
+        assert!(table[1][4].contains(expected), "{table:?}");
     }
 }

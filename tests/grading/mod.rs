@@ -12,6 +12,7 @@ mod import;
 mod joining;
 mod links;
 mod marking;
+mod missing_work;
 mod people;
 mod text_lessons;
 mod uploads;

@@ -177,3 +177,29 @@ fn rows_compare_names_as_files_do() {
         }
     }
 }
+
+#[test]
+fn differently_accented_names_are_different_students() {
+    for (rows, expected) in [
+        ("Lê Thị Hà,YES\nLê Thị Hạ,NO", &[1.0, 0.0][..]),
+        ("Lê Thị Thư,YES\nLê Thị Thu,NO", &[1.0, 0.0]),
+        ("Søren Berg,YES\nSören Berg,NO", &[1.0, 0.0]),
+        ("Le Thi Ha,YES\nLê Thị Hà,NO\nLê Thị Hạ,NO", &[1.0, 0.0, 0.0]),
+        ("Lê Thị Hà,NO\nLê Thị Hạ,NO\nLe Thi Ha,YES", &[0.0, 0.0, 1.0]),
+        ("Lê Thị Hà,NO\nLê Thị Hạ,NO\nLÊ THỊ HA\u{323},YES", &[0.0, 1.0]),
+    ] {
+        let book = stale_reads(&format!("Name,Link\n{rows}"));
+        assert!(totals(&book) == expected && warns_of(&book, "accents"), "{book:?}");
+    }
+    assert_eq!(totals(&stale_reads("Name,Link\nİpek Işık,NO\nIPEK IŞIK,YES")), [1.0]);
+}
+
+#[test]
+fn accents_decide_whom_a_hand_in_joins_in_the_class_list() {
+    for rows in ["Lê Thị Hà,a@x\nLê Thị Hạ,b@x", "Lê Thị Hà,a@x"] {
+        let book = stale_reads(&format!("Name,Email\n{rows}\nName,Link\nHạ Lê Thị,YES"));
+        assert_eq!(totals(&book), [0.0, 1.0], "{rows}");
+    }
+    let one_id = stale_reads("Name,Email,Link\nJosé García,a@x,NO\nJosé Garcia,a@x,YES");
+    assert!(totals(&one_id) == [1.0] && warns_of(&one_id, "a@x"), "{one_id:?}");
+}

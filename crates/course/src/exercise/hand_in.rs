@@ -25,6 +25,7 @@ mod headings;
 mod id_column;
 pub(crate) mod identity;
 pub(crate) mod joining;
+mod labels;
 mod judge;
 mod lecturers_links;
 pub(crate) mod links;

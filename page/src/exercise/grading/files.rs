@@ -90,7 +90,8 @@ impl Grading {
         }
         let State::Done(grader, marked) = &self.state else { return };
         let (book, marks) = (&marked.book, &self.desk.marking.marks);
-        let feedback = |at| feedback(grader, marked, marks, at);
+        let notices = grader.notices(book, &self.targets(grader));
+        let feedback = |at: usize| feedback(grader, marked, marks, at, notices[at]);
         self.status = Some(match export {
             Export::Marking => return,
             Export::Students => {
@@ -101,7 +102,8 @@ impl Grading {
                 (Place::Table, save_text("marks.csv", "text/csv", &table))
             }
             Export::AllFeedback => {
-                (Place::Table, save_text("feedback.csv", "text/csv", &book.feedback_csv(&feedback)))
+                let table = book.feedback_csv(&notices, &feedback);
+                (Place::Table, save_text("feedback.csv", "text/csv", &table))
             }
             Export::Import => match grader.filled_list(book, &self.targets(grader), &feedback) {
                 Ok(filled) => (Place::Import, save_text("import.csv", "text/csv", &filled.csv)),
@@ -128,8 +130,14 @@ impl Grading {
 }
 
 /// Returns the feedback for the student with index `at`, with links into this site.
-pub(super) fn feedback(grader: &Grader, marked: &Marked, marks: &Marks, at: usize) -> String {
+pub(super) fn feedback(
+    grader: &Grader,
+    marked: &Marked,
+    marks: &Marks,
+    at: usize,
+    notice: Option<&str>,
+) -> String {
     let address = window().location().href().unwrap_or_default();
     let site = address.split('#').next().unwrap_or_default();
-    marked.book.feedback(at, &marked.comments(marks, at), grader.title(), site)
+    marked.book.feedback_with(notice, at, &marked.comments(marks, at), grader.title(), site)
 }

@@ -18,14 +18,16 @@ impl Grading {
     }
 
     pub(super) fn import(&self, link: &Scope<Grading>, grader: &Grader, marked: &Marked) -> Html {
-        if grader.target_headings().next().is_none() {
-            return Html::default();
-        }
         let targets = self.targets(grader);
-        let feedback = |at| feedback(grader, marked, &self.desk.marking.marks, at);
+        let feedback = |at| feedback(grader, marked, &self.desk.marking.marks, at, None);
         // An invalid choice of columns is reported when the list is saved.
-        let warnings =
-            grader.import_warnings(&marked.book, &targets, &feedback).unwrap_or_default();
+        let warnings = grader.import_warnings(&marked.book, &targets, &feedback);
+        let warning = |text: &String| {
+            html! { <p class="notice warn" data-test="import-warning"><span>{ text }</span></p> }
+        };
+        if grader.target_headings().next().is_none() {
+            return warnings.iter().map(warning).collect();
+        }
         let select = |test: &'static str, field: fn(&mut Targets) -> &mut Option<String>| {
             let (before, chosen) = (targets.clone(), field(&mut targets.clone()).take());
             let onchange = link.callback(move |event: Event| {
@@ -54,9 +56,7 @@ impl Grading {
                     onclick={link.callback(|_| Msg::Save(Export::Import))}>
                     { "Save list for import" }</button>
                 <span class="hint" role="status">{ self.status_of(Place::Import) }</span>
-                for warning in warnings {
-                    <p class="notice warn" data-test="import-warning"><span>{ warning }</span></p>
-                }
+                { for warnings.iter().map(warning) }
             </div>
         }
     }

@@ -144,6 +144,22 @@ fn marks_outlast_a_new_class_list_and_reach_its_columns() {
 }
 
 #[test]
+fn an_excused_student_gets_no_zero_in_the_import_or_the_feedback() {
+    let list = "Student,ID,SIS User ID,Section,Grade\nAda Li,101,s1,A,EX\nBo Ott,102,s2,A,\n";
+    let page = open();
+    paste(&page, "mark-exercise", STALE);
+    paste(&page, "mark-list", list);
+    page.click("[data-test=mark]");
+    page.wait_text("[data-test=import-warning]", "Bo Ott");
+    let import = save(&page, "save-import");
+    assert!(import.contains("Bo Ott,102,s2,A,0") && !import.contains("Ada"), "{import}");
+    let feedback = save(&page, "save-all-feedback");
+    let (ada, bo) = feedback.split_once("Bo Ott").expect("two students");
+    assert!(ada.contains("excused") && !ada.contains("0 of 1") && bo.contains("0 of 1"));
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn an_error_keeps_what_was_typed_and_a_long_list_is_paged() {
     let list: String = (0..120).map(|at| format!("s{at} {STALE}&do={at}ms.read.B\n")).collect();
     let page = open();

@@ -1,19 +1,28 @@
 //! Writes a student's points and comments as plain text, for the lecturer to return. It has no
 //! flags, no answer keys and nothing about classmates.
 
-use super::{Grade, Gradebook, Grader, Status, points_text};
+use super::{Grade, Gradebook, Grader, Status, Student, points_text};
 use crate::challenge;
 use crate::link::Link;
+use crate::worksheet::Item;
 use export::csv::{prose, table};
+
+const NO_POINTS_YET: &str = "Points: not given yet";
 
 impl Gradebook {
     /// Returns a CSV file for a mail merge, with each student's columns, total and feedback.
-    /// `feedback` returns the text for the student with an index.
+    /// `feedback` returns the text for the student with an index. A total is empty if it is not
+    /// final, or if the student has one of the [`Grader::notices`].
     #[doc(hidden)]
-    pub fn feedback_csv(&self, feedback: &dyn Fn(usize) -> String) -> String {
+    pub fn feedback_csv(
+        &self,
+        notices: &[Option<&str>],
+        feedback: &dyn Fn(usize) -> String,
+    ) -> String {
         let added = ["total", "possible", "feedback"].map(str::to_string);
         let records = self.students.iter().enumerate().map(|(at, student)| {
-            let total = student.total_text().unwrap_or_default();
+            let is_final = notices[at].is_none() && student.ungraded() == 0;
+            let total = student.total_text().filter(|_| is_final).unwrap_or_default();
             let cells = [total, self.possible().to_string(), prose(&feedback(at))];
             [&student.cells[..], &cells].concat()
         });
@@ -24,22 +33,35 @@ impl Gradebook {
     /// `site` is the lab's address, for the links to failing runs.
     #[doc(hidden)]
     pub fn feedback(&self, index: usize, comments: &[&str], title: &str, site: &str) -> String {
+        self.feedback_with(None, index, comments, title, site)
+    }
+
+    /// Like [`Gradebook::feedback`], with one of the [`Grader::notices`] in place of all points.
+    #[doc(hidden)]
+    pub fn feedback_with(
+        &self,
+        notice: Option<&str>,
+        index: usize,
+        comments: &[&str],
+        title: &str,
+        site: &str,
+    ) -> String {
         let student = &self.students[index];
         let names = [student.name.as_str(), &student.id];
         let name = names.into_iter().find(|it| !it.is_empty()).unwrap_or_default();
-        let so_far = if student.ungraded() > 0 { " so far" } else { "" };
-        let total =
-            format!("Points{so_far}: {} of {}", points_text(student.total()), self.possible());
+        let total = notice.map_or_else(|| self.total_line(student), str::to_string);
         let mut head = vec![title.to_string(), name.to_string(), total];
         head.extend(student.remarks.iter().cloned());
         let mut parts = vec![head];
         for (((number, item), grade), comment) in
             self.items.iter().zip(&student.grades).zip(comments)
         {
-            let points = grade.points.map(|it| format!("{} of {}", points_text(it), item.points));
+            if notice.is_some() && !student.has_work() && comment.is_empty() {
+                continue;
+            }
             let mut lines = vec![
                 format!("{number}. {}", item.title),
-                labeled("Points", points.as_deref().unwrap_or("not given yet")),
+                if notice.is_none() { points_line(grade, item) } else { String::new() },
                 labeled("Your answer", &grade.answer),
             ];
             if names_id(grade) {
@@ -59,6 +81,12 @@ impl Gradebook {
             lines.join("\n") + "\n"
         };
         parts.into_iter().map(paragraph).collect::<Vec<_>>().join("\n")
+    }
+
+    fn total_line(&self, student: &Student) -> String {
+        let Some(total) = student.total_text() else { return NO_POINTS_YET.to_string() };
+        let so_far = if student.ungraded() > 0 { " so far" } else { "" };
+        format!("Points{so_far}: {total} of {}", self.possible())
     }
 }
 
@@ -86,6 +114,14 @@ fn names_id(grade: &Grade) -> bool {
     grade.status == Status::Wrong && PHRASES.iter().any(|it| grade.reason.contains(it))
 }
 
+fn points_line(grade: &Grade, item: &Item) -> String {
+    let Some(points) = grade.points else { return NO_POINTS_YET.to_string() };
+    format!("Points: {} of {}", points_text(points), item.points)
+}
+
 fn labeled(label: &str, text: &str) -> String {
-    if text.is_empty() { String::new() } else { format!("{label}: {text}") }
+    // A list starts on a line of its own, so that `prose` treats all of its bullets alike.
+    let is_list = ["- ", "+ ", "* ", "• "].iter().any(|it| text.trim_start().starts_with(it));
+    let gap = if is_list { '\n' } else { ' ' };
+    if text.is_empty() { String::new() } else { format!("{label}:{gap}{text}") }
 }

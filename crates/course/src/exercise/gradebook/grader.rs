@@ -65,6 +65,8 @@ pub struct Grader {
     pub(super) tasks: Vec<Task>,
     pub(super) list: List,
     pub(super) id_column: Option<usize>,
+    /// The columns of the list that may be meant for totals or feedback.
+    pub(super) result_columns: Vec<usize>,
     /// Whether the student ID in a worksheet hand-in must match the ID that the list has for that
     /// row.
     pub(super) checks_ids: bool,
@@ -149,6 +151,7 @@ impl Grader {
             tasks,
             list: List::default(),
             id_column: None,
+            result_columns: Vec::new(),
             checks_ids: false,
             entries: Vec::new(),
             students: SortedMap::new(),
@@ -329,6 +332,7 @@ impl Grader {
             let files = self.list.join(files, &self.strays, &claimed_student_id);
             self.list.add_files(files, self.id_column, &claimed_student_id);
         }
+        self.result_columns = self.find_result_columns();
         self.warnings.append(&mut self.list.warnings);
         let agrees = |hand_in: &HandIn| {
             let (identity, claim) =

@@ -1,10 +1,12 @@
 //! Writes totals and feedback into the class list's own columns, so that the learning platform that
 //! exported the list can import it again. A platform imports every cell that differs from its own,
-//! so a cell without a new result is either written as it was read or left out.
+//! so a cell without a new result is either written as it was read or left out. For Canvas and
+//! Moodle, a row without a result is left out, because its blank could erase a newer grade.
 
+mod notices;
 mod warnings;
 
-use super::{Gradebook, Grader, Student, points_text};
+use super::{Grade, Gradebook, Grader, Student, points_text};
 use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::roster::Platform;
 use crate::exercise::hand_in::table::Table;
@@ -42,11 +44,17 @@ pub struct Filled {
 }
 
 impl Grader {
-    /// Returns the headings of the list's columns that can take results. Names and IDs cannot.
+    /// Returns the headings of the list's columns that are worth offering for results.
     #[doc(hidden)]
     pub fn target_headings(&self) -> impl Iterator<Item = &str> {
-        let columns = (0..self.list.columns.len()).filter(|at| self.is_target(*at));
-        columns.map(|at| self.list.columns[at].heading.as_str())
+        self.result_columns.iter().map(|at| self.list.columns[*at].heading.as_str())
+    }
+
+    pub(super) fn find_result_columns(&self) -> Vec<usize> {
+        let descriptive: Vec<usize> =
+            Table::all(&self.list).iter().flat_map(Table::descriptive_columns).collect();
+        let all = 0..self.list.columns.len();
+        all.filter(|at| self.is_target(*at) && !descriptive.contains(at)).collect()
     }
 
     fn is_target(&self, at: usize) -> bool {
@@ -66,7 +74,10 @@ impl Grader {
     fn target(&self, heading: Option<&str>) -> Result<Option<usize>, String> {
         let Some(heading) = heading else { return Ok(None) };
         let at = self.list.column_named(heading)?;
-        if !self.is_target(at) {
+        let needs_column = |table: &Table| {
+            table.platform == Some(Platform::Canvas) && table.is_canvas_identity(at)
+        };
+        if !self.is_target(at) || Table::all(&self.list).iter().any(needs_column) {
             return Err(format!("the column “{heading}” cannot take results, so choose another"));
         }
         Ok(Some(at))
@@ -86,15 +97,19 @@ impl Grader {
         Ok(Filled { csv: import.csv(), warnings: import.warnings() })
     }
 
-    /// Returns the warnings of [`Grader::filled_list`], without writing the table.
+    /// Returns the warnings of [`Grader::filled_list`], without writing the table. Without valid
+    /// `targets`, returns [`Gradebook::missing_work_warning`].
     #[doc(hidden)]
     pub fn import_warnings(
         &self,
         book: &Gradebook,
         targets: &Targets,
         feedback: &dyn Fn(usize) -> String,
-    ) -> Result<Vec<String>, String> {
-        Ok(self.import(book, targets, feedback)?.warnings())
+    ) -> Vec<String> {
+        match self.import(book, targets, feedback) {
+            Ok(import) => import.warnings(),
+            Err(_) => book.missing_work_warning().into_iter().collect(),
+        }
     }
 
     fn import<'g>(
@@ -145,6 +160,10 @@ impl Grader {
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Skip {
     Ungraded,
+    /// The student has no work yet, but an extension.
+    Extension,
+    /// The platform does not let the grade be changed.
+    Locked,
     /// The student is excused, but has handed in work.
     Excused,
     /// The student has no work here, but a grade or a comment in the list.
@@ -195,6 +214,12 @@ impl<'g> Import<'g> {
 
     fn skip(&self, listed: &HandIn, student: &Student) -> Option<Skip> {
         let grade = earlier(listed, self.grade_column);
+        if self.table.is_locked(listed) {
+            return Some(Skip::Locked);
+        }
+        if student.grades.iter().any(Grade::is_extended) {
+            return Some(Skip::Extension);
+        }
         if student.ungraded() > 0 {
             return Some(Skip::Ungraded);
         }
@@ -235,10 +260,14 @@ impl<'g> Import<'g> {
         if self.is_html(column) { guard_html(&text) } else { text }
     }
 
+    fn written_rows(&self) -> impl Iterator<Item = &Row<'g>> {
+        self.rows.iter().filter(|row| row.skip.is_none() || self.table.platform.is_none())
+    }
+
     fn csv(&self) -> String {
         let head = self.columns.iter().map(|at| self.table.heading(*at).to_string()).collect();
         let record = |row| self.columns.iter().map(|at| self.cell(row, *at)).collect();
-        table(std::iter::once(head).chain(self.rows.iter().map(record)))
+        table(std::iter::once(head).chain(self.written_rows().map(record)))
     }
 }
 

@@ -46,7 +46,8 @@ impl Student {
     /// Whether the student has an answer to any item, or points from the lecturer.
     #[doc(hidden)]
     pub fn has_work(&self) -> bool {
-        self.grades.iter().any(|it| it.status != Status::Missing || it.overruled.is_some())
+        let is_answered = |it: &Grade| it.status != Status::Missing || it.overruled.is_some();
+        self.grades.iter().any(is_answered) && !self.grades.iter().any(Grade::is_extended)
     }
 
     /// Returns a label for the student: the name, or else the ID, or else the line number.

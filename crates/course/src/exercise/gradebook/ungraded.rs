@@ -5,6 +5,7 @@ use super::entry::{Entry, Task};
 use super::{Grade, Gradebook, Status};
 use crate::catalog::Catalog;
 use crate::exercise::Altered;
+use crate::exercise::hand_in::joining::EXTENSION;
 use crate::exercise::hand_in::people::abridged;
 use crate::exercise::hand_in::{HandIn, Judgment, Row};
 use crate::link::Link;
@@ -15,6 +16,11 @@ impl Grade {
     /// Whether the grader should have graded this, but could not. A written answer has its text.
     pub(super) fn is_stuck(&self) -> bool {
         self.status == Status::Manual && self.answer.is_empty()
+    }
+
+    /// Whether the answer is missing, but the student has an extension.
+    pub(super) fn is_extended(&self) -> bool {
+        self.points.is_none() && self.reason == EXTENSION
     }
 }
 

@@ -98,6 +98,11 @@ pub(super) fn is_about_others(heading: &str) -> bool {
     words(heading).count() <= 4 && (has(heading, SHARED_WORDS) || has(heading, HAND_IN_WORDS))
 }
 
+/// Whether the heading only names something that students share, as "Section" does.
+pub(super) fn is_shared_heading(heading: &str) -> bool {
+    words(heading).all(|word| is_among(&word, &[SHARED_WORDS, GROUP_WORDS, "name"]))
+}
+
 /// Whether the column has the name of each student's group, as "Group" and `group_name` do.
 pub(super) fn is_group_heading(heading: &str) -> bool {
     has(heading, GROUP_WORDS) && words(heading).all(|it| is_among(&it, &[GROUP_WORDS, "name"]))

@@ -5,6 +5,8 @@
 use super::headings::{IdKind, has, id_kind, is_about_others, is_heading};
 use super::identity::{ClaimFn, is_same_id, is_time};
 use super::list::{HandIn, List};
+use super::roster::Platform;
+use super::table::Table;
 use crate::exercise::assignment::normalize_id;
 use crate::sim::sorted::sort_by_key;
 use std::cmp::Reverse;
@@ -65,6 +67,7 @@ impl List {
         self.warn_of_rounding();
         if column.is_some() {
             self.drop_summary_rows();
+            self.warn_of_summary_rows();
         }
         column
     }
@@ -197,7 +200,6 @@ impl List {
         let names: Vec<usize> =
             (0..self.columns.len()).filter(|at| self.columns[*at].is_name()).collect();
         let is_summary_label = |text: &str| has(text, POSSIBLE_WORDS) || has(text, AVERAGE_WORDS);
-        let warnings = &mut self.warnings;
         self.hand_ins.retain(|row| {
             let is_unknown = row.id.is_none() && row.links.is_empty() && !row.cells.is_empty();
             let is_nameless =
@@ -205,13 +207,28 @@ impl List {
             let is_summary = is_unknown && (is_nameless() || is_summary_label(&row.name));
             if is_summary {
                 self.summary_rows.push(row.clone());
-                warnings.push(format!(
-                    "Line {} (“{}”) has no ID and no link, so it was not taken for a student.",
-                    row.line, row.name
-                ));
             }
             !is_summary
         });
+    }
+
+    /// Names the dropped rows that may be students. In Canvas's export, every student has an ID.
+    fn warn_of_summary_rows(&mut self) {
+        let mut exports = Table::all(self);
+        exports.retain(|table| table.platform == Some(Platform::Canvas));
+        let is_expected = |row: &HandIn| {
+            row.name.eq_ignore_ascii_case("Points Possible")
+                || exports.iter().any(|table| table.contains(row))
+        };
+        let warning = |row: &HandIn| {
+            format!(
+                "Line {} (“{}”) has no ID and no link, so it was not taken for a student.",
+                row.line, row.name
+            )
+        };
+        let warnings: Vec<String> =
+            self.summary_rows.iter().filter(|row| !is_expected(row)).map(warning).collect();
+        self.warnings.extend(warnings);
     }
 }
 

@@ -59,6 +59,7 @@ impl List {
             self.hand_ins.push(HandIn { has_other_url, ..entry(1, Vec::new()) });
         }
         (self.columns, self.preamble) = (Vec::new(), 0);
+        self.tables.clear();
     }
 
     /// Returns the student's name. It is empty if `hand_in.name` is only a guess from other

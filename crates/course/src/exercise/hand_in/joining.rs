@@ -1,14 +1,17 @@
 //! Joins hand-ins to the students of a class list, and warns of each one that does not join. A
-//! student who may be behind such a hand-in is left ungraded instead of getting 0.
+//! student who may be behind such a hand-in, or who has an extension and no work, is left ungraded
+//! instead of getting 0.
 
 use super::identity::{ClaimFn, is_same_id};
 use super::list::{HandIn, List};
 use super::roster::{Match, Roster, Sender};
+use super::table::Table;
 use super::uploaded::Uploaded;
 use crate::sim::sorted::SortedSet;
 use crate::worksheet::Submission;
 
 const DOUBT: &str = "A hand-in that was not matched to the class list may be this student's.";
+pub(crate) const EXTENSION: &str = "No work was found, but an extension was granted.";
 
 /// The files that were skipped without being tied to a student.
 #[derive(Default)]
@@ -31,16 +34,28 @@ impl List {
         self.has_unknown_work = strays.have_work;
         self.join_entries(claim);
         let files = self.join_files(files, strays, claim);
-        if self.has_unknown_work {
-            let key = |row: &HandIn| row.identity(claim).key;
-            let with_links = self.hand_ins.iter().filter(|it| !it.links.is_empty()).map(key);
-            let active: SortedSet<String> =
-                with_links.chain(files.iter().map(|it| it.key.clone())).collect();
-            for row in self.hand_ins.iter_mut().filter(|row| !active.contains(&key(row))) {
+        self.hold_missing_work(&files, claim);
+        files
+    }
+
+    /// Leaves the students without work ungraded, if it may be elsewhere or still to come.
+    fn hold_missing_work(&mut self, files: &[Uploaded], claim: ClaimFn<'_>) {
+        let tables = Table::all(self);
+        let extended: SortedSet<u32> = tables.iter().flat_map(Table::extended_lines).collect();
+        if !self.has_unknown_work && extended.is_empty() {
+            return;
+        }
+        let key = |row: &HandIn| row.identity(claim).key;
+        let with_links = self.hand_ins.iter().filter(|it| !it.links.is_empty()).map(key);
+        let active: SortedSet<String> =
+            with_links.chain(files.iter().map(|it| it.key.clone())).collect();
+        for row in self.hand_ins.iter_mut().filter(|row| !active.contains(&key(row))) {
+            if self.has_unknown_work {
                 row.doubt = Some(DOUBT);
+            } else if extended.contains(&row.line) && !row.has_other_url {
+                row.doubt.get_or_insert(EXTENSION);
             }
         }
-        files
     }
 
     fn join_files(
@@ -155,7 +170,7 @@ impl List {
         }
     }
 
-    fn sender(&self, at: usize, claim: ClaimFn<'_>) -> Sender {
+    pub(super) fn sender(&self, at: usize, claim: ClaimFn<'_>) -> Sender {
         let row = &self.hand_ins[at];
         let identity = row.identity(claim);
         let id = row.id.clone().or(identity.id);

@@ -1,6 +1,6 @@
-//! Compares people's names as class lists and file names spell them: without case, accents and
-//! punctuation, in any Unicode normalization form, and with the family name first or last. A name
-//! may lack all of its spaces, but cannot have them elsewhere: “Lin An” is not “Li Nan”.
+//! Compares people's names as class lists and file names spell them: without case and punctuation,
+//! in any Unicode normalization form, and with the family name first or last. A name may lack all
+//! of its spaces or accents, but cannot have others: “Lin An” is not “Li Nan”, nor “Hà” “Hạ”.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::canonical_combining_class;
@@ -32,6 +32,8 @@ pub(crate) struct Name {
     spaces: Vec<usize>,
     /// The ASCII letters alone, which is all that some downloads keep.
     ascii: String,
+    /// The letters with their accents, if there are any accents.
+    accented: Option<String>,
 }
 
 impl Name {
@@ -51,7 +53,13 @@ impl Name {
         // In other scripts, a combining mark makes another letter.
         let is_gap = |c: char| !c.is_alphanumeric() && canonical_combining_class(c) == 0;
         let ascii = text.to_ascii_lowercase().matches(|c: char| c.is_ascii_lowercase()).collect();
-        let mut name = Name { words: Vec::new(), starts: Vec::new(), spaces: Vec::new(), ascii };
+        let mut name = Name {
+            words: Vec::new(),
+            starts: Vec::new(),
+            spaces: Vec::new(),
+            ascii,
+            accented: accented(text),
+        };
         let mut offset = 0;
         for part in folded.split(|c: char| c.is_whitespace() || matches!(c, ',' | '_')) {
             for (at, word) in part.split(is_gap).filter(|it| !it.is_empty()).enumerate() {
@@ -81,7 +89,26 @@ impl Name {
     }
 
     pub(crate) fn is_same(&self, other: &Name) -> bool {
+        self.has_same_letters(other) && self.accents_agree(other)
+    }
+
+    pub(super) fn has_accents(&self) -> bool {
+        self.accented.is_some()
+    }
+
+    /// Whether both names have accents, and differ in nothing else.
+    pub(super) fn differs_in_accents(&self, other: &Name) -> bool {
+        !self.accents_agree(other) && self.has_same_letters(other)
+    }
+
+    fn has_same_letters(&self, other: &Name) -> bool {
         self.rotates_to(other) || other.rotates_to(self)
+    }
+
+    fn accents_agree(&self, other: &Name) -> bool {
+        let (Some(own), Some(other)) = (&self.accented, &other.accented) else { return true };
+        // A doubled text contains each of its rotations.
+        own.len() == other.len() && own.repeat(2).contains(other)
     }
 
     /// Whether this name, with any of its words first, has the letters and the words of `other`.
@@ -129,4 +156,17 @@ impl Name {
     pub(super) fn is_latin(&self) -> bool {
         !self.ascii.is_empty()
     }
+}
+
+/// Returns the letters and accents of `text` in lower case, or `None` if it has no accents.
+fn accented(text: &str) -> Option<String> {
+    if text.is_ascii() {
+        return None;
+    }
+    let is_accent = |c: char| matches!(c, '\u{300}'..='\u{36f}' | 'ø' | 'ł' | 'đ' | 'ħ');
+    // Going through upper case makes “ß” equal to “ss”, and “ı” to “i”.
+    let lower = text.nfkd().flat_map(char::to_uppercase).flat_map(char::to_lowercase);
+    let is_kept = |c: &char| is_accent(*c) || c.is_alphanumeric() && !matches!(c, 'ʻ' | 'ʼ');
+    let letters = lower.filter(is_kept).collect::<String>().replace("i\u{307}", "i");
+    letters.contains(is_accent).then_some(letters)
 }

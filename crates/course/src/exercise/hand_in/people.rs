@@ -9,11 +9,11 @@ use super::id_column::{is_placeholder, is_timestamp};
 use super::identity::{ClaimFn, comparable_id, is_time};
 use super::list::{HandIn, List};
 use super::names::Name;
-use crate::sim::sorted::{SortedMap, SortedSet};
+use crate::sim::sorted::SortedMap;
 use crate::worksheet::Submission;
 
 /// Maximum number of people with one ID to whom a further row is compared.
-const COMPARED_MAX: usize = 50;
+pub(super) const COMPARED_MAX: usize = 50;
 /// Maximum number of IDs or names that one warning lists.
 const LISTED_MAX: usize = 10;
 
@@ -35,7 +35,8 @@ impl Person {
     fn has_other_name(&self, Person { name, .. }: &Person) -> bool {
         let is_reordered = self.name.is_within(name) && name.is_within(&self.name);
         let is_unknown = self.name.words().is_empty() || name.words().is_empty();
-        !(is_reordered || is_unknown || self.name.is_same(name))
+        self.name.differs_in_accents(name)
+            || !(is_reordered || is_unknown || self.name.is_same(name))
     }
 
     /// Adds what another row of this person says.
@@ -122,27 +123,6 @@ impl List {
         }
     }
 
-    /// Gives the hand-ins that have only a name the first spelling of that name. The order of the
-    /// words counts here, because nothing else tells “Wei Li” from “Li Wei”.
-    fn unify_spellings(&mut self, claim: ClaimFn<'_>) {
-        let without_links = self.hand_ins.iter().filter(|row| row.links.is_empty());
-        let listed: SortedSet<String> = without_links.map(|row| row.identity(claim).key).collect();
-        let mut spellings: SortedMap<String, String> = SortedMap::new();
-        for row in self.hand_ins.iter_mut().filter(|row| row.id.is_none()) {
-            let identity = row.identity(claim);
-            let is_id = identity.key.contains(|c: char| c == '@' || c.is_numeric())
-                || identity.id.is_some() && identity.id == row.claim(claim);
-            if is_id || listed.contains(&identity.key) {
-                continue;
-            }
-            let name = Name::new(&identity.key);
-            let first = spellings.entry(name.key()).or_insert(identity.key);
-            if name.is_same(&Name::new(first)) {
-                row.label.clone_from(first);
-            }
-        }
-    }
-
     /// Groups the rows by `Identity::key`, and then by person.
     fn groups(
         &self,
@@ -201,6 +181,7 @@ impl List {
                 anonymous += 1;
             }
         }
+        self.recognize_user_names(id_column, claim);
         self.unify_spellings(claim);
         for (key, groups) in self.groups(id_column, claim).iter() {
             let first = &self.hand_ins[groups[0].rows[0]];
@@ -258,16 +239,21 @@ impl List {
         }
     }
 
-    fn warn_of(&mut self, all: &[String], sentence: &str) {
+    pub(super) fn warn_of(&mut self, all: &[String], sentence: &str) {
         if !all.is_empty() {
             self.warnings.push(format!("{sentence}: {}.", abridged(all)));
         }
     }
 }
 
+/// Quotes all `names`.
+pub(crate) fn quoted(names: &[String]) -> String {
+    format!("“{}”", names.join("”, “"))
+}
+
 /// Quotes the first few `names`, and counts the others.
 pub(crate) fn abridged(names: &[String]) -> String {
     let (listed, more) = names.split_at(names.len().min(LISTED_MAX));
-    let listed = format!("“{}”", listed.join("”, “"));
+    let listed = quoted(listed);
     if more.is_empty() { listed } else { format!("{listed} and {} more", more.len()) }
 }

@@ -1,10 +1,11 @@
 //! Reads what a class list says about itself: which platform exported it, which grades a column
-//! takes, and who has handed in work there.
+//! takes, who has handed in work there or has an extension, and whose grade is locked.
 
-use super::headings::{has, words};
-use super::id_column::{POSSIBLE_WORDS, is_timestamp, platform_number};
+use super::headings::{has, is_shared_heading, words};
+use super::id_column::{POSSIBLE_WORDS, is_placeholder, is_timestamp, platform_number};
 use super::list::{HandIn, List};
 use super::roster::Platform;
+use crate::sim::sorted::SortedSet;
 
 /// The columns by which Canvas finds a student. It does not translate their headings.
 const CANVAS_IDENTITY: [&str; 9] = [
@@ -28,6 +29,17 @@ const STATUS_WORDS: &str = "status statut estado stato статус";
 const SUBMITTED_WORDS: &str = "submitted graded ungraded excused exempt abgegeben remis enviado \
     consegnato ingestuurd";
 const NEGATIONS: &str = "no not nicht keine non pas não niet";
+/// Separates the parts of a status in Moodle.
+const STATUS_SEPARATOR: &str = " - ";
+const EXTENSION_WORDS: &str = "extension extensions extended verlängerung fristverlängerung \
+    verlängert prolongation prórroga ampliado prorrogação proroga uitstel";
+
+/// Words in Moodle's headings “Grade can be changed” and “Last modified”.
+const CHANGE_WORDS: &str = "changed modified geändert modifiée cambiarse cambiada alterada \
+    cambiata gewijzigd изменена";
+/// The answer “No”, in several languages.
+const NO_WORDS: &str = "no false nein non não nee nej nei ei nie ne nem nu hayır tidak không нет \
+    ні όχι لا לא 否 いいえ 아니오 아니요";
 
 const MAXIMUM_WORDS: &str = "max maximum maximale máxima massima bestwertung possible";
 const POINTS_WORDS: &str = "grade points score marks";
@@ -44,12 +56,21 @@ pub(crate) struct Table<'l> {
     /// The columns with a time or a dash in every row. Moodle's are for the hand-in and the grade.
     dates: Vec<usize>,
     status: Option<usize>,
+    /// The columns in which “No” means that the grade cannot be changed.
+    locks: Vec<usize>,
 }
 
 impl<'l> Table<'l> {
     pub(crate) fn new(list: &'l List, columns: &'l [usize]) -> Table<'l> {
-        let mut table = Table { list, columns, platform: None, dates: Vec::new(), status: None };
-        let is_date = |cell: &str| cell == "-" || is_timestamp(cell);
+        let mut table = Table {
+            list,
+            columns,
+            platform: None,
+            dates: Vec::new(),
+            status: None,
+            locks: Vec::new(),
+        };
+        let is_date = |cell: &str| cell == "-" || is_timestamp(cell) && !has_appended_date(cell);
         let has_dates = |at: &usize| table.rows().all(|row| is_date(row.cell(*at)));
         table.dates = columns.iter().copied().filter(has_dates).collect();
         table.status = columns.iter().copied().find(|at| has(table.heading(*at), STATUS_WORDS));
@@ -57,8 +78,20 @@ impl<'l> Table<'l> {
             table.platform = Some(Platform::Canvas);
         } else if table.is_from_moodle() {
             table.platform = Some(Platform::Moodle);
+            // In every language, Moodle has that column just before a date.
+            let is_lock = |at: &usize| {
+                let precedes_date = |two: &[usize]| two[0] == *at && table.dates.contains(&two[1]);
+                has(table.heading(*at), CHANGE_WORDS) || columns.windows(2).any(precedes_date)
+            };
+            table.locks = columns.iter().copied().filter(is_lock).collect();
         }
         table
+    }
+
+    /// Returns one table for each distinct header of `list`.
+    pub(crate) fn all(list: &'l List) -> Vec<Table<'l>> {
+        let headers: SortedSet<&[usize]> = list.tables.iter().map(Vec::as_slice).collect();
+        headers.iter().map(|columns| Table::new(list, columns)).collect()
     }
 
     pub(crate) fn heading(&self, column: usize) -> &'l str {
@@ -82,6 +115,24 @@ impl<'l> Table<'l> {
     /// Whether Canvas needs `column` to find a student.
     pub(crate) fn is_canvas_identity(&self, column: usize) -> bool {
         CANVAS_IDENTITY.iter().any(|it| it.eq_ignore_ascii_case(self.heading(column)))
+    }
+
+    /// Returns the columns that are not meant for results, such as a section or a computed score.
+    pub(crate) fn descriptive_columns(&self) -> Vec<usize> {
+        let maximums = self.points_possible();
+        let is_descriptive = |at: &usize| match self.platform {
+            // Canvas has “(read only)” there, in the lecturer's language.
+            Some(Platform::Canvas) => {
+                self.is_canvas_identity(*at)
+                    || maximums.is_some_and(|row| row.cell(*at).starts_with('('))
+            }
+            Some(Platform::Moodle) => [STATUS_WORDS, CHANGE_WORDS, MAXIMUM_WORDS, SCALE_WORDS]
+                .iter()
+                .any(|words| has(self.heading(*at), words)),
+            None => false,
+        };
+        let all = self.columns.iter().copied();
+        all.filter(|at| is_shared_heading(self.heading(*at)) || is_descriptive(at)).collect()
     }
 
     fn is_from_canvas(&self) -> bool {
@@ -115,7 +166,31 @@ impl<'l> Table<'l> {
         let has_date = self.platform == Some(Platform::Moodle)
             && self.dates.first().is_some_and(|at| is_timestamp(row.cell(*at)));
         let is_denied = words(status).next().is_some_and(|word| has(&word, NEGATIONS));
-        status.split(" - ").any(affirms) || has_date && !is_denied
+        status.split(STATUS_SEPARATOR).any(affirms) || has_date && !is_denied
+    }
+
+    /// Returns the lines of the rows that grant an extension, in their status or in a column such
+    /// as “Extension”.
+    pub(super) fn extended_lines(&self) -> Vec<u32> {
+        let mut lines = Vec::new();
+        for at in self.columns.iter().copied() {
+            let grants: fn(&str) -> bool = if is_extension_heading(self.heading(at)) {
+                |cell| !is_placeholder(cell) && !is_no(cell)
+            } else if self.status == Some(at) {
+                |cell| mentions_extension(cell) || has_appended_date(cell)
+            } else if self.status.is_none() && self.platform == Some(Platform::Moodle) {
+                has_appended_date
+            } else {
+                continue;
+            };
+            lines.extend(self.rows().filter(|row| grants(row.cell(at))).map(|row| row.line));
+        }
+        lines
+    }
+
+    /// Whether Moodle would ignore a new grade in `row`.
+    pub(crate) fn is_locked(&self, row: &HandIn) -> bool {
+        self.locks.iter().any(|at| is_no(row.cell(*at)))
     }
 
     /// Returns what the list states about the grades in `column`: their maximum, or other text,
@@ -151,4 +226,33 @@ impl<'l> Table<'l> {
         };
         named.or(after.first().copied().filter(is_moodles))
     }
+}
+
+fn is_no(cell: &str) -> bool {
+    has(cell, NO_WORDS) && words(cell).count() == 1
+}
+
+/// Whether `heading` is like “Extension until”, as opposed to an assignment's “Extended essay”.
+fn is_extension_heading(heading: &str) -> bool {
+    let fits = |word: String| {
+        has(&word, EXTENSION_WORDS) || has(&word, "granted until due date deadline days bis")
+    };
+    has(heading, EXTENSION_WORDS) && words(heading).all(fits)
+}
+
+fn mentions_extension(status: &str) -> bool {
+    let grants = |part: &str| {
+        has(part, EXTENSION_WORDS) && !has(part, NEGATIONS) && !has(part, "denied refused")
+    };
+    status.split(['-', '–', ',', ';', '(']).any(grants)
+}
+
+/// Whether a date follows a status. In every language, Moodle appends only an extension's date.
+fn has_appended_date(status: &str) -> bool {
+    let has_year = |text: &str| {
+        text.split(|c: char| !c.is_ascii_digit()).any(|it| it.len() == 4 && it.starts_with("20"))
+    };
+    status.split_once(STATUS_SEPARATOR).is_some_and(|(first, rest)| {
+        !first.contains(char::is_numeric) && (has_year(rest) || is_timestamp(rest))
+    })
 }

@@ -1,12 +1,14 @@
-//! Tells the lecturer what an import would replace, which rows get no result, and whether the
-//! points fit the column.
+//! Tells the lecturer what an import would replace, who gets 0 for missing work, which rows get no
+//! result, and whether the points fit the column.
 
 use super::{Import, Row, Skip, earlier, is_excuse};
-use crate::exercise::gradebook::points_text;
-use crate::exercise::hand_in::people::abridged;
+use crate::exercise::gradebook::{Gradebook, Student, points_text};
+use crate::exercise::hand_in::people::{abridged, quoted};
 use export::csv::needs_guard;
 
-const SKIPS: [(Skip, &str); 5] = [
+const SKIPS: [(Skip, &str); 7] = [
+    (Skip::Locked, "the list says that their grade cannot be changed, so unlock it in Moodle"),
+    (Skip::Extension, "no work was found, but they have an extension"),
     (Skip::Ungraded, "some answers are ungraded"),
     (Skip::Submitted, "no work was found, but their status in the list speaks against a 0"),
     (Skip::Excused, "they handed in work, but stay excused until you empty that cell"),
@@ -17,6 +19,22 @@ const SKIPS: [(Skip, &str); 5] = [
     ),
     (Skip::GradedBefore, "no work was found, so they keep the grade or comment in the list"),
 ];
+
+impl Gradebook {
+    /// Returns a sentence that names every student who has 0 because no work was found.
+    #[doc(hidden)]
+    pub fn missing_work_warning(&self) -> Option<String> {
+        missing_work_warning(self.students.iter())
+    }
+}
+
+/// The names are never abridged, because a list does not show every extension or excuse.
+fn missing_work_warning<'s>(students: impl Iterator<Item = &'s Student>) -> Option<String> {
+    let missing = students.filter(|it| !it.has_work() && it.ungraded() == 0);
+    let labels: Vec<String> = missing.map(Student::label).collect();
+    (!labels.is_empty())
+        .then(|| format!("These students get 0, because no work was found: {}.", quoted(&labels)))
+}
 
 impl Import<'_> {
     /// Returns the warnings, the most harmful first.
@@ -31,6 +49,7 @@ impl Import<'_> {
             "The comments for these students are replaced",
             self.rows.iter().filter_map(|row| self.replaced_comment(row)),
         ));
+        all.extend(missing_work_warning(self.students(None)));
         for (skip, why) in SKIPS {
             all.extend(
                 self.skipped_names(skip).map(|names| format!("No results for {names}: {why}.")),
@@ -46,15 +65,20 @@ impl Import<'_> {
         all
     }
 
-    fn skipped_names(&self, skip: Skip) -> Option<String> {
-        let mut rows: Vec<&Row> = self.rows.iter().filter(|row| row.skip == Some(skip)).collect();
+    /// Returns the students who are skipped for this reason, or those who are not skipped.
+    fn students(&self, skip: Option<Skip>) -> impl Iterator<Item = &Student> {
+        let mut rows: Vec<&Row> = self.rows.iter().filter(|row| row.skip == skip).collect();
         rows.dedup_by_key(|row| row.index);
-        let labels: Vec<String> = rows.iter().map(|row| row.student.label()).collect();
+        rows.into_iter().map(|row| row.student)
+    }
+
+    fn skipped_names(&self, skip: Skip) -> Option<String> {
+        let labels: Vec<String> = self.students(Some(skip)).map(Student::label).collect();
         match skip {
             _ if labels.is_empty() => None,
             // These are often most of the class, and the grades or the list show who they are.
             Skip::Ungraded | Skip::GradedBefore => Some(abridged(&labels)),
-            _ => Some(format!("“{}”", labels.join("”, “"))),
+            _ => Some(quoted(&labels)),
         }
     }
 
@@ -95,7 +119,7 @@ impl Import<'_> {
 
     /// Names the rows whose cell in `column` cannot be written as it was read.
     fn guard_warning(&self, column: usize) -> Option<String> {
-        let kept = self.rows.iter().filter(|row| !self.gets_result(row, column));
+        let kept = self.written_rows().filter(|row| !self.gets_result(row, column));
         let guarded = kept.filter(|row| needs_guard(row.listed.original_cell(column)));
         let labels: Vec<String> = guarded.map(|row| row.student.label()).collect();
         (!labels.is_empty() && !self.is_html(column)).then(|| {
@@ -116,7 +140,7 @@ fn listing(start: &str, items: impl Iterator<Item = String>) -> Option<String> {
 }
 
 /// Parses points such as `9`, `9,50` or `1,000.00`.
-fn number(text: &str) -> Option<f64> {
+pub(super) fn number(text: &str) -> Option<f64> {
     let (whole, places) = text.rsplit_once(['.', ',']).unwrap_or((text, "0"));
     let thousands = if text[whole.len()..].starts_with(',') { '.' } else { ',' };
     format!("{}.{places}", whole.replace(thousands, "")).parse().ok()

@@ -50,7 +50,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
     let (question, is_at_end) = (session.question(), session.cursor == last);
-    let is_over = session.next_chapter().is_some() && question.is_none() && !session.playing;
+    let is_over = session.ends_chapter() && question.is_none() && !session.playing;
     let onward = is_over.then(|| crate::worksheet::next_button("button next primary", test));
     if let Some(button) = onward.flatten() {
         return button;

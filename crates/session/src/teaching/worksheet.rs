@@ -1,12 +1,15 @@
 //! Finds the worksheet item that the current run belongs to, and decides whether the student has
 //! completed it. An exercise must be solved. A chapter or a run must be watched up to the teacher's
-//! last note. Without notes, it must be watched to the end.
+//! last note. Without notes, a chapter needs its last part, a run its end, and free play an action.
+//! A chapter includes its further runs and the student's changes.
 //!
 //! A worksheet is a list of items that a teacher hands out.
 
 use crate::Session;
 use crate::canonical_link;
 use crate::link::Link;
+use crate::live::is_live;
+use crate::story::origin::Origin;
 use course::catalog::Catalog;
 use course::exercise::Vocabulary;
 use course::worksheet::{Answer, Item, Kind, Worksheet};
@@ -20,33 +23,56 @@ impl Session {
         student: &str,
         opened: Option<usize>,
     ) -> Option<usize> {
-        let shows =
-            |at: &usize| sheet.items.get(*at).is_some_and(|it| self.matches_item(it, student));
-        opened.into_iter().chain(0..sheet.items.len()).find(shows)
+        let opened = opened.filter(|at| *at < sheet.items.len());
+        let candidates = || opened.into_iter().chain(0..sheet.items.len());
+        let continued = opened.filter(|at| self.continues_item(&sheet.items[*at]));
+        if continued.is_some() && self.is_further_run() {
+            return continued;
+        }
+        let matching = candidates().find(|at| self.matches_item(&sheet.items[*at], student));
+        matching.or(continued).or_else(|| candidates().find(|at| self.extends(&sheet.items[*at])))
     }
 
     fn matches_item(&self, item: &Item, student: &str) -> bool {
-        match &item.kind {
-            Kind::Exercise(_) => item.is_attempted_by(&self.hand_in(), student),
-            Kind::Chapter(link) | Kind::Run(link) if link.pattern != self.link.pattern => false,
-            Kind::Chapter(link) | Kind::Run(link) => {
-                // If the item's link has notes, they identify its run even after the student has
-                // changed the settings or interventions.
-                let notes = link.narrating_notes();
-                let has_notes = notes == self.link.narrating_notes();
-                let is_identified_by_notes = has_notes && !notes.is_empty();
-                let chapter = self.storyboard.and_then(|it| it.chapter_of(link));
-                let is_chapter = matches!(item.kind, Kind::Chapter(_))
-                    && self.is_changed
-                    && chapter.is_some()
-                    && chapter == self.chapter;
-                let (params, commands) = (&self.declared.params, &self.declared.commands);
-                let link = canonical_link(params, commands, &self.trace, link.clone());
-                let is_same = has_notes && link.same_experiment(&self.link);
-                self.exercise.is_none() && (is_identified_by_notes || is_chapter || is_same)
-            }
-            Kind::Choice { .. } | Kind::Text { .. } => false,
+        if let Kind::Exercise(_) = item.kind {
+            return item.is_attempted_by(&self.hand_in(), student);
         }
+        let Some(link) = self.comparable_link(item) else { return false };
+        // If the item's link has notes, they identify its run even after the student has changed
+        // the settings or interventions.
+        let has_notes = !link.narrating_notes().is_empty();
+        let is_chapter = matches!(item.kind, Kind::Chapter(_)) && self.is_in_chapter_of(&link);
+        has_notes || is_chapter || link.same_experiment(&self.link)
+    }
+
+    /// Whether this run is in the same chapter as that of `item`, or both are free play.
+    fn continues_item(&self, item: &Item) -> bool {
+        let Some(link) = self.comparable_link(item) else { return false };
+        self.is_in_chapter_of(&link) || (is_live(&link) && self.live.is_some())
+    }
+
+    /// Whether this is the free play of `item` with further actions.
+    fn extends(&self, item: &Item) -> bool {
+        self.comparable_link(item).is_some_and(|link| {
+            is_live(&link)
+                && link.params == self.link.params
+                && self.link.acts.starts_with(&link.acts)
+        })
+    }
+
+    /// Returns the canonical link of a chapter or a run that has this run's pattern and notes.
+    fn comparable_link(&self, item: &Item) -> Option<Link> {
+        let (Kind::Chapter(link) | Kind::Run(link)) = &item.kind else { return None };
+        let is_comparable = self.exercise.is_none()
+            && link.pattern == self.link.pattern
+            && link.narrating_notes() == self.link.narrating_notes();
+        let (params, commands) = (&self.declared.params, &self.declared.commands);
+        is_comparable.then(|| canonical_link(params, commands, &self.trace, link.clone()))
+    }
+
+    fn is_in_chapter_of(&self, link: &Link) -> bool {
+        let Some((lesson, own)) = self.lesson.zip(self.chapter) else { return false };
+        matches!(Origin::of(lesson, link), Some(Origin::Chapter(index, _)) if index == own)
     }
 
     /// Returns the student's answer to this session's [item](Session::worksheet_item). For an
@@ -62,11 +88,24 @@ impl Session {
             let is_solved = self.solves(catalog, &item.link_for(student)?);
             return is_solved.then(|| Answer::Solution(Box::new(self.hand_in())));
         }
-        let has_ended = match self.notes().last() {
-            Some(note) => self.cursor >= note.at,
-            None => self.ends_chapter() || self.cursor == self.trace.last(),
-        };
-        has_ended.then_some(Answer::Seen)
+        self.has_seen(item).then_some(Answer::Seen)
+    }
+
+    fn has_seen(&self, item: &Item) -> bool {
+        if let Some(note) = self.notes().last() {
+            return self.cursor >= note.at;
+        }
+        let is_at_end = self.cursor == self.trace.last();
+        match &item.kind {
+            // The closing page has the default chapter's run, whichever chapter led there.
+            Kind::Chapter(_) if self.chapter.is_some() && self.follows() => {
+                self.ends_chapter() && !self.is_closed()
+            }
+            Kind::Run(link) if self.live.is_some() => {
+                is_at_end || self.link.acts.iter().any(|act| !link.acts.contains(act))
+            }
+            _ => is_at_end || self.ends_chapter(),
+        }
     }
 
     /// Returns this run as an unsolved attempt at its exercise, or `None` if the student has not

@@ -4,6 +4,7 @@ mod browser;
 mod failures;
 mod positions;
 mod random;
+mod reading;
 mod replies;
 mod stray_work;
 mod versions;

@@ -2,6 +2,7 @@
 //! oversized input is rejected.
 
 use patternscope::exercise::assignment::reference_solution;
+use patternscope::guide::text_lessons::worksheet::shown_title;
 use patternscope::link::{Link, encode};
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::Session;
@@ -397,6 +398,22 @@ fn visit(link: &str) -> Option<(usize, bool)> {
     let session = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
     let at = session.worksheet_item(&sheet, "S1", None)?;
     Some((at, session.worksheet_answer(&catalog, &sheet.items[at], "S1").is_some()))
+}
+
+#[test]
+fn students_see_a_chapter_with_the_name_of_its_lesson() {
+    let catalog = catalog_with_exercises();
+    for (pattern, title, shown) in [
+        ("paxos", "Where it breaks", "Paxos: Where it breaks"),
+        ("paxos", "Read about Paxos", "Read about Paxos"),
+        ("2pc", "The pattern", "Two-phase commit: The pattern"),
+        ("consistency", "Stale reads", "Consistency and CAP: Stale reads"),
+        ("unknown", "The pattern", "The pattern"),
+    ] {
+        let item = Item::new(title, Kind::Chapter(Link::of(pattern)));
+        assert_eq!(shown_title(&catalog, &item), shown);
+    }
+    assert_eq!(shown_title(&catalog, &sheet().items[1]), "A run");
 }
 
 #[test]

@@ -12,6 +12,7 @@ use crate::context::AppContext;
 use crate::owner::tab;
 use crate::widgets::icon::icon;
 use challenges::check::Version;
+use patternscope::guide::text_lessons::worksheet::shown_title;
 use patternscope::link::Link;
 use patternscope::session::ownership::{Recorded, lab_link};
 use patternscope::worksheet::{Sheet, Submission};
@@ -249,7 +250,7 @@ impl Bar {
         html! {
             <>
                 <b>{ format!("{} of {}", at + 1, sheet.items.len()) }</b>
-                <bdi class="name wide">{ &item.title }</bdi>
+                <bdi class="name wide">{ shown_title(&ctx.props().context.catalog, item) }</bdi>
                 if self.is_withheld {
                     <span class="soft wide">{ "This run came with the link" }</span>
                     <button class="button" data-test="save-run"

@@ -8,6 +8,8 @@ use super::student::describe;
 use crate::browser::{href, set_title};
 use crate::owner::tab;
 use patternscope::guide::Page;
+use patternscope::guide::text_lessons::worksheet::shown_title;
+use patternscope::patterns::catalog_with_exercises;
 use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission};
 use yew::prelude::*;
 
@@ -24,6 +26,7 @@ pub fn Review(Props { submission }: &Props) -> Html {
     let sheet = known.into_iter().flatten().find(|sheet| submission.is_for(sheet));
     let is_for_student = sheet.as_ref().is_some_and(|it| it.is_assessed())
         && !submission.is_for(&tab().builder_draft());
+    let catalog = catalog_with_exercises();
     let card = |(at, answer): (usize, &Answer)| {
         let item = sheet.as_ref().map(|sheet| &sheet.items[at]);
         html! {
@@ -32,7 +35,7 @@ pub fn Review(Props { submission }: &Props) -> Html {
                 <div class="body">
                     if let Some(item) = item {
                         <p class="eyebrow">{ describe(item) }</p>
-                        <h2 class="written" dir="auto">{ &item.title }</h2>
+                        <h2 class="written" dir="auto">{ shown_title(&catalog, item) }</h2>
                     }
                     { show(answer, item, &submission.student) }
                 </div>

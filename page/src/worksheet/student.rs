@@ -11,7 +11,7 @@ use crate::app::forget_work;
 use crate::browser::{Watcher, focus, href, set_title, window};
 use crate::owner::tab;
 use crate::widgets::icon::icon;
-use patternscope::guide::text_lessons::worksheet::unknown_target;
+use patternscope::guide::text_lessons::worksheet::{shown_title, unknown_target};
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::ownership::{PracticeCode, lab_link};
 use patternscope::worksheet::limits::TEXT_MAX;
@@ -40,6 +40,8 @@ pub struct Student {
     /// The work exactly as the student entered it, or `None` until they have entered their ID. The
     /// copy in storage differs, because its texts are trimmed.
     work: Option<Submission>,
+    /// The heading of each item.
+    titles: Vec<String>,
     /// For each item, the reason why this version of the lab cannot open it, or `None` if it can.
     open_errors: Vec<Option<String>>,
     /// The indices of the challenges for which the browser has practice code.
@@ -62,6 +64,7 @@ impl Component for Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
         Student {
             work: tab().submission(sheet),
+            titles: sheet.items.iter().map(|item| shown_title(&catalog, item)).collect(),
             open_errors: sheet.items.iter().map(|item| unknown_target(&catalog, item)).collect(),
             practiced: tab().practiced_items(sheet),
             is_preview: tab().is_preview(sheet),
@@ -173,7 +176,7 @@ impl Student {
                     <p class="eyebrow">{ describe(item) }
                         if is_done { <span class="state" data-test="state">{ state }</span> }
                     </p>
-                    <h2 id={heading.clone()} class="written" dir="auto">{ &item.title }</h2>
+                    <h2 id={heading.clone()} class="written" dir="auto">{ &self.titles[at] }</h2>
                     { user_text(&item.text) }
                     if self.work.is_some() || item.link().is_none() {
                         <fieldset class="body" disabled={self.work.is_none()} role="none">

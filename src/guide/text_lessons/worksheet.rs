@@ -24,6 +24,20 @@ pub fn unknown_target(catalog: &Catalog, item: &Item) -> Option<String> {
     }
 }
 
+/// Returns the title that students see. Lessons share their chapters' titles, so that of a chapter
+/// starts with its lesson, unless it names the lesson already. Needs no engine.
+#[doc(hidden)]
+pub fn shown_title(catalog: &Catalog, item: &Item) -> String {
+    let Kind::Chapter(link) = &item.kind else { return item.title.clone() };
+    let name = catalog.resolve_alias(link.clone()).pattern;
+    let pattern = catalog.listed().iter().find(|entry| entry.about.name == name);
+    let lesson = pattern.map(|entry| entry.about.title).or_else(|| Some(named(&name)?.title));
+    match lesson {
+        Some(lesson) if !item.title.contains(lesson) => format!("{lesson}: {}", item.title),
+        _ => item.title.clone(),
+    }
+}
+
 impl TextLesson {
     /// Returns an item for each chapter.
     pub fn items(&self) -> impl Iterator<Item = Item> {

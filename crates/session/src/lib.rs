@@ -32,7 +32,6 @@ use ::lesson::*;
 use test_catalog as patterns;
 
 use crate::lesson::storyboard::Storyboard;
-use crate::lesson::telling::Telling;
 use crate::lesson::{About, AnyLesson, CommandSpec, Params, Preset, Study, Values};
 use crate::link::{Complaint, Link};
 use crate::run::Trace;
@@ -42,7 +41,7 @@ use crate::sim::sorted::SortedMap;
 use course::exercise::Exercise;
 use playback::pace::Pace;
 use std::rc::Rc;
-use story::further_run::FurtherRun;
+use story::place::StoryPlace;
 use teaching::exercise::progress::Authorship;
 use teaching::notes::Note;
 use view::Target;
@@ -178,18 +177,8 @@ pub struct Session {
     storyboard: Option<&'static Storyboard>,
     /// The pseudocode lines that story parts are about, by part id.
     part_lines: &'static [(&'static str, &'static str)],
-    /// The index of the chapter that this run belongs to.
-    chapter: Option<usize>,
-    /// Set if this run is the further run of one of the chapter's parts.
-    further: Option<FurtherRun>,
-    /// The chapter or experiment that this run is, or that the reader has changed into this run.
-    origin: Option<story::origin::Origin>,
-    /// Whether this is not the own run of its origin.
-    is_changed: bool,
-    /// The chapter as this run tells it. An unchanged further run keeps that of the run before it.
-    telling: Option<Rc<Telling>>,
-    /// The link of the run that `telling` is about, if the reader has changed it.
-    changed_run: Option<Rc<Link>>,
+    /// The chapter or experiment that this run belongs to.
+    place: StoryPlace,
     /// The chapters that the reader has left from their last part, by index.
     left_chapters: SortedMap<usize, Rc<story::way_back::LeftChapter>>,
     /// The index of the written part at which the reader was until a change removed it, and the
@@ -218,8 +207,6 @@ pub struct Session {
     stop: Option<acting::consequence::Stop>,
     /// Whether the reader has paused playback between two stops, and has not moved since.
     is_paused_midway: bool,
-    /// The prepared experiment that this run belongs to.
-    experiment: Option<&'static Preset>,
     /// Number of story parts at the current event that have not been shown yet.
     pending_parts: usize,
 }

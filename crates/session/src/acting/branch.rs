@@ -138,13 +138,13 @@ impl Session {
         self.left_story.clone_from(&before.left_story);
         let has_actions = !self.link.acts.is_empty();
         match (before.live, self.live) {
-            (Some(_), None) => self.left_play = Some(Rc::new((before.place(), before.speed))),
+            (Some(_), None) => self.left_play = Some(Rc::new((before.moment_link(), before.speed))),
             (None, Some(_)) => {
                 let is_own = before.can_branch() && !before.is_prepared();
-                self.left_story = is_own.then(|| Rc::new(before.place()));
+                self.left_story = is_own.then(|| Rc::new(before.moment_link()));
                 if before.can_branch() && has_actions && has_settings_of(&self.link, &before.link) {
                     self.inherited.get_or_insert(0);
-                    self.left_part = Some(Rc::new(before.place()));
+                    self.left_part = Some(Rc::new(before.moment_link()));
                     self.speed = self.speed_to_follow(before);
                 }
                 let left = before.left_play.as_deref();
@@ -165,7 +165,7 @@ impl Session {
     }
 
     /// Returns the link to this moment, without a selection, whose menu would open again.
-    fn place(&self) -> Link {
+    fn moment_link(&self) -> Link {
         Link { select: None, with: None, run: None, ..self.link.clone() }
     }
 

@@ -42,7 +42,7 @@ impl Session {
             return false;
         };
         let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor;
-        self.further.is_some() || (index > 0 && is_opening)
+        self.is_further_run() || (index > 0 && is_opening)
     }
 
     /// Returns the scene at this moment as a standalone SVG file. `css` is the text of

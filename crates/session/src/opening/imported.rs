@@ -8,6 +8,7 @@ use crate::run::Trace;
 use crate::run::imported::NAME;
 use crate::settings::Choices;
 use crate::sim::sorted::SortedMap;
+use crate::story::place::StoryPlace;
 use crate::{Action, Declarations, Session};
 use std::rc::Rc;
 
@@ -38,17 +39,12 @@ impl Session {
             lesson: None,
             storyboard: None,
             part_lines: &[],
-            chapter: None,
-            further: None,
+            place: StoryPlace::Outside,
             before: None,
             lacks_promise: false,
             cue: None,
             shown_values: None,
             shown_operator: None,
-            origin: None,
-            is_changed: false,
-            telling: None,
-            changed_run: None,
             left_chapters: Default::default(),
             awaited_part: None,
             has_left_changes: false,
@@ -63,7 +59,6 @@ impl Session {
             is_paused_midway: false,
             stops: Default::default(),
             stop: None,
-            experiment: None,
             pending_parts: 0,
             declared: Rc::new(declared),
             cursor: trace.last().min(1),

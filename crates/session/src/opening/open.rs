@@ -16,6 +16,7 @@ use crate::settings::Choices;
 use crate::sim::sorted::SortedMap;
 use crate::story::further_run::FurtherRun;
 use crate::story::origin::Origin;
+use crate::story::place::{StoryPlace, ToldChapter};
 use crate::story::tour::ELSEWHERE;
 use crate::story::{changed, experiments};
 use crate::teaching::exercise::progress::Authorship;
@@ -70,22 +71,7 @@ impl Session {
             matches!(origin, Some(Origin::Chapter(..))) || lesson.has_loaded_adaptive_story(),
             "the adaptive story of {link} was needed before it had loaded"
         );
-        let is_changed = origin.is_some_and(|origin| origin.is_changed_in(lesson, &link));
-        let (mut chapter, mut further, mut telling, mut experiment) = (None, None, None, None);
-        match origin {
-            Some(Origin::Chapter(index, part)) => {
-                chapter = Some(index);
-                let (told, run) = tell_chapter(lesson, (index, part), &link, &mut trace)?;
-                (telling, further) = (Some(Rc::new(told)), run);
-            }
-            Some(Origin::Experiment(preset)) => {
-                experiment = Some(preset).filter(|_| !is_changed);
-                tell_experiment(lesson, &mut trace);
-            }
-            None => add_narrator(&mut trace),
-        }
-        let changed_run = (is_changed && chapter.is_some())
-            .then(|| Rc::new(Link { notes: link.notes.clone(), ..link.experiment() }));
+        let place = tell(lesson, origin, &link, &mut trace)?;
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());
         let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
@@ -129,17 +115,12 @@ impl Session {
             lesson: Some(lesson),
             storyboard,
             part_lines: lesson.part_lines(),
-            chapter,
-            further,
+            place,
             before: None,
             lacks_promise,
             cue: None,
             shown_values: None,
             shown_operator: None,
-            origin,
-            is_changed,
-            telling,
-            changed_run,
             left_chapters: SortedMap::new(),
             awaited_part: None,
             has_left_changes: false,
@@ -153,13 +134,36 @@ impl Session {
             is_presented: false,
             stops: Default::default(),
             stop: None,
-            experiment,
             pending_parts: 0,
             trace: Rc::new(trace),
             link,
         };
         let session = Session { inherited: session.count_inherited(), ..session };
         Some(Session { choices: session.choices_in_link(), ..session }.with_view_state())
+    }
+}
+
+/// Gives `trace`, the run of `link`, the story parts that suit its origin, and returns its place.
+fn tell(
+    lesson: &'static dyn AnyLesson,
+    origin: Option<Origin>,
+    link: &Link,
+    trace: &mut Trace,
+) -> Option<StoryPlace> {
+    match origin {
+        Some(Origin::Chapter(index, part)) => tell_chapter(lesson, (index, part), link, trace),
+        Some(origin @ Origin::Experiment(preset)) => {
+            tell_experiment(lesson, trace);
+            if origin.is_changed_in(lesson, link) {
+                Some(StoryPlace::ChangedExperiment(preset))
+            } else {
+                Some(StoryPlace::Experiment(preset))
+            }
+        }
+        None => {
+            add_narrator(trace);
+            Some(StoryPlace::Outside)
+        }
     }
 }
 
@@ -170,7 +174,7 @@ fn tell_chapter(
     (index, part): (usize, Option<usize>),
     link: &Link,
     trace: &mut Trace,
-) -> Option<(Telling, Option<FurtherRun>)> {
+) -> Option<StoryPlace> {
     let written = &lesson.storyboard()?.chapters[index];
     let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
     let told = is_changed.then(|| tell_changed(lesson, (index, part), link, trace)).flatten();
@@ -185,7 +189,16 @@ fn tell_chapter(
         Placed { telling, narrated }
     });
     trace.beats = narrated;
-    Some((telling, further))
+    let telling = Rc::new(telling);
+    Some(match further {
+        Some(run) if is_changed => StoryPlace::ChangedFurther { index, telling, run },
+        Some(run) => StoryPlace::Further(ToldChapter { index, telling, changed_run: None }, run),
+        None => {
+            let changed_run = is_changed
+                .then(|| Rc::new(Link { notes: link.notes.clone(), ..link.experiment() }));
+            StoryPlace::Chapter(ToldChapter { index, telling, changed_run })
+        }
+    })
 }
 
 fn tell_changed(

@@ -57,7 +57,7 @@ impl Position<'_> {
 
     fn in_chapter(session: &Session) -> Option<Position<'static>> {
         let (part, of) = session.place_in_story().filter(|_| !session.is_closed())?;
-        let kind = if session.changed_run.is_some() {
+        let kind = if session.place.has_changed_parts() {
             Kind::Changed
         } else if session.parts_shown() == 1 {
             Kind::First
@@ -65,7 +65,7 @@ impl Position<'_> {
             Kind::Inside
         };
         // The home page knows a chapter only by the link of its own run.
-        let is_own = session.further.is_none() && session.changed_run.is_none();
+        let is_own = !session.is_further_run() && !session.place.has_changed_parts();
         let link = match session.written_part_link().filter(|_| !is_own) {
             Some(link) => link,
             None => Link { at: session.link.at.clone(), ..session.link.experiment() },
@@ -75,7 +75,7 @@ impl Position<'_> {
             part: part as u32,
             of: of as u32,
             kind,
-            ends: session.chapter.filter(|_| session.ends_chapter()),
+            ends: session.place.chapter_index().filter(|_| session.ends_chapter()),
             link: link.to_string(),
         })
     }

@@ -131,7 +131,7 @@ impl Session {
             story: self.story.clone(),
             choices: self.choices_for(&fresh),
             left_part: self.last_part_link(),
-            left_chapters: self.chapters_left_for(fresh.chapter),
+            left_chapters: self.chapters_left_for(fresh.place.chapter_index()),
             ..fresh
         }
     }
@@ -157,12 +157,13 @@ impl Session {
             |fresh| {
                 // Switching to another exercise or another run of the story is not an edit, so
                 // there is no previous run to compare with.
-                let is_other = (fresh.chapter, fresh.further) != (self.chapter, self.further);
-                if self.chapter.is_some() && fresh.chapter.is_some() && is_other {
+                let is_other = fresh.place.chapter_index() != self.place.chapter_index()
+                    || fresh.place.further_run() != self.place.further_run();
+                if self.place.is_in_chapter() && fresh.place.is_in_chapter() && is_other {
                     Session {
                         previous: None,
                         furthest_seen: fresh.furthest_seen,
-                        has_left_changes: self.changed_run.is_some() && !fresh.is_changed,
+                        has_left_changes: self.place.has_changed_parts() && !fresh.is_changed(),
                         ..self.carry_over(fresh)
                     }
                 } else if fresh.exercise != self.exercise {

@@ -47,7 +47,7 @@ impl Session {
     pub fn own_settings(&self) -> Vec<&'static str> {
         let base = match &self.exercise {
             Some(exercise) => exercise.start.clone(),
-            None => self.base_of(&self.link, self.chapter),
+            None => self.base_of(&self.link, self.place.chapter_index()),
         };
         let theirs = self.declared.params.resolve(&base.params).0;
         let Declarations { params, values, .. } = &*self.declared;
@@ -198,7 +198,7 @@ impl Session {
         }
         let (params, own) = (&self.declared.params, &self.declared.values);
         let theirs = params.resolve(&link.params).0;
-        let own_base = self.base_of(&self.link, self.chapter);
+        let own_base = self.base_of(&self.link, self.place.chapter_index());
         let their_base = self.base_of(link, None);
         let change = |param @ Param { name, .. }: &Param| {
             if self.is_branch() || self.link.param(name) != own_base.param(name) {
@@ -226,7 +226,7 @@ impl Session {
             return Choices::default();
         }
         let (params, own) = (&self.declared.params, &self.declared.values);
-        let base = self.base_of(&self.link, self.chapter);
+        let base = self.base_of(&self.link, self.place.chapter_index());
         let theirs = params.resolve(&base.params).0;
         let is_own =
             |name: &&str| self.link.param(name).is_some() && theirs.get(name) != own.get(name);
@@ -238,11 +238,13 @@ impl Session {
     pub(super) fn choices_for(&self, fresh: &Session) -> Choices {
         let mut choices = Choices { note: None, ..self.choices.clone() };
         if fresh.live.is_some() == self.live.is_some() {
-            if fresh.chapter.is_some() && fresh.chapter != self.chapter {
+            if fresh.place.is_in_chapter()
+                && fresh.place.chapter_index() != self.place.chapter_index()
+            {
                 return Choices::default();
             }
             let is_same = |it: &&'static str| fresh.link.param(it) == self.link.param(it);
-            let is_opened = fresh.experiment.is_some() || fresh.exercise.is_some();
+            let is_opened = fresh.experiment().is_some() || fresh.exercise.is_some();
             choices.touched.retain(|it| !is_opened || is_same(it));
         }
         choices

@@ -54,7 +54,7 @@ impl Session {
     /// Returns the verdicts of earlier runs, and those that this run gives up to `event`.
     fn verdicts_until(&self, event: u32) -> SortedMap<&'static str, bool> {
         let mut verdicts = self.answered.verdicts.clone();
-        for (part, guess) in self.guesses.iter().filter(|_| self.chapter.is_some()) {
+        for (part, guess) in self.guesses.iter().filter(|_| self.place.is_in_chapter()) {
             let answer = asked(&self.trace, part).and_then(|(question, _)| question.answer);
             if let (Guess::Chose(chosen), Some((right, decided))) = (*guess, answer)
                 && decided <= event

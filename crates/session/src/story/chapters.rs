@@ -21,17 +21,17 @@ impl Session {
     /// Returns the chapter that this run belongs to, with its index. After a change, it has the
     /// parts, texts and events of the changed run.
     pub fn chapter(&self) -> Option<(usize, &Telling)> {
-        self.chapter.zip(self.telling.as_deref())
+        self.place.chapter()
     }
 
     pub(crate) fn written_chapter(&self) -> Option<&'static Chapter> {
-        Some(&self.storyboard?.chapters[self.chapter?])
+        Some(&self.storyboard?.chapters[self.place.chapter_index()?])
     }
 
     /// Returns the index of the written part that the chapter's part with this index stands for.
     #[doc(hidden)]
     pub fn origin_of(&self, index: usize) -> Option<usize> {
-        self.telling.as_ref()?.parts.get(index)?.origin
+        self.chapter()?.1.parts.get(index)?.origin
     }
 
     /// Returns the index of the latest written part that the reader has reached.
@@ -51,12 +51,12 @@ impl Session {
     /// Says that the reader's changes do not apply here, or will not apply after **Next**.
     #[doc(hidden)]
     pub fn own_settings_note(&self) -> Option<&'static str> {
-        let is_changed = self.is_changed && !self.playing;
+        let is_changed = self.is_changed() && !self.playing;
         if is_changed && self.next_chapter().is_some() {
             Some("The next chapter opens with its own settings.")
         } else if is_changed && self.has_next_part_elsewhere() {
             Some("The next part is another run, with its own settings.")
-        } else if self.has_left_changes && self.further.is_some() {
+        } else if self.has_left_changes && self.is_further_run() {
             Some("This part is another run, with its own settings.")
         } else if self.has_left_changes && self.part().is_some() && self.parts_shown() == 1 {
             Some("This chapter opens with its own settings.")
@@ -76,7 +76,7 @@ impl Session {
 
     /// Returns the link to the chapter's part that is showing, or else to the one shown last.
     pub(crate) fn last_part_link(&self) -> Option<Rc<Link>> {
-        if self.chapter.is_none() || self.exercise.is_some() {
+        if !self.place.is_in_chapter() || self.exercise.is_some() {
             return self.left_part.clone();
         }
         Some(self.story.clone().unwrap_or_else(|| Rc::new(self.own_link())))
@@ -101,7 +101,7 @@ impl Session {
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
         let is_last = |(_, chapter): (usize, &Telling)| self.parts_shown() == chapter.parts.len();
-        if self.further.is_some_and(|run| self.cursor < run.event) {
+        if self.place.further_run().is_some_and(|run| self.cursor < run.event) {
             return false;
         }
         // Going to the next chapter opens another link, which drops the notes that a teacher
@@ -142,11 +142,11 @@ impl Session {
         let Some((storyboard, (_, chapter))) = self.storyboard.zip(chapter) else {
             return Direction::default();
         };
-        let (direction, shown) = match self.further {
+        let (direction, shown) = match self.place.further_run() {
             Some(run) => (run.direction(storyboard, chapter, event), chapter.parts.get(run.part)),
             None => (chapter.direction(storyboard, event, part), chapter.part_at(event, part)),
         };
-        match shown.filter(|_| self.is_changed) {
+        match shown.filter(|_| self.is_changed()) {
             Some(shown) => self.with_named_nodes(direction, shown),
             None => direction,
         }
@@ -177,7 +177,7 @@ impl Session {
     /// Returns the number of the chapter's parts at this event.
     pub(crate) fn parts_at(&self, event: u32) -> usize {
         let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
-        if self.chapter.is_some() && self.follows() { here.count() } else { 0 }
+        if self.place.is_in_chapter() && self.follows() { here.count() } else { 0 }
     }
 
     /// Shows the first of the parts at the current event.
@@ -202,14 +202,14 @@ impl Session {
     pub(crate) fn parse_part(&self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
         let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
-        let is_lost = self.is_changed && event <= self.trace.last();
-        let exists = self.chapter.is_some() && (here.count() >= number || is_lost);
+        let is_lost = self.is_changed() && event <= self.trace.last();
+        let exists = self.place.is_in_chapter() && (here.count() >= number || is_lost);
         exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
     }
 
     /// Returns the number of the chapter's parts up to and including the current one.
     pub(crate) fn parts_shown(&self) -> usize {
-        if let Some(run) = self.further {
+        if let Some(run) = self.place.further_run() {
             return run.part + 1;
         }
         let parts = self.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);

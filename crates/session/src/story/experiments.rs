@@ -2,6 +2,7 @@
 //! or fault (`at=setup`), omits the story parts that repeat the default run, and ends with a result
 //! such as "No guarantee was broken in this run."
 
+use super::place::StoryPlace;
 use crate::Session;
 use crate::lesson::narration::ENDING;
 use crate::lesson::{AnyLesson, Preset};
@@ -65,12 +66,15 @@ pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
 impl Session {
     /// Returns the experiment that this run belongs to. A chapter is not an experiment.
     pub fn experiment(&self) -> Option<&'static Preset> {
-        self.experiment
+        match self.place {
+            StoryPlace::Experiment(preset) => Some(preset),
+            _ => None,
+        }
     }
 
     /// Returns the result of an experiment in a sentence, once it has been played to its end.
     pub fn experiment_result(&self) -> Option<String> {
-        self.experiment.filter(|_| self.cursor == self.trace.last())?;
+        self.experiment().filter(|_| self.cursor == self.trace.last())?;
         let (statements, verdicts) = (self.trace.statements(), self.trace.verdicts.iter());
         let broken = verdicts.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
         let unjudged = self.trace.verdicts.iter().find_map(|it| match &it.standing {

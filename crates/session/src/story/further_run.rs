@@ -4,6 +4,7 @@
 //! A further run is an ordinary link. A session that opens it belongs to the chapter, and shows the
 //! one part at every event. In the chapter's own run, the same part offers the run as a button.
 
+use super::place::{StoryPlace, ToldChapter};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
 use crate::lesson::telling::{Telling, ToldPart};
 use crate::lesson::{AnyLesson, Direction};
@@ -22,6 +23,8 @@ const PLAYED_EVENTS_MAX: u32 = 32;
 pub(crate) struct FurtherRun {
     /// The index of the part in the chapter.
     pub part: usize,
+    /// Its index in the unchanged chapter.
+    pub written_part: usize,
     /// The event at which playback starts.
     pub start: u32,
     /// The event that shows the part's picture.
@@ -48,7 +51,7 @@ impl FurtherRun {
         let differs = first_difference(&lesson.run(&chapter.link(trace.pattern)), trace);
         let shared = differs.filter(|first| *first <= event).unwrap_or(0).saturating_sub(1);
         let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening);
-        FurtherRun { part, start, event }
+        FurtherRun { part, written_part: part, start, event }
     }
 
     /// Returns the chapter's parts. Only the run's own part has an event.
@@ -74,7 +77,7 @@ impl Session {
     /// Whether this run is the further run of one of the chapter's parts.
     #[doc(hidden)]
     pub fn is_further_run(&self) -> bool {
-        self.further.is_some()
+        self.place.further_run().is_some()
     }
 
     /// Returns whether **Next part** opens another run of this chapter.
@@ -86,7 +89,7 @@ impl Session {
     /// Returns the runs that `part` offers as buttons, without the one that is open.
     #[doc(hidden)]
     pub fn offered_runs<'p>(&self, part: &'p ToldPart) -> &'p [(&'static str, &'static str)] {
-        part.runs.get(usize::from(self.further.is_some())..).unwrap_or_default()
+        part.runs.get(usize::from(self.is_further_run())..).unwrap_or_default()
     }
 
     /// Returns the link to the part that `action` leads to, if that part is in another run of this
@@ -95,7 +98,7 @@ impl Session {
         // Another link would drop the notes that a teacher attached to this one.
         let (_, chapter) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
         let current = self.parts_shown().checked_sub(1)?;
-        let event = self.further.map_or(chapter.parts[current].event, |run| run.event);
+        let event = self.place.further_run().map_or(chapter.parts[current].event, |run| run.event);
         let index = match action {
             Action::Onward if self.playing => return None,
             Action::Onward | Action::Beat(1..) if self.cursor >= event => current + 1,
@@ -109,13 +112,13 @@ impl Session {
     pub(crate) fn link_to_other_run(&self, index: usize) -> Option<Link> {
         let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
         let further = chapter.parts.get(index)?.further_run(pattern);
-        let link = match (further, self.further) {
+        let link = match (further, &self.place) {
             (Some((link, _)), _) => link,
-            (None, Some(_)) => match self.changed_run.as_ref().filter(|_| !self.is_changed) {
-                Some(link) => Link { at: Some(chapter.moment_of(index)), ..Link::clone(link) },
-                None => self.written_chapter()?.part_link(pattern, index),
-            },
-            (None, None) => return None,
+            (None, StoryPlace::Chapter(_)) => return None,
+            (None, StoryPlace::Further(ToldChapter { changed_run: Some(link), .. }, _)) => {
+                Link { at: Some(chapter.moment_of(index)), ..Link::clone(link) }
+            }
+            (None, _) => self.written_chapter()?.part_link(pattern, index),
         };
         Some(Link { embed: self.link.embed.clone(), ..link })
     }
@@ -123,24 +126,20 @@ impl Session {
     /// Returns this newly opened session. If it is a further run that follows a changed run of its
     /// chapter, it lists the parts of that run, and Back returns there.
     pub(crate) fn with_parts_of(mut self, earlier: &Session) -> Session {
-        let Some((run, index)) = self.further.zip(self.chapter).filter(|_| !self.is_changed) else {
-            return self;
-        };
-        let (telling, changed_run) = if earlier.chapter == Some(index) {
-            let is_own = earlier.further.is_none() || !earlier.is_changed;
-            (earlier.telling.clone().filter(|_| is_own), earlier.changed_run.clone())
+        let StoryPlace::Further(ToldChapter { index, .. }, run) = self.place else { return self };
+        let changed = if earlier.place.chapter_index() == Some(index) {
+            earlier.place.changed_chapter()
         } else {
             let left = earlier.left_chapters.get(&index);
             let left = left.filter(|left| left.link.same_experiment(&self.link));
-            (left.map(|it| it.telling.clone()), left.and_then(|it| it.changed_run.clone()))
+            left.and_then(|left| left.place.changed_chapter())
         };
-        let Some(telling) = telling.filter(|_| changed_run.is_some()) else { return self };
-        let part = telling.parts.iter().position(|part| part.origin == Some(run.part));
+        let Some(chapter) = changed else { return self };
+        let part = chapter.telling.parts.iter().position(|it| it.origin == Some(run.written_part));
         if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
             let run = FurtherRun { part, ..run };
-            trace.beats = run.narrated(&telling);
-            (self.further, self.telling, self.changed_run) =
-                (Some(run), Some(telling), changed_run);
+            trace.beats = run.narrated(&chapter.telling);
+            self.place = StoryPlace::Further(chapter.clone(), run);
         }
         self
     }
@@ -151,13 +150,13 @@ impl Session {
         let (link, plays) = match action {
             Action::Open(link) => {
                 let (own, _) = self.part()?.further_run(&self.link.pattern)?;
-                let is_button = self.further.is_none() && own == **link;
+                let is_button = !self.is_further_run() && own == **link;
                 (is_button.then_some(own)?, true)
             }
             _ => (self.part_elsewhere(action)?, matches!(action, Action::Onward)),
         };
         let next = self.opened(catalog, link);
-        Some(match next.further.filter(|run| plays && run.start < run.event) {
+        Some(match next.place.further_run().filter(|run| plays && run.start < run.event) {
             Some(FurtherRun { start, .. }) => {
                 let rewound = next.with_cursor(start);
                 Session { playing: true, previous_cursor: start, furthest_seen: start, ..rewound }

@@ -1,7 +1,8 @@
 //! Leads the reader through a chapter or an experiment: its parts, its questions and its stops.
 //!
-//! `origin.rs` finds the chapter that a run belongs to. `changed/` tells it in a changed run.
-//! `chapters.rs` and `tour.rs` move through the parts, and `panel.rs` collects what is shown.
+//! `origin.rs` finds the chapter that a run belongs to, and `place.rs` holds the result. `changed/`
+//! tells the chapter in a changed run. `chapters.rs` and `tour.rs` move through the parts, and
+//! `panel.rs` collects what is shown.
 
 pub(crate) mod answers;
 pub(crate) mod changed;
@@ -13,6 +14,7 @@ pub(crate) mod origin;
 pub(crate) mod panel;
 pub(crate) mod parts;
 pub(crate) mod passages;
+pub(crate) mod place;
 pub mod predictions;
 mod printed;
 pub(crate) mod scripts;

@@ -81,7 +81,7 @@ impl Session {
     /// Returns `link`, an edit of this run, with the note that keeps it in this run's chapter or
     /// experiment. It needs none if the edit restores their own run.
     pub(crate) fn with_own_origin(&self, link: Link) -> Link {
-        let (Some(lesson), Some(origin)) = (self.lesson, self.origin) else { return link };
+        let (Some(lesson), Some(origin)) = (self.lesson, self.place.origin()) else { return link };
         let is_story = self.exercise.is_none() && !self.hides_story() && !is_live(&link);
         let is_needed = is_story && origin.is_changed_in(lesson, &link);
         link.with_origin(origin.note(lesson).filter(|_| is_needed))
@@ -90,19 +90,19 @@ impl Session {
     /// Whether the reader has changed the run of a chapter or an experiment.
     #[doc(hidden)]
     pub fn is_changed(&self) -> bool {
-        self.is_changed
+        self.place.is_changed()
     }
 
     /// Whether this is the unchanged run of a chapter or an experiment, which explains itself.
     #[doc(hidden)]
     pub fn is_prepared(&self) -> bool {
-        self.origin.is_some() && !self.is_changed
+        self.place.origin().is_some() && !self.is_changed()
     }
 
     /// Returns the experiment that this run is, or that the reader has changed into this run.
     #[doc(hidden)]
     pub fn original_experiment(&self) -> Option<&'static Preset> {
-        match self.origin? {
+        match self.place.origin()? {
             Origin::Experiment(preset) => Some(preset),
             Origin::Chapter(..) => None,
         }

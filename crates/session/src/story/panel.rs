@@ -61,7 +61,8 @@ impl Session {
     fn page_at_rest(&self) -> Page<'_> {
         let stops = self.listed_stops();
         let reached = stops.iter().take_while(|stop| stop.at <= self.cursor).count();
-        let number = self.further.map_or(reached - self.pending_parts, |run| run.part + 1);
+        let number =
+            self.place.further_run().map_or(reached - self.pending_parts, |run| run.part + 1);
         let here = number.checked_sub(1).map(|at| &stops[at]);
         let since = here.map_or(0, |stop| stop.at);
         let mut page = Page {

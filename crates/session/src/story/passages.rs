@@ -24,9 +24,9 @@ impl Session {
     #[doc(hidden)]
     pub fn passages<'t>(&self, text: &'t str) -> Vec<Passage<'t>> {
         let Some(storyboard) = self.storyboard else { return vec![plain(text)] };
-        let parts = self.telling.iter().flat_map(|telling| &telling.parts);
+        let parts = self.chapter().into_iter().flat_map(|(_, telling)| &telling.parts);
         let mut written =
-            parts.filter(|part| self.changed_run.is_none() || part.text.contains("[["));
+            parts.filter(|part| !self.place.has_changed_parts() || part.text.contains("[["));
         let Some(part) = written.find(|part| has_text(part, text)) else {
             return with_names(text, &self.names(storyboard));
         };

@@ -140,7 +140,7 @@ impl Session {
             let guess = self.guesses.get(part.name).copied();
             // After a change of the run, a part of the same name may have fewer options.
             let guess = guess.filter(|guess| is_answer_to(puzzle, *guess));
-            let answering = self.telling.as_ref().and_then(|it| it.answering(part.place as usize));
+            let answering = self.chapter().and_then(|(_, it)| it.answering(part.place as usize));
             let is_shown = self.quiz_reason(part).is_none() || answering < Some(shown);
             let answer = puzzle.answer.filter(|(_, event)| seen(*event) && is_shown);
             Some(Question { told: part, puzzle, guess, answer })

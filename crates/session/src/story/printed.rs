@@ -10,7 +10,8 @@ impl Session {
     pub fn printed_story(&self) -> String {
         let mut lines = vec![self.link.address().trim_start_matches('/').to_string()];
         if let Some((_, chapter)) = self.chapter() {
-            let is_shown = |index: &usize| self.further.is_none_or(|run| run.part == *index);
+            let is_shown =
+                |index: &usize| self.place.further_run().is_none_or(|run| run.part == *index);
             for index in (0..chapter.parts.len()).filter(is_shown) {
                 lines.extend(self.printed_part(&chapter.parts[index]));
             }
@@ -32,10 +33,10 @@ impl Session {
     fn printed_part(&self, part: &ToldPart) -> Vec<String> {
         let ToldPart { id, title, text, detail, .. } = part;
         let is_elsewhere = part.event == ELSEWHERE || part.further_run("").is_some();
-        if is_elsewhere && self.further.is_none() {
+        if is_elsewhere && !self.is_further_run() {
             return vec![format!("[{id}] further run: {title}"), self.printed_run(part.runs[0])];
         }
-        let event = self.further.map_or(part.event, |run| run.event);
+        let event = self.place.further_run().map_or(part.event, |run| run.event);
         let mut lines = vec![format!("[{id}] event {event}: {title}"), format!("  {text}")];
         if !detail.is_empty() {
             lines.push(format!("  Detail: {detail}"));

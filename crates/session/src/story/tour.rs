@@ -54,7 +54,7 @@ impl Session {
         sort_by_key(&mut parts, |(at, part)| (*at, part.place));
         let mut stops: Vec<Stop<'_>> = Vec::new();
         for (at, part) in parts {
-            match stops.last_mut().filter(|stop| stop.at == at && self.chapter.is_none()) {
+            match stops.last_mut().filter(|stop| stop.at == at && !self.place.is_in_chapter()) {
                 Some(stop) => stop.parts.push(part),
                 None => stops.push(Stop { at, parts: vec![part] }),
             }
@@ -66,10 +66,10 @@ impl Session {
     /// that are shown in other runs, which [`Session::link_to_part`] leads to.
     #[doc(hidden)]
     pub fn listed_stops(&self) -> Vec<Stop<'_>> {
-        if self.chapter.is_none() {
+        if !self.place.is_in_chapter() {
             return self.stops();
         }
-        let at = |part: &NarratedPart| self.further.map(|run| run.event).or(part.at);
+        let at = |part: &NarratedPart| self.place.further_run().map(|run| run.event).or(part.at);
         let stop = |part| Stop { at: at(part).unwrap_or(ELSEWHERE), parts: vec![part] };
         self.trace.beats.iter().map(stop).collect()
     }
@@ -109,7 +109,7 @@ impl Session {
         let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
         let next = stops.filter(|event| *event >= self.cursor).min();
         let to = asked_at.map(|_| self.cursor).or(next);
-        let start = self.further.map_or(0, |run| run.start.min(self.cursor));
+        let start = self.place.further_run().map_or(0, |run| run.start.min(self.cursor));
         let (from, to) = (from.unwrap_or(start), to.unwrap_or(self.trace.last()));
         let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
         let sent = arrival.map_or(from, |id| self.trace.letters[id as usize].sent_by);

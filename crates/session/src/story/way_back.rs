@@ -1,7 +1,7 @@
 //! Leads back from the first part of a chapter to the previous chapter, as the reader left it.
 
+use super::place::StoryPlace;
 use crate::Session;
-use crate::lesson::telling::Telling;
 use crate::link::Link;
 use crate::sim::sorted::SortedMap;
 use std::rc::Rc;
@@ -10,8 +10,7 @@ use std::rc::Rc;
 pub(crate) struct LeftChapter {
     /// The link to that part.
     pub link: Link,
-    pub telling: Rc<Telling>,
-    pub changed_run: Option<Rc<Link>>,
+    pub place: StoryPlace,
 }
 
 impl Session {
@@ -37,7 +36,7 @@ impl Session {
     #[doc(hidden)]
     pub fn is_at_start(&self) -> bool {
         let opening = if self.hides_story() { 0 } else { self.trace.opening };
-        let is_later_part = self.follows() && self.chapter.is_some() && self.parts_shown() > 1;
+        let is_later_part = self.follows() && self.place.is_in_chapter() && self.parts_shown() > 1;
         self.cursor <= opening && !is_later_part
     }
 
@@ -47,16 +46,15 @@ impl Session {
         next: Option<usize>,
     ) -> SortedMap<usize, Rc<LeftChapter>> {
         let mut all = self.left_chapters.clone();
-        let Some((index, telling)) = self.chapter.zip(self.telling.clone()) else { return all };
+        let Some(index) = self.place.chapter_index() else { return all };
         if next == Some(index) {
             return all;
         }
         if self.ends_chapter() {
-            let changed_run = self.changed_run.clone();
             let (at, notes) = (self.link.at.clone(), self.link.notes.clone());
             let at = at.filter(|_| !self.is_closed());
             let link = Link { at, notes, ..self.link.experiment() };
-            all.insert(index, Rc::new(LeftChapter { link, telling, changed_run }));
+            all.insert(index, Rc::new(LeftChapter { link, place: self.place.clone() }));
         } else {
             all.remove(&index);
         }

@@ -71,7 +71,7 @@ impl Session {
     }
 
     fn is_in_chapter_of(&self, link: &Link) -> bool {
-        let Some((lesson, own)) = self.lesson.zip(self.chapter) else { return false };
+        let Some((lesson, own)) = self.lesson.zip(self.place.chapter_index()) else { return false };
         matches!(Origin::of(lesson, link), Some(Origin::Chapter(index, _)) if index == own)
     }
 
@@ -98,7 +98,7 @@ impl Session {
         let is_at_end = self.cursor == self.trace.last();
         match &item.kind {
             // The closing page has the default chapter's run, whichever chapter led there.
-            Kind::Chapter(_) if self.chapter.is_some() && self.follows() => {
+            Kind::Chapter(_) if self.place.is_in_chapter() && self.follows() => {
                 self.ends_chapter() && !self.is_closed()
             }
             Kind::Run(link) if self.live.is_some() => {

@@ -13,13 +13,15 @@ impl Session {
         }
         if let Some(index) = self.coming_counterpart(earlier) {
             self = self.heading_for(index, earlier);
-        } else if self.chapter.is_some() && self.chapter == earlier.chapter {
+        } else if self.place.is_in_chapter()
+            && self.place.chapter_index() == earlier.place.chapter_index()
+        {
             self = self.with_written_part_of(earlier);
         } else if let Some(index) = self.namesake(earlier) {
             self = self.within_part(index, earlier);
         }
         // The rest of a chapter is still to be told, and may answer its questions.
-        if earlier.is_asking() || self.chapter.is_some() {
+        if earlier.is_asking() || self.place.is_in_chapter() {
             self.furthest_seen = self.cursor;
         }
         if !earlier.is_asking() || self.playing {
@@ -33,7 +35,7 @@ impl Session {
     /// Returns the index of the part that stands for the one that `earlier` is playing toward. If
     /// this run lacks that part, it is the next that `earlier` had not reached.
     fn coming_counterpart(&self, earlier: &Session) -> Option<usize> {
-        if self.chapter != earlier.chapter || self.further.is_some() {
+        if self.place.chapter_index() != earlier.place.chapter_index() || self.is_further_run() {
             return None;
         }
         let (name, target) = earlier.part_under_way()?;
@@ -81,8 +83,9 @@ impl Session {
     /// Goes to the chapter's part that `earlier` shows. While the run lacks that part, goes to the
     /// one before, and remembers to return.
     fn with_written_part_of(self, earlier: &Session) -> Session {
-        if let Some(run) = self.further {
-            let is_under_way = earlier.further.is_some_and(|it| earlier.cursor < it.event);
+        if let Some(run) = self.place.further_run() {
+            let is_under_way =
+                earlier.place.further_run().is_some_and(|it| earlier.cursor < it.event);
             if earlier.playing && is_under_way && run.start < run.event {
                 let cursor = self.cursor.clamp(run.start, run.event - 1);
                 return Session { playing: true, ..self.with_cursor(cursor) };
@@ -110,7 +113,7 @@ impl Session {
     /// Returns the index of the part that has the name of one that is current in `earlier`.
     fn namesake(&self, earlier: &Session) -> Option<usize> {
         let current = earlier.trace.beats.iter().filter(|part| earlier.is_current_part(part));
-        let shown = earlier.beat_now().filter(|_| earlier.chapter.is_some());
+        let shown = earlier.beat_now().filter(|_| earlier.place.is_in_chapter());
         shown.into_iter().chain(current).find_map(|part| {
             self.trace.beats.iter().position(|it| it.name == part.name && it.at.is_some())
         })
@@ -120,7 +123,7 @@ impl Session {
     fn at_part(self, index: usize) -> Session {
         let Some(event) = self.trace.beats[index].at else { return self };
         let later = self.trace.beats[index + 1..].iter().filter(|it| it.at == Some(event)).count();
-        let pending_parts = if self.chapter.is_some() { later } else { 0 };
+        let pending_parts = if self.place.is_in_chapter() { later } else { 0 };
         self.with_cursor(event).with_pending_parts(pending_parts)
     }
 
@@ -130,14 +133,14 @@ impl Session {
         let parts = &self.trace.beats;
         let Some(start) = parts[index].at else { return self };
         let is_at_part = earlier.beat_now().and_then(|part| part.at) == Some(earlier.cursor);
-        if self.chapter.is_none() && earlier.cursor == earlier.trace.last() {
+        if !self.place.is_in_chapter() && earlier.cursor == earlier.trace.last() {
             let last = self.trace.last();
             return self.with_cursor(last);
         }
         let answers = parts.iter().filter_map(|part| Some(part.predict.as_ref()?.answer?.1));
         let answers = answers.filter(|at| *at > start && earlier.is_asking());
         let later = parts[index + 1..].iter().filter_map(|part| part.at);
-        let later = later.filter(|at| *at > start || self.chapter.is_some());
+        let later = later.filter(|at| *at > start || self.place.is_in_chapter());
         let end = later.chain(answers).min().unwrap_or(u32::MAX);
         if is_at_part || end == start {
             return self.at_part(index);

@@ -2,9 +2,10 @@
 //! the drawer, and that a chapter's script follows its settings.
 
 use super::open;
-use super::walk::set;
+use super::walk::{set, values_to_try};
 use patternscope::link::Link;
-use patternscope::session::Session;
+use patternscope::session::{Action, Session};
+use test_catalog::catalog;
 
 fn at(link: &str) -> Session {
     open(Link::parse(link))
@@ -120,6 +121,51 @@ fn the_script_follows_the_settings_beside_the_readers_own_faults() {
     assert!(!delays.is_empty());
     assert_eq!(unsafe_run.link.acts, [delays, vec![fault.clone()]].concat());
     assert_eq!(set(&unsafe_run, "r", "3").link.acts, [fault]);
+}
+
+/// Returns the chapter with this number, with `faults` after its script.
+fn with_faults(pattern: &str, number: usize, faults: &[&str]) -> Session {
+    let chapters = catalog().get(pattern).unwrap().storyboard().unwrap().chapters;
+    let mut link = chapters[number - 1].link(pattern);
+    link.acts.extend(faults.iter().map(|fault| fault.to_string()));
+    open(link.with_origin(Some(format!("chapter.{number}"))))
+}
+
+#[test]
+fn an_adapted_line_of_the_script_does_not_become_the_readers() {
+    let likes = set(&with_faults("vector-clock", 1, &["0.dup.S1-S2.1"]), "users", "2");
+    assert_eq!(likes.link.acts.iter().filter(|act| act.contains(".like.")).count(), 1);
+    assert!(!likes.printed_story().contains("added request"), "{}", likes.printed_story());
+
+    let pause = ["1s.pause.S1", "1100ms.resume.S1"];
+    let adapted = vec!["1s.pause.M1".to_string(), "1.1s.resume.M1".to_string()];
+    let swim =
+        |faults: &[&str]| set(&with_faults("failure-detector", 3, faults), "detector", "swim");
+    assert_eq!(swim(&pause).link.acts, [swim(&[]).link.acts, adapted].concat());
+}
+
+#[test]
+fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
+    for lesson in catalog().iter().filter(|lesson| lesson.story().is_some()) {
+        let pattern = lesson.about().name;
+        for number in 1..=lesson.storyboard().unwrap().chapters.len() {
+            let plain = with_faults(pattern, number, &[]);
+            let fault = format!("777ms.crash.{}", plain.trace.cast[0].code);
+            let faulty = with_faults(pattern, number, &[&fault]);
+            let values = &plain.declared.values;
+            let mut actions = Vec::new();
+            for param in plain.declared.params.applying(values) {
+                let texts = values_to_try(param, values).into_iter();
+                actions.extend(texts.map(|text| Action::SetParam(param.name, Some(text))));
+            }
+            for action in effort::sample(200, actions) {
+                let expected = plain.leads_to(&action).unwrap();
+                let mut link = faulty.leads_to(&action).unwrap();
+                link.acts.retain(|act| !act.starts_with("777ms."));
+                assert!(link.same_experiment(&expected), "{link} is not {expected}");
+            }
+        }
+    }
 }
 
 #[test]

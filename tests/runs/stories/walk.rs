@@ -10,7 +10,7 @@ use test_catalog::catalog;
 
 /// Returns every option of a choice, or the ends and the middle of a number's range. For a count of
 /// nodes, also returns the two next values.
-fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
+pub fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let mut all: Vec<String> = match param.kind {
         Kind::Choice(words) | Kind::Several(words) => {

@@ -139,7 +139,7 @@ impl Session {
                 applied.link = applied.link.with_param(name, Some(&text));
             }
         } else if self.live.is_none() {
-            self.adapt_chapter_script(&self.link, &mut applied);
+            self.adapt_chapter_script(&self.link, changes, &mut applied);
         }
         Some(applied)
     }
@@ -159,7 +159,7 @@ impl Session {
             return link;
         };
         if !is_live(&link) {
-            self.adapt_chapter_script(&link, &mut applied);
+            self.adapt_chapter_script(&link, &borrowed(&texts), &mut applied);
         }
         applied.link
     }

@@ -70,40 +70,54 @@ pub(crate) fn with_settings_of(
         .fold(scripted, |it, (name, text)| it.with_param(name, text))
 }
 
+/// Returns `acts` without one occurrence of each of `others`.
+fn without(acts: &[String], others: &[String]) -> Vec<String> {
+    let mut rest = acts.to_vec();
+    for other in others {
+        if let Some(index) = rest.iter().position(|act| act == other) {
+            rest.remove(index);
+        }
+    }
+    rest
+}
+
 impl Session {
-    /// Gives `applied`, which resulted from the story `old`, the script that its chapter needs
-    /// under the new settings. The reader's own interventions stay, and so does a script from which
-    /// they have removed something.
-    pub(crate) fn adapt_chapter_script(&self, old: &Link, applied: &mut Applied) {
+    /// Gives `applied`, which resulted from `changes` to the story `old`, the script that its
+    /// chapter needs under the new settings. The reader's own interventions stay, and so does a
+    /// script from which they have removed something.
+    pub(crate) fn adapt_chapter_script(
+        &self,
+        old: &Link,
+        changes: &[(&str, Option<&str>)],
+        applied: &mut Applied,
+    ) {
         let Some(lesson) = self.lesson else { return };
-        let Some((place, before)) = self.replaceable_script(lesson, old, applied) else { return };
+        let Some((place, before)) = self.replaceable_script(lesson, old) else { return };
         let values = self.declared.params.resolve(&applied.link.params).0;
         let Some(mut script) = scripted(lesson, place, &values).into_iter().next() else { return };
-        if before.acts == old.acts {
-            applied.adapted = 0;
-        } else if before.acts == script.acts {
+        // An adapted intervention no longer shows whose it was, so adapt the reader's separately.
+        let own = Link { acts: without(&old.acts, &before.acts), skips: Vec::new(), ..old.clone() };
+        let Ok(own) = setting_change::apply(lesson, (&own, &applied.wanted), changes) else {
             return;
+        };
+        if before.acts == script.acts && applied.link.acts == old.acts {
+            // Interventions at the same time happen in the link's order.
+            script.acts.clone_from(&old.acts);
         } else {
-            let is_own = |act: &&String| !before.acts.contains(act) && !script.acts.contains(act);
-            let own: Vec<String> = applied.link.acts.iter().filter(is_own).cloned().collect();
-            script.acts.extend(own);
+            let gained = without(&script.acts, &before.acts);
+            script.acts.extend(without(&own.link.acts, &gained));
         }
+        applied.adapted = own.adapted;
         applied.removed.retain(|index| !before.acts.contains(&old.acts[*index]));
         (applied.link.acts, applied.link.skips) = (script.acts, script.skips);
     }
 
     /// Returns the chapter whose script `old` has, and that script.
-    fn replaceable_script(
-        &self,
-        lesson: &dyn AnyLesson,
-        old: &Link,
-        applied: &Applied,
-    ) -> Option<(Place, Link)> {
+    fn replaceable_script(&self, lesson: &dyn AnyLesson, old: &Link) -> Option<(Place, Link)> {
         match Origin::of(lesson, old) {
             Some(Origin::Chapter(index, part)) => {
                 let script = script_in(lesson, (index, part), old);
-                // An adapted intervention no longer shows whether it was the reader's.
-                let is_separable = lesson.story().is_some() && applied.adapted == 0;
+                let is_separable = lesson.story().is_some();
                 let script = script
                     .filter(|it| it.skips == old.skips && (is_separable || it.acts == old.acts));
                 if let Some(script) = script {

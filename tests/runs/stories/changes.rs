@@ -41,6 +41,15 @@ fn a_harmless_fault_gets_one_part_and_changes_no_other() {
 }
 
 #[test]
+fn a_fault_that_only_breaks_a_guarantee_is_not_called_harmless() {
+    for message in ["D-E.2", "D-E.1", "E-D.1"] {
+        let story = at(&format!("quorum?do=0.drop.{message}&note=chapter.2")).printed_story();
+        assert!(story.contains("the run breaks the guarantee “All live copies"), "{story}");
+        assert!(!story.contains("outcome"), "{story}");
+    }
+}
+
+#[test]
 fn a_harmful_fault_is_named_once_with_what_the_people_got() {
     let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
     let ending = ending(&crashed);

@@ -5,6 +5,7 @@ use super::cases::grid;
 use super::{Asked, Subject, assert_none};
 use crate::draw::Room;
 use crate::lesson::telling::{ADDED_FAULTS, OTHER_SETTINGS, Telling, ToldPart};
+use crate::run::trace::{PropertyStatus, Verdict};
 use session::{Session, first_difference};
 use view::stage;
 
@@ -72,12 +73,18 @@ impl Subject {
                 let is_same_run = first_difference(&start.trace, &session.trace).is_none();
                 let check = if is_same_run { Subject::branch_faults } else { Subject::faults };
                 faults.extend(check(self, &session));
+                faults.extend(false_reassurance(&start, &session));
             }
             let usual = results(&start);
             assert!(!usual.is_empty(), "{} has no outcomes", start.link);
             for session in self.with_each_fault(&start, 150) {
                 faults.extend(self.faults(&session));
-                if results(&session) == usual && !start.is_further_run() {
+                faults.extend(false_reassurance(&start, &session));
+                if results(&session) != usual {
+                    continue;
+                }
+                faults.extend(untold_violation(&start, &session));
+                if broken_only_in(&session, &start).is_empty() && !start.is_further_run() {
                     harmless += 1;
                     left.extend((!chapter(&session).fits).then(|| session.link.to_string()));
                 }
@@ -143,6 +150,34 @@ impl Subject {
         }
         assert_none(faults);
     }
+}
+
+/// Returns the titles of the guarantees that `ours` breaks, and `theirs` does not.
+fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static str> {
+    let is_broken = |verdict: &&Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
+    let usual: Vec<&str> =
+        theirs.trace.verdicts.iter().filter(is_broken).map(|it| it.name).collect();
+    let broken = ours.trace.verdicts.iter().filter(is_broken);
+    broken.filter(|it| !usual.contains(&it.name)).map(|it| it.title).collect()
+}
+
+fn says_any(session: &Session, phrases: &[&str]) -> bool {
+    shown_parts(session).iter().any(|(_, part)| phrases.iter().any(|it| part.text.contains(it)))
+}
+
+/// Reports a chapter that claims the outcome of `start`, although their verdicts differ.
+fn false_reassurance(start: &Session, changed: &Session) -> Option<String> {
+    let differing = [broken_only_in(changed, start), broken_only_in(start, changed)].concat();
+    let is_false =
+        !differing.is_empty() && says_any(changed, &["outcome is the same", "same outcome"]);
+    is_false.then(|| format!("{}\n    the outcome is not the same: {differing:?}", changed.link))
+}
+
+/// Reports a chapter that names none of the guarantees that its change of `start` breaks.
+fn untold_violation(start: &Session, changed: &Session) -> Option<String> {
+    let broken = broken_only_in(changed, start);
+    let is_untold = !broken.is_empty() && !says_any(changed, &broken);
+    is_untold.then(|| format!("{}\n    the chapter does not name {broken:?}", changed.link))
 }
 
 /// Returns the limits of length that `part` exceeds, and its undeclared marked words.

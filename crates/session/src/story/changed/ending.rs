@@ -2,7 +2,7 @@
 //! once, and then tells what the people got, in at most three parts.
 
 use super::outcomes::{are_alike, missing_from};
-use super::{ORIGINAL_RUN, Teller};
+use super::{ORIGINAL_RUN, Teller, verdicts};
 use crate::kit::words::listed;
 use crate::lesson::telling::{Outcome, Telling, ToldPart};
 use crate::sim::sorted::sort_by_key;
@@ -57,7 +57,8 @@ impl Teller<'_> {
             let part = self.append(telling, IDS[index], event.max(first_fault), title);
             part.say(std::mem::take(&mut opening)).say(self.sentences(group));
             if is_last {
-                part.say(self.comparison(shared)).button(ORIGINAL_RUN, query);
+                part.say(self.comparison(shared)).say(self.unnoticed_verdict().unwrap_or_default());
+                part.button(ORIGINAL_RUN, query);
             }
         }
         telling.fits = false;
@@ -89,7 +90,7 @@ impl Teller<'_> {
         if changes.is_empty() {
             return "This run takes another course than the chapter.".to_string();
         }
-        let is_alike = self.is_comparable() && are_alike(&self.outcomes, &self.plain);
+        let is_alike = self.has_same_results() && self.changed_verdict().is_none();
         let but = if is_alike { ", but it has the same outcome" } else { "" };
         format!("With {}, this run takes another course than the chapter{but}.", listed(&changes))
     }
@@ -99,14 +100,33 @@ impl Teller<'_> {
         self.edits.has_any() && self.edits.departure.is_none()
     }
 
+    fn has_same_results(&self) -> bool {
+        self.is_comparable() && are_alike(&self.outcomes, &self.plain)
+    }
+
+    fn your_change(&self) -> &'static str {
+        let count = self.edits.settings.len() + self.edits.faults.len();
+        if count > 1 { "your changes" } else { "your change" }
+    }
+
+    /// Names a guarantee that breaks only with the reader's changes, or only without them.
+    pub(super) fn changed_verdict(&self) -> Option<String> {
+        let plain = self.edits.plain.as_ref().or(self.edits.scripted.as_ref())?;
+        verdicts::difference(self.trace, plain, self.your_change())
+    }
+
+    /// Returns the [changed verdict](Self::changed_verdict) if no result shows a difference.
+    pub(super) fn unnoticed_verdict(&self) -> Option<String> {
+        self.changed_verdict().filter(|_| self.has_same_results())
+    }
+
     /// Returns what the people would have got without the reader's changes, and the outcome that
     /// both runs have, `shared`.
     fn comparison(&self, shared: Option<&Outcome>) -> String {
         if !self.is_comparable() {
             return String::new();
         }
-        let count = self.edits.settings.len() + self.edits.faults.len();
-        let change = if count > 1 { "your changes" } else { "your change" };
+        let change = self.your_change();
         let without = self.without(&self.outcomes, &self.plain, change);
         let Some(shared) = shared else { return without };
         // The same result may have another cause.

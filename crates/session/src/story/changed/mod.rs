@@ -7,6 +7,7 @@
 mod edits;
 mod ending;
 pub(crate) mod outcomes;
+mod verdicts;
 
 use super::scripts::Place;
 use super::tour::ELSEWHERE;
@@ -125,13 +126,14 @@ impl<'t> Teller<'t> {
             telling.parts.clear();
             let part = telling.part(written.id, self.trace.last(), ending::OTHER_ENDING);
             part.cues(self.layout_of(written.cues)).say(faults).say(self.ending_text());
+            part.say(self.unnoticed_verdict().unwrap_or_default());
             part.button(ORIGINAL_RUN, written.runs[0].1);
         } else if let Some(part) = telling.parts.last_mut() {
             // The part itself tells the run up to its event.
             let new = outcomes::missing_from(&self.outcomes, &self.plain);
             let later = new.into_iter().find(|outcome| outcome.event > part.event);
             let result = later.map(|it| format!("Later, {}", self.continuing(&it.result)));
-            part.say(faults).say(result.unwrap_or_default());
+            part.say(faults).say(result.or_else(|| self.changed_verdict()).unwrap_or_default());
         }
     }
 
@@ -176,7 +178,9 @@ impl<'t> Teller<'t> {
         if !telling.fits {
             return;
         }
-        let Some(difference) = self.difference(&self.outcomes, &self.scripted, these) else {
+        let verdict = || verdicts::difference(self.trace, self.edits.scripted.as_ref()?, these);
+        let difference = self.difference(&self.outcomes, &self.scripted, these);
+        let Some(difference) = difference.or_else(verdict) else {
             telling.parts[index].say(format!("The outcome is the same as without {these}."));
             return;
         };

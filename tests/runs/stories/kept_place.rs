@@ -1,15 +1,28 @@
 //! Checks that the reader stays in the chapter and at the part when a setting changes.
 
 use super::open;
+use super::placed::outcome;
 use super::walk::set;
 use patternscope::lesson::storyboard::Part;
+use patternscope::lesson::telling::ToldPart;
 use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
 use patternscope::link::Link;
 use patternscope::session::{Action, Session, Undo};
 use test_catalog::{catalog, has_quotas};
 
-/// The percentages of a pattern's steps that must keep the part, and its wording.
-const SHARES: (usize, usize) = (90, 80);
+/// The percentage of each pattern's steps that must keep the part.
+const PARTS_KEPT: usize = 90;
+/// The percentage of all steps with an unchanged outcome that must keep the part's wording. After
+/// the others, `placed.rs` demands new words.
+const WORDINGS_KEPT: usize = 80;
+
+/// The effect of one step of a setting on the part that the reader is at.
+struct Step {
+    /// Whether the reader is at the same part, with the same layout.
+    keeps_part: bool,
+    keeps_words: bool,
+    keeps_outcome: bool,
+}
 
 /// Returns the values one step down and up: 1 for a count or a threshold, ten points of drift, and
 /// a fifth for an amount or a duration.
@@ -36,6 +49,21 @@ fn steps(param: &Param, values: &Values) -> Vec<String> {
     near.map(|it| param.text(param.of(it))).collect()
 }
 
+/// Returns the words of a part's title and text, without its numbers, its nodes' letters, and the
+/// endings and conjunctions that depend on them.
+pub fn words(part: &ToldPart) -> Vec<String> {
+    const NUMBERS: &str = "one two three four five six seven eight nine second third fourth both \
+                           all and or ms";
+    let text = format!("{} {}", part.title, part.text).to_lowercase().replace("replies", "reply");
+    let is_number = |word: &&str| {
+        word.len() < 2
+            || word.contains(|it: char| it.is_ascii_digit())
+            || NUMBERS.split(' ').any(|number| number == *word)
+    };
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|word| !is_number(word));
+    words.map(|word| word.trim_end_matches('s').to_string()).collect()
+}
+
 /// Returns a session at each part of the chapter with this index.
 fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
     let (pattern, chapter) = (lesson.about().name, lesson.storyboard().unwrap().chapters[index]);
@@ -46,9 +74,8 @@ fn at_each_part(lesson: &dyn AnyLesson, index: usize) -> Vec<Session> {
     chapter.parts.iter().enumerate().map(link).map(open).collect()
 }
 
-/// Returns, for each step of a setting at each part, whether it keeps the part with its layout, and
-/// whether a written branch tells it too.
-fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<(bool, bool)> {
+/// Makes each step of each setting at each part.
+fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<Step> {
     let (storyboard, mut all) = (lesson.storyboard().unwrap(), Vec::new());
     let layout = |session: &Session| {
         let mut cues = session.direction().cues;
@@ -65,10 +92,11 @@ fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<(bool, bool)> {
                 for text in steps(param, values) {
                     let next = set(start, param.name, &text);
                     assert_eq!(next.chapter().map(|it| it.0), Some(index), "{}", next.link);
-                    let is_kept = next.origin_of(next.page().number - 1) == Some(position)
+                    let keeps_part = next.origin_of(next.page().number - 1) == Some(position)
                         && layout(&next) == layout(start);
-                    let is_written = next.chapter().unwrap().1.fits;
-                    all.push((is_kept, is_kept && is_written));
+                    let keeps_words = words(next.part().unwrap()) == words(start.part().unwrap());
+                    let keeps_outcome = outcome(&next.trace) == outcome(&start.trace);
+                    all.push(Step { keeps_part, keeps_words, keeps_outcome });
                 }
             }
         }
@@ -81,22 +109,18 @@ fn one_step_of_a_setting_keeps_the_chapter_and_mostly_the_part_and_its_wording()
     let catalog = catalog();
     let lessons: Vec<_> = catalog.iter().collect();
     let cases = crate::parallel_map(&lessons, |lesson| step_at_each_part(*lesson));
-    let percentages = |cases: &[(bool, bool)]| {
-        let share = |count: usize| 100 * count / cases.len().max(1);
-        let (parts, wordings) = (cases.iter().filter(|it| it.0), cases.iter().filter(|it| it.1));
-        (share(parts.count()), share(wordings.count()))
-    };
-    let mut too_low = Vec::new();
-    for (name, cases) in lessons.iter().map(|lesson| lesson.about().name).zip(cases) {
+    let mut alike = Vec::new();
+    for (name, steps) in lessons.iter().map(|lesson| lesson.about().name).zip(cases) {
         if !has_quotas(name) {
             continue;
         }
-        let (parts, wordings) = percentages(&cases);
-        if parts < SHARES.0 || wordings < SHARES.1 {
-            too_low.push(format!("{name}: {parts}% and {wordings}% of {}", cases.len()));
-        }
+        let share = 100 * steps.iter().filter(|it| it.keeps_part).count() / steps.len().max(1);
+        assert!(share >= PARTS_KEPT, "{name}: {share}% of {} steps keep the part", steps.len());
+        alike.extend(steps.into_iter().filter(|it| it.keeps_outcome));
     }
-    assert!(too_low.is_empty(), "{too_low:#?}");
+    let kept = alike.iter().filter(|it| it.keeps_part && it.keeps_words).count();
+    println!("{kept} of {} steps keep the wording", alike.len());
+    assert!(100 * kept / alike.len() >= WORDINGS_KEPT);
 }
 
 #[test]

@@ -1,13 +1,26 @@
 //! Checks a changed chapter as the page shows it, and the patterns' retellings.
 
+use super::kept_place::words;
 use super::oracle::Oracle;
 use super::{open, walk};
 use patternscope::lesson::storyboard::Part;
 use patternscope::lesson::telling::ToldPart;
 use patternscope::link::Link;
 use patternscope::run::Trace;
+use patternscope::run::trace::{PropertyStatus, Verdict};
 use patternscope::session::Session;
 use test_catalog::catalog;
+
+/// The turns that the next part may tell in retrospect: the pattern, a fact of the turn's event,
+/// and the words that this part then needs.
+const TOLD_AFTERWARD: [(&str, &str, &str); 6] = [
+    ("leader-follower", "shown", "stale"),
+    ("two-phase-commit", "aborts", "[[ABORT]]"),
+    ("two-phase-commit", "commits", "[[COMMIT]]"),
+    ("two-phase-commit", "takes-over", "takes over"),
+    ("two-phase-commit", "votes-no", "voted no"),
+    ("two-phase-commit", "votes-yes", "[[yes]]"),
+];
 
 /// Returns all that a reader can read of `part`.
 fn wording(part: &ToldPart) -> String {
@@ -19,9 +32,9 @@ fn wording(part: &ToldPart) -> String {
 
 /// Returns the parts that keep a written part's text, each with that written part.
 fn retold_parts(session: &Session) -> Vec<(&ToldPart, &'static Part)> {
-    let (index, chapter) = session.chapter().unwrap();
+    let (index, _) = session.chapter().unwrap();
     let written = session.storyboard().unwrap().chapters[index].parts;
-    let shown = chapter.parts.iter().filter(|part| part.event <= session.trace.last());
+    let shown = shown_parts(session);
     shown.filter_map(|part| Some((part, written.iter().find(|it| it.id == part.id)?))).collect()
 }
 
@@ -41,15 +54,54 @@ pub fn oracle_faults(oracle: &Oracle, session: &Session) -> Vec<String> {
     for part in trace.beats.iter().filter(|part| !walk::is_quiz(session, part)) {
         all.extend(walk::question_faults(oracle, trace, part));
     }
-    // A branch is written for its run, so it may tell a turn at a later event.
-    let untold = |trace: &Trace| -> Vec<u32> {
-        let is_told = |event: &u32| trace.beats.iter().any(|part| part.at >= Some(*event));
-        (oracle.turns)(trace).into_iter().filter(|event| !is_told(event)).collect()
+    // Without a branch, a chapter tells only its outcomes. `faults` decides whether it needs one.
+    let has_branch = session.chapter().unwrap().1.fits;
+    let untold = |session: &Session| -> Vec<u32> {
+        let turns = (oracle.turns)(&session.trace).into_iter();
+        turns.filter(|event| !tells_turn(session, *event)).collect()
     };
-    if untold(trace).len() > untold(&own.trace).len() {
-        all.push(format!("the chapter does not tell the events {:?}", untold(trace)));
+    if has_branch && untold(session).len() > untold(&own).len() {
+        all.push(format!("the chapter does not tell the events {:?}", untold(session)));
     }
     all
+}
+
+fn shown_parts(session: &Session) -> impl Iterator<Item = &ToldPart> {
+    session.chapter().unwrap().1.parts.iter().filter(|part| part.event <= session.trace.last())
+}
+
+/// Whether a part stops at `event`, or the next one says what happened there.
+fn tells_turn(session: &Session, event: u32) -> bool {
+    let Some(part) = shown_parts(session).find(|part| part.event >= event) else { return false };
+    let notes = &session.trace.record(event).notes;
+    part.event == event
+        || TOLD_AFTERWARD.iter().any(|(pattern, fact, phrase)| {
+            *pattern == session.trace.pattern
+                && notes.iter().any(|note| note.fact == *fact)
+                && part.text.contains(phrase)
+        })
+}
+
+fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
+    trace.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)))
+}
+
+/// Returns the broken guarantees, and whether a request failed.
+pub fn outcome(trace: &Trace) -> (Vec<&str>, bool) {
+    (broken(trace).map(|it| it.name).collect(), trace.has_failed_request())
+}
+
+/// Whether the chapter has words that the unchanged one, `own`, lacks. If the most important
+/// violation is new and happens during the run, they must come at its event or later.
+fn tells_other_outcome(session: &Session, own: &Session) -> bool {
+    let worst = session.trace.statements().most_important(broken(&session.trace));
+    let new = worst.filter(|verdict| broken(&own.trace).all(|it| it.name != verdict.name));
+    let from = match new {
+        Some(Verdict { standing: PropertyStatus::Broken(event, _), when: "always", .. }) => *event,
+        _ => 0,
+    };
+    let usual: Vec<Vec<String>> = shown_parts(own).map(words).collect();
+    shown_parts(session).any(|part| part.event >= from && !usual.contains(&words(part)))
 }
 
 /// Returns what is false or missing in the chapter that `session` shows, in any pattern.
@@ -59,6 +111,9 @@ pub fn faults(session: &Session) -> Vec<String> {
     }
     let (trace, own) = (&session.trace, own_run(session));
     let (chapter, mut all) = (session.chapter().unwrap().1, Vec::new());
+    if outcome(trace) != outcome(&own.trace) && !tells_other_outcome(session, &own) {
+        all.push("the run ends differently, and the chapter does not say how".to_string());
+    }
     let is_missing = !chapter.fits && !has_hidden_change(session, &own);
     all.extend(is_missing.then(|| "no branch fits".to_string()));
     if !chapter.parts.is_sorted_by_key(|part| part.event) || chapter.parts[0].event > trace.opening

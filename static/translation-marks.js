@@ -14,7 +14,7 @@
 const VERBATIM = 'code, pre, kbd, .listing .code, .write-drawer dt, .on-paper.mono, .brand';
 const CONTROLS = 'a, button';
 // A symbol or a formula such as R + W > N, or a text that is one letter, such as a node's name.
-const SYMBOLS = /(\b[NRW]\b(?:\s[-+−=<>≤≥]\s(?:[NRW]|\d+)\b)*|[φσ]|^[A-Z]$)/;
+const SYMBOLS = /(\b(?:[NRW]|Q[12])\b(?:\s[-+−=<>≤≥]\s(?:[NRW]|Q[12]|\d+)\b)*|[φσ]|^[A-Z]$)/;
 const WORD = /\p{L}{2}/u;
 // Inserting these again would interrupt the reader or a screen reader.
 const BUSY = ':focus-within, :active, [role], [aria-live]';

@@ -37,6 +37,25 @@ fn paxos_tells_each_proposal_without_paint() {
 }
 
 #[test]
+fn paxos_tells_a_chosen_color_that_its_robot_never_learns() {
+    for more in [
+        "145ms.cut.A,B,C-M",
+        "145ms.crash.M",
+        "145ms.pause.M",
+        "145ms.cut.A,B,C-M~3s.heal~4s.propose.M.purple",
+        "0.cut.A,B,C-M&protocol=first",
+    ] {
+        let link = Link::parse(&format!("paxos?skip=all&do=100ms.propose.M.gold~{more}"));
+        let trace = catalog().run(&link).unwrap();
+        let text = ending(&trace).to_lowercase();
+        assert!(text.contains("gold is chosen") && !text.contains("failed"), "{link}: {text}");
+        let parts = narrator::outcomes(&trace);
+        let choice = parts.iter().find(|part| part.text.contains("is chosen")).unwrap();
+        assert_eq!(trace.record(choice.at.unwrap()).node, trace.node("B"), "{link}");
+    }
+}
+
+#[test]
 fn caching_tells_each_kind_of_failed_read_and_write() {
     let outage = "100ms.read.A~150ms.crash.A~200ms.restart.A~1s.read.B~10s.read.B\
                   &leases=on&off=lease-expiry";

@@ -162,6 +162,38 @@ fn each_kind_of_fault_is_named() {
 }
 
 #[test]
+fn a_fault_of_a_person_hits_their_device() {
+    for (start, code, device) in [
+        ("isolation?", "A", "Ana's computer"),
+        ("leader-follower?", "Ben", "Ben's phone"),
+        ("lease?", "T1", "Trader 1's computer"),
+        ("vv?clerks=1&", "K1", "Clerk 1's computer"),
+        ("raft?", "OP", "Operator's computer"),
+        ("federated-query?", "M", "Portfolio manager's laptop"),
+        ("idempotency?", "Crowd", "Crowd's app"),
+    ] {
+        let faults = format!("1ms.crash.{code}~2ms.restart.{code}~3ms.pause.{code}");
+        let story = story(&format!("{start}skip=all&do={faults}"));
+        for verb in ["crashes", "restarts", "pauses", "is still paused"] {
+            assert!(story.contains(&format!("{device} {verb}")), "{story}");
+        }
+    }
+}
+
+#[test]
+fn an_added_fault_is_told_relative_to_the_one_before() {
+    for (link, words) in [
+        ("paxos?do=10ms.crash.C~200ms.pause.A~201ms.resume.A", "After 1 ms, Acceptor A resumes."),
+        ("2pc?do=0.hold.C-N1.1~30ms.deliver.C-N1.1", "After 25 ms, it is delivered."),
+        ("2pc?do=0.hold.C-N1.1~20ms.pause.N2~30ms.deliver.C-N1.1", "After 10 ms, a message from"),
+        ("paxos?do=10ms.crash.C~20ms.drop.M-A.9", "After 10 ms, message 9"),
+    ] {
+        let story = story(&format!("{link}&note=chapter.2")).replace('\u{a0}', " ");
+        assert!(story.contains(words), "{link}: {story}");
+    }
+}
+
+#[test]
 fn a_fault_that_a_part_tells_or_that_has_no_effect_adds_no_part() {
     let session = open("quorum?do=15ms.restart.B~16ms.heal");
     let added = session.trace.beats.iter().filter(|part| narrator::is_about_faults(part));

@@ -5,13 +5,15 @@
 use patternscope::lesson::{AnyLesson, Group, Kind};
 use patternscope::link::Link;
 use patternscope::run::Trace;
-use patternscope::run::digest::{DigestMatch, compare, for_link};
+use patternscope::run::digest::{DigestMatch, compare, digest, for_link};
 use patternscope::run::trace::{Ending, PropertyStatus, Verdict};
 use patternscope::sim::End;
 use patternscope::sim::random::below;
 use test_catalog::catalog;
 use testing::support::nemesis::settings;
-use testing::support::{Rules, link, pick, seeded_rng, with_random_interventions};
+use testing::support::{
+    Rules, link, pick, seeded_rng, violated_guarantee, with_random_interventions,
+};
 
 /// Event limit of a random run before the late action is added.
 const EVENTS: u32 = 1_500;
@@ -154,6 +156,52 @@ fn a_shared_run_that_retried_without_end_is_reported_as_earlier() {
     let trace = run("lease?do=500ms.crash.S");
     assert_eq!(compare(shared, &trace), DigestMatch::Earlier(20_000));
     assert_eq!(compare(&for_link(&trace), &trace), DigestMatch::Yes);
+}
+
+#[test]
+fn a_marked_digest_is_not_excused_by_a_correction_that_its_release_had() {
+    let trace = run("lease?do=500ms.crash.S");
+    let longer = digest(&run("lease?do=500ms.crash.S~100s.restart.S"));
+    assert!(matches!(compare(&longer, &trace), DigestMatch::Earlier(_)));
+    for mark in ["e", "g"] {
+        assert!(matches!(compare(&format!("{mark}{longer}"), &trace), DigestMatch::Differs(..)));
+        assert_eq!(compare(&format!("{mark}{}", digest(&trace)), &trace), DigestMatch::Yes);
+    }
+}
+
+/// Returns a random run that holds a message, or pauses its receiver, and never lets it go.
+fn stalled_run(lesson: &dyn AnyLesson, number: u64) -> Link {
+    let rng = &mut seeded_rng(0x57a1, number);
+    let base = settings(lesson, Rules::AllOn, rng);
+    let sample = lesson.run_within(&base, EVENTS / 5);
+    let mut link = with_random_interventions(lesson, &base, &sample, 2, rng);
+    if !sample.letters.is_empty() {
+        let message = pick(rng, &sample.letters);
+        let [from, to] =
+            [message.name.from, message.name.to].map(|id| &sample.cast[id.index()].code);
+        let hold = format!("0.hold.{from}-{to}.{}", message.name.ordinal);
+        let pause = format!("{}us.pause.{to}", message.sent.0);
+        link.acts.push(pick(rng, &[hold, pause]).clone());
+    }
+    link
+}
+
+#[test]
+fn a_run_whose_last_messages_never_arrive_is_judged_and_breaks_no_promise() {
+    let unfinished = PropertyStatus::Unjudged("the run did not fall quiet".to_string());
+    let mut stalled = 0;
+    for lesson in catalog().iter() {
+        for number in 0..effort::cases(60) {
+            let link = stalled_run(lesson, number);
+            let trace = lesson.run_within(&link, EVENTS / 3);
+            if trace.end == End::Waiting {
+                stalled += 1;
+                assert!(trace.verdicts.iter().all(|it| it.standing != unfinished), "{link}");
+                assert_eq!(violated_guarantee(&trace), None, "{link}");
+            }
+        }
+    }
+    assert!(stalled >= 10, "only {stalled} runs ended with a waiting message");
 }
 
 #[test]

@@ -42,10 +42,11 @@ fn every_picture_names_partitions_and_stopped_nodes() {
         if is_complete(pattern) {
             sessions.push(open(&format!("{pattern}?live=on&{faults}&at=2ms")));
         }
+        let [first, last] = [first.machine(), last.machine()];
         for session in sessions {
             for text in [summary(&session), ring(&session)] {
-                assert_says(&text, &format!("The network is split: {} cannot reach", first.name));
-                assert_says(&text, &format!("Crashed: {}. Paused: {}.", first.name, last.name));
+                assert_says(&text, &format!("The network is split: {first} cannot reach"));
+                assert_says(&text, &format!("Crashed: {first}. Paused: {last}."));
             }
             assert_says(&name(&session, NodeId(0)), "crashed at 1");
             assert_says(&name(&session, NodeId(cast.len() as u16 - 1)), "paused at 1");

@@ -22,6 +22,8 @@ pub mod fault;
 pub mod fingerprint;
 pub mod linearizable;
 pub mod lines;
+#[doc(hidden)]
+pub mod machines;
 pub mod network;
 pub mod protocol;
 pub mod random;

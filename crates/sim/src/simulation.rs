@@ -58,6 +58,15 @@ pub enum End {
     Time,
 }
 
+impl End {
+    /// Whether the run is over, and was not cut off at a limit. A message that is still held, or
+    /// queued at a paused node, never arrives.
+    #[doc(hidden)]
+    pub fn is_final(self) -> bool {
+        matches!(self, End::Quiet | End::Settled | End::Waiting)
+    }
+}
+
 /// One step of a run.
 #[derive(Clone, Debug)]
 pub struct Step<P: Protocol> {

@@ -110,7 +110,12 @@ pub fn nodes(trace: &Trace, at: u32, summary: &str) -> Vec<String> {
             Some(sentence) => sentence.to_string(),
             None => card_phrase(name, &cards[node.index()]),
         };
-        with_status(name, phrase, status, stopped_at(trace, node, at).unwrap_or_default())
+        with_status(
+            &trace.machine(node),
+            phrase,
+            status,
+            stopped_at(trace, node, at).unwrap_or_default(),
+        )
     };
     (0..).map(NodeId).zip(trace.stage().statuses(at)).map(label).collect()
 }
@@ -166,7 +171,7 @@ pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Tim
             phrase += &format!("; {} {}", cell.label, cell.value);
         }
     }
-    with_status(name, phrase, status, since)
+    with_status(&trace.machine(node), phrase, status, since)
 }
 
 /// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.

@@ -141,7 +141,7 @@ fn crash_menu(panel: &Panel, event: u32) -> Html {
     let Some(node) = session.trace.record(event).node.filter(|_| !points.is_empty()) else {
         return html! {};
     };
-    let name = session.trace.name(node);
+    let name = session.trace.machine(node);
     let onchange = panel.send.reform(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Action::Insert(select.value())

@@ -21,15 +21,18 @@ pub struct AddedFault {
 }
 
 /// Returns the event at which the first of `faults` takes effect, and sentences about them all.
+/// Each time counts from the fault before it.
 pub fn added_faults(trace: &Trace, faults: &[AddedFault]) -> Option<(u32, String)> {
-    let mut all: Vec<(u32, String)> = faults.iter().map(|fault| tell(trace, fault)).collect();
-    sort_by_key(&mut all, |(event, _)| *event);
-    let ((first, opening), later) = all.split_first()?;
+    let mut all: Vec<_> = faults.iter().map(|fault| (fault, tell(trace, fault))).collect();
+    sort_by_key(&mut all, |(_, (event, _))| *event);
+    let (_, (first, opening)) = all.first()?;
     let mut sentences = vec![opening.clone()];
-    for (event, sentence) in later.iter().take(TOLD_MAX - 1) {
-        let wait = trace.record(*event).time.since(trace.record(*first).time);
-        let sentence = sentence.clone();
-        sentences.push(if wait == Span(0) { sentence } else { after(wait, &sentence) });
+    for pair in all.windows(2).take(TOLD_MAX - 1) {
+        let (previous, (since, _)) = &pair[0];
+        let (fault, (event, text)) = &pair[1];
+        let wait = trace.record(*event).time.since(trace.record(*since).time);
+        let is_sequel = fault.message == previous.message && delivers(trace, fault);
+        sentences.push(after(trace, wait, if is_sequel { "It is delivered." } else { text }));
     }
     if all.len() > TOLD_MAX {
         sentences.push(format!("You have added {} more.", all.len() - TOLD_MAX));
@@ -37,26 +40,42 @@ pub fn added_faults(trace: &Trace, faults: &[AddedFault]) -> Option<(u32, String
     Some((*first, sentences.join(" ")))
 }
 
-fn after(wait: Span, sentence: &str) -> String {
-    let articles = [("The ", "the "), ("A ", "a "), ("All ", "all ")];
-    let lowered = articles.iter().find_map(|(upper, lower)| {
-        sentence.strip_prefix(upper).map(|rest| format!("{lower}{rest}"))
-    });
-    format!("After {}, {}", duration(wait), lowered.as_deref().unwrap_or(sentence))
+fn after(trace: &Trace, wait: Span, sentence: &str) -> String {
+    let mut sentence = sentence.to_string();
+    if wait == Span(0) {
+        return sentence;
+    }
+    let starts_with_name = trace.cast.iter().any(|actor| sentence.starts_with(&actor.name));
+    if !starts_with_name && let Some(initial) = sentence.get_mut(..1) {
+        initial.make_ascii_lowercase();
+    }
+    format!("After {}, {sentence}", duration(wait))
+}
+
+/// Returns the message that `fault` hits, unless it came too late or the message is never sent.
+fn target<'t>(trace: &'t Trace, fault: &AddedFault) -> Option<&'t Message> {
+    let is_void = trace.acts.iter().any(|act| act.event == Some(fault.event) && act.void.is_some());
+    trace.letters.iter().find(|message| Some(message.name) == fault.message).filter(|_| !is_void)
+}
+
+/// Whether `fault` makes a message reach its receiver.
+fn delivers(trace: &Trace, fault: &AddedFault) -> bool {
+    trace.fault_kind(fault.event) == Some(FaultKind::Delivery)
+        && target(trace, fault).is_some_and(|it| matches!(it.ending, Ending::Arrived(_)))
 }
 
 /// Returns the event at which `fault` takes effect, and its sentences.
 fn tell(trace: &Trace, fault: &AddedFault) -> (u32, String) {
     let (event, record) = (fault.event, trace.record(fault.event));
-    let message = trace.letters.iter().find(|message| Some(message.name) == fault.message);
+    let message = target(trace, fault);
     let told = match (trace.fault_kind(event), record.node) {
         (Some(FaultKind::Crash), Some(node)) => {
             let outage = stretch(trace, event, |kind| *kind == StretchKind::Down(node));
-            outage.map(|it| (it.from, lasting(trace.name(node), it, "crashes", "stays down")))
+            outage.map(|it| (it.from, lasting(&trace.machine(node), it, "crashes", "stays down")))
         }
         (Some(FaultKind::Pause), Some(node)) => {
             let pause = stretch(trace, event, |kind| *kind == StretchKind::Paused(node));
-            pause.map(|it| (it.from, lasting(trace.name(node), it, "pauses", "never resumes")))
+            pause.map(|it| (it.from, lasting(&trace.machine(node), it, "pauses", "never resumes")))
         }
         (Some(FaultKind::Split | FaultKind::Cut), _) => {
             let split = stretch(trace, event, |kind| matches!(kind, StretchKind::Cut(_)));
@@ -115,14 +134,18 @@ fn message_fault(
     message: &Message,
     event: u32,
 ) -> Option<(u32, String)> {
+    let event = event.max(message.sent_by);
     let fate = match (kind, message.ending) {
         (FaultKind::Loss, Ending::Lost(lost, _)) => return Some((lost, loss(trace, message))),
         (FaultKind::Duplicate, _) => "is sent twice",
-        (FaultKind::Delay, _) if message.held.is_some() => "is held back",
+        (FaultKind::Delay, _) if message.held == Some(trace.record(event).time) => "is held back",
         (FaultKind::Delay, _) => "is delayed",
+        (FaultKind::Delivery, Ending::Arrived(_)) if message.held.is_some() => "is delivered",
+        (FaultKind::Delivery, Ending::Arrived(_)) => "is delivered early",
+        (FaultKind::Delivery, _) => "is sent on, but not received",
         _ => return None,
     };
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
     let title = in_sentence(trace.message_title(message));
-    Some((event.max(message.sent_by), format!("A message from {from} to {to} {fate}: {title}.")))
+    Some((event, format!("A message from {from} to {to} {fate}: {title}.")))
 }

@@ -5,23 +5,19 @@ use super::part;
 use crate::kit::words::pluralize;
 use crate::lesson::narration::ENDING;
 use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace};
+use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
-use crate::sim::{End, NodeId};
 
 pub(super) fn ending(trace: &Trace) -> NarratedPart {
     let mut title = "How it ended";
     let mut sentences = Vec::new();
-    if is_cut_off(trace) {
+    if !trace.end.is_final() {
         title = "Where the run stops";
         sentences.push("The run reached a limit before it was over.".to_string());
     }
     sentences.extend(failures(trace));
     sentences.extend(verdicts(trace));
     part(ENDING, title, sentences.join(" "), trace.last())
-}
-
-fn is_cut_off(trace: &Trace) -> bool {
-    matches!(trace.end, End::Events | End::Messages | End::Time)
 }
 
 /// Returns sentences about the requests that were not served, earliest first.
@@ -44,13 +40,13 @@ fn missed_requests(trace: &Trace, node: NodeId) -> Option<(u32, String)> {
     let missed: Vec<u32> = void.filter_map(|act| act.event).filter(is_request).collect();
     let last = *missed.iter().max()?;
     let requests = pluralize(missed.len() as u64, "request");
-    Some((last, format!("{} missed {requests} while down.", trace.name(node))))
+    Some((last, format!("{} missed {requests} while down.", trace.machine(node))))
 }
 
 /// Tells the requests that are queued at a paused node. No other intervention can be due and still
 /// have no event.
 fn deferred_requests(trace: &Trace) -> Option<String> {
-    let is_over = !is_cut_off(trace);
+    let is_over = trace.end.is_final();
     let end = trace.record(trace.last()).time;
     let open = trace.acts.iter().filter(|act| !act.skipped && act.event.is_none());
     let count = open.filter_map(|act| act.time).filter(|time| is_over || *time < end).count();

@@ -124,7 +124,7 @@ fn heading(trace: &Trace, kind: FaultKind, event: u32) -> (&'static str, &'stati
 
 fn text(trace: &Trace, kind: FaultKind, burst: &[Fault]) -> String {
     let nodes = burst.iter().filter_map(|fault| trace.record(fault.event).node);
-    let names: Vec<&str> = nodes.map(|node| trace.name(node)).collect();
+    let names: Vec<String> = nodes.map(|node| trace.machine(node)).collect();
     let (who, count) = (listed(&names), burst.len());
     match (kind, count) {
         (FaultKind::Crash, 1) => {
@@ -175,7 +175,7 @@ pub(super) fn cut(trace: &Trace, event: u32) -> String {
     match isolated_nodes(trace, pairs.unwrap_or_default())[..] {
         [node] => format!(
             "{} is cut off from the rest of the network, so messages to it and from it are lost.",
-            trace.name(node)
+            trace.machine(node)
         ),
         _ => format!("{} Messages that cross the cut are lost.", trace.record(event).text),
     }

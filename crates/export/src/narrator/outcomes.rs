@@ -21,6 +21,7 @@ pub fn outcomes(trace: &Trace) -> Vec<NarratedPart> {
     let mut parts = flagged_notes(trace);
     if trace.beats.is_empty() {
         add_violations(trace, &mut parts);
+        add_deciding_events(trace, &mut parts);
         parts.push(ending(trace));
     }
     parts
@@ -64,14 +65,32 @@ fn flagged_notes(trace: &Trace) -> Vec<NarratedPart> {
 fn add_violations(trace: &Trace, parts: &mut Vec<NarratedPart>) {
     for verdict in trace.verdicts.iter().filter(|it| it.when != "finally") {
         let PropertyStatus::Broken(event, why) = &verdict.standing else { continue };
-        let index = parts.partition_point(|part| part.at < Some(*event));
-        if parts.get(index).is_none_or(|part| part.at != Some(*event)) {
-            let record = trace.record(*event);
-            let text = report(&record.text, record);
-            parts.insert(index, part("violation", GOES_WRONG, text, *event));
-        }
-        parts[index].text += &format!(" {}.", capitalize(why));
+        let told = part_at(trace, parts, *event, "violation", GOES_WRONG);
+        told.text += &format!(" {}.", capitalize(why));
     }
+}
+
+fn add_deciding_events(trace: &Trace, parts: &mut Vec<NarratedPart>) {
+    for (event, phrase) in trace.stage().deciding_events(trace) {
+        let told = part_at(trace, parts, event, phrase.id, phrase.title);
+        told.text += &format!(" {}", phrase.text);
+    }
+}
+
+/// Returns the part at `event`. If there is none, inserts one that reports the event.
+fn part_at<'p>(
+    trace: &Trace,
+    parts: &'p mut Vec<NarratedPart>,
+    event: u32,
+    name: &'static str,
+    title: &'static str,
+) -> &'p mut NarratedPart {
+    let index = parts.partition_point(|part| part.at < Some(event));
+    if parts.get(index).is_none_or(|part| part.at != Some(event)) {
+        let record = trace.record(event);
+        parts.insert(index, part(name, title, report(&record.text, record), event));
+    }
+    &mut parts[index]
 }
 
 /// Tells the last request, if no part tells anything that followed from it. A story skips a request

@@ -76,5 +76,5 @@ fn held_messages(trace: &Trace) -> Option<String> {
 
 fn names(trace: &Trace, nodes: &[NodeId]) -> String {
     let nodes: SortedSet<NodeId> = nodes.iter().copied().collect();
-    listed(&nodes.iter().map(|node| trace.name(*node)).collect::<Vec<_>>())
+    listed(&nodes.iter().map(|node| trace.machine(*node)).collect::<Vec<_>>())
 }

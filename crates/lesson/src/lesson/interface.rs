@@ -24,6 +24,7 @@ use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::kit::trade_offs::TradeOffs;
 use crate::link::intervention::{Act, Arg, CommandSpec, OptionalCommand};
 use crate::link::params::{Params, Values};
+use crate::run::digest::Release;
 use crate::sim::network::Network;
 use crate::sim::protocol::Protocol;
 use crate::sim::simulation::Envelope;
@@ -653,6 +654,26 @@ pub trait Lesson: Protocol {
     /// messages sent. So if the fix changes a message's content, name the step that receives it.
     fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
         false
+    }
+
+    /// Returns the release that last changed a [corrected](Self::is_corrected) step.
+    #[doc(hidden)]
+    fn corrected_in(&self, _moment: &Moment<'_, Self>) -> Release {
+        Release::V0_7
+    }
+
+    /// Explains why the invariant `property` is broken if the run ends in `world`, although it held
+    /// for as long as unfinished work could still finish. No fault excuses this.
+    #[doc(hidden)]
+    fn violation_at_end(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
+        None
+    }
+
+    /// Returns the events up to `end` that decide a run without any node noticing, so that no note
+    /// flags them. The shared narrator tells each with its phrase.
+    #[doc(hidden)]
+    fn deciding_events(&self, _end: &Shot<'_, Self>) -> Vec<(u32, Phrase)> {
+        Vec::new()
     }
 
     /// Returns sentences about the requests that were accepted but not served by `end`, the last

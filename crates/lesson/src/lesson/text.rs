@@ -203,18 +203,21 @@ fn message_fault(
 /// Describes a node or network fault.
 pub fn describe_fault(fault: &Fault, cast: &[Actor]) -> String {
     let name = |id: &NodeId| cast[id.index()].name.as_str();
+    let machine = |id: &NodeId| cast[id.index()].machine();
     match fault {
-        Fault::Crash(node) => format!("{} crashes", name(node)),
-        Fault::CrashAfter(node, 0) => format!("{} will crash before its next message", name(node)),
+        Fault::Crash(node) => format!("{} crashes", machine(node)),
+        Fault::CrashAfter(node, 0) => {
+            format!("{} will crash before its next message", machine(node))
+        }
         Fault::CrashAfter(node, 1) => {
-            format!("{} will crash after sending one more message", name(node))
+            format!("{} will crash after sending one more message", machine(node))
         }
         Fault::CrashAfter(node, k) => {
-            format!("{} will crash after sending {k} more messages", name(node))
+            format!("{} will crash after sending {k} more messages", machine(node))
         }
-        Fault::Restart(node) => format!("{} restarts", name(node)),
-        Fault::Pause(node) => format!("{} pauses", name(node)),
-        Fault::Resume(node) => format!("{} resumes", name(node)),
+        Fault::Restart(node) => format!("{} restarts", machine(node)),
+        Fault::Pause(node) => format!("{} pauses", machine(node)),
+        Fault::Resume(node) => format!("{} resumes", machine(node)),
         Fault::Cut(pairs) => describe_cut(pairs, pairs, cast),
         Fault::Heal => "all connections work again".to_string(),
         Fault::Clock(node, offset_us, rate_ppm) => {

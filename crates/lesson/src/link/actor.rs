@@ -1,6 +1,8 @@
 //! Defines `Actor`, which holds a node's kind and its two names: a short code for links, and a full
 //! name for captions.
 
+use crate::sim::machines::machine_name;
+
 /// A node of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Actor {
@@ -10,4 +12,12 @@ pub struct Actor {
     pub name: String,
     /// The kind of node, such as "clinic".
     pub kind: &'static str,
+}
+
+impl Actor {
+    /// Returns the name for a sentence about a fault. For a person, it names their device.
+    #[doc(hidden)]
+    pub fn machine(&self) -> String {
+        machine_name(&self.name, self.kind)
+    }
 }

@@ -115,8 +115,8 @@ fn repair_button(trace: &Trace, repairs: &[Act], resets: usize, lasting: &[Strin
         [] if lasting.is_empty() => return button.unavailable("nothing is broken"),
         [] => "see what remains".to_string(),
         [Act::Heal] => "heal the network".to_string(),
-        [Act::Restart(Target::Node(node))] => format!("restart {}", trace.name(*node)),
-        [Act::Resume(Target::Node(node))] => format!("resume {}", trace.name(*node)),
+        [Act::Restart(Target::Node(node))] => format!("restart {}", trace.machine(*node)),
+        [Act::Resume(Target::Node(node))] => format!("resume {}", trace.machine(*node)),
         [_] => "undo 1 fault".to_string(),
         all => format!("undo {} faults", all.len()),
     };

@@ -56,7 +56,7 @@ pub(crate) fn repair_title(lasting: &[String]) -> &'static str {
 }
 
 fn fault_title(fault: &Fault, cast: &[Actor]) -> (Style, String) {
-    let name = fault.node().map_or("", |node| &cast[node.index()].name);
+    let name = fault.node().map(|node| cast[node.index()].machine()).unwrap_or_default();
     match fault {
         Fault::Crash(_) => (Style::Crash, format!("crashed {name}")),
         Fault::CrashAfter(..) => (Style::Crash, format!("set {name} to crash while it sends")),

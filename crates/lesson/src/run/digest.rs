@@ -17,9 +17,9 @@
 //! hashes displayed text, so rewording does not invalidate shared links.
 //!
 //! A bug fix can change a run. A mismatch is attributed to the fix only if it begins at a corrected
-//! step. A link to a run with such a step gets the prefix `ef`, which shows that it was made after
-//! the fix. A mismatch of that link is never attributed to it. The next release that corrects runs
-//! needs another letter in place of `e`, and `f` is taken.
+//! step. A link to a run with such a step gets the prefix `gf`, or `ef` in 0.7.0, which shows
+//! that it was made after the fix. A mismatch of a marked link is attributed only to the fixes of
+//! later releases. Each release that corrects runs needs a `Release` with a new letter.
 //!
 //! Digests in the older, first format have no prefix (`24-kD93xQ…`). That format hashes the
 //! captions of the events. If such a digest matches, the run is the same. A mismatch proves
@@ -41,15 +41,37 @@ const RUN_HASH_LEN: usize = 4;
 /// The prefix of a digest in the current format, which hashes `EventFacts`.
 const VERSION_PREFIX: char = 'f';
 /// Precedes `VERSION_PREFIX` in a link that was made with all of this release's corrections.
-const CORRECTED_PREFIX: char = 'e';
+const CORRECTED_PREFIX: char = 'g';
 /// Number of checkpoints after a corrected step that may still match by chance.
 const CHANCE_MATCHES: u32 = 2;
+
+/// A release that has corrected runs.
+#[doc(hidden)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Release {
+    /// 0.7.0, or an earlier one.
+    V0_7,
+    /// 0.8.0.
+    V0_8,
+}
+
+impl Release {
+    /// Returns the release that puts `mark` before `VERSION_PREFIX`.
+    fn of_mark(mark: &str) -> Option<Release> {
+        match mark.chars().next_back()? {
+            'e' => Some(Release::V0_7),
+            CORRECTED_PREFIX => Some(Release::V0_8),
+            _ => None,
+        }
+    }
+}
 
 /// The places where earlier releases produced a different run from the same link.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Corrections {
-    /// The events that are [corrected](crate::lesson::Lesson::is_corrected).
-    pub(crate) events: Vec<u32>,
+    /// The events that are [corrected](crate::lesson::Lesson::is_corrected), each with its release.
+    pub(crate) events: Vec<(u32, Release)>,
     /// Number of events after which earlier releases cut the run short, if they did.
     pub(crate) earlier_length: Option<u32>,
 }
@@ -146,9 +168,8 @@ pub fn compare(shared: &str, trace: &Trace) -> DigestMatch {
         let chains: Vec<u64> = trace.records.iter().map(|record| record.chain).collect();
         let verdict = compare_mangled(shared, &chains);
         let earlier = event_count(shared).filter(|events| {
-            !mark.ends_with(CORRECTED_PREFIX)
-                && !is_altered(shared, verdict, &chains)
-                && trace.corrections.explain(verdict, *events)
+            !is_altered(shared, verdict, &chains)
+                && trace.corrections.explain(verdict, *events, Release::of_mark(mark))
         });
         return earlier.map_or(verdict, DigestMatch::Earlier);
     }
@@ -160,13 +181,14 @@ pub fn compare(shared: &str, trace: &Trace) -> DigestMatch {
 
 impl Corrections {
     /// Whether an earlier release can have produced a run of `events` events that compares with
-    /// this one as `verdict`.
-    fn explain(&self, verdict: DigestMatch, events: u32) -> bool {
+    /// this one as `verdict`. `made_by` is the release that marked its digest, if any did.
+    fn explain(&self, verdict: DigestMatch, events: u32, made_by: Option<Release>) -> bool {
         match verdict {
-            DigestMatch::Yes => self.earlier_length == Some(events),
+            DigestMatch::Yes => made_by.is_none() && self.earlier_length == Some(events),
             DigestMatch::Differs(first, last) => {
                 let first = first.saturating_sub(CHANCE_MATCHES * events.div_ceil(CHECKPOINTS));
-                self.events.iter().any(|event| (first..=last).contains(event))
+                let mut later = self.events.iter().filter(|(_, release)| Some(*release) > made_by);
+                later.any(|(event, _)| (first..=last).contains(event))
             }
             DigestMatch::Unreadable | DigestMatch::Earlier(_) => false,
         }

@@ -7,6 +7,7 @@ use crate::lesson::Direction;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
 use crate::lesson::outline::Outline;
+use crate::lesson::phrase::Phrase;
 use crate::lesson::tree::{Detail, Tree};
 use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
@@ -70,6 +71,11 @@ pub trait Stage {
     }
     /// Draws the pattern's [poster](crate::lesson::Lesson::poster) after event `at` of `trace`.
     fn poster(&self, _trace: &Trace, _at: u32) -> Vec<Item> {
+        Vec::new()
+    }
+    /// Returns the pattern's [deciding events](crate::lesson::Lesson::deciding_events) of `trace`.
+    #[doc(hidden)]
+    fn deciding_events(&self, _trace: &Trace) -> Vec<(u32, Phrase)> {
         Vec::new()
     }
     /// Returns the pattern's [failed outcomes](crate::lesson::Lesson::failed_outcomes) of `trace`.

@@ -338,6 +338,12 @@ impl Trace {
         &self.cast[node.index()].name
     }
 
+    /// Returns the name of `node` for a sentence about a fault. For a person, it names the device.
+    #[doc(hidden)]
+    pub fn machine(&self, node: NodeId) -> String {
+        self.cast[node.index()].machine()
+    }
+
     /// Whether the story needs `node` at event `at`. The main view hides a node until it is needed.
     pub fn is_needed(&self, node: NodeId, at: u32) -> bool {
         self.entrances[node.index()] <= at

@@ -22,12 +22,13 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Study,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, Params, Run, Shot,
+    Study, Tone, Values,
 };
+use crate::run::digest::Release;
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::Message;
-use engine::note::Note;
+use engine::note::{End, Note, Step};
 use engine::protocol::DATABASE;
 use pieces::Tables;
 use settings::Settings;
@@ -134,6 +135,22 @@ impl Lesson for Isolation {
 
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
+    }
+
+    /// 0.7.0 answered the Rollback of an aborted transaction with Aborted.
+    fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
+        moment.notes().any(|(_, &Note(tx, step))| {
+            let end = || moment.world.history().get(tx).and_then(|record| record.end);
+            step == Step::RolledBack && end() != Some(End::RolledBack)
+        })
+    }
+
+    fn corrected_in(&self, _: &Moment<'_, Self>) -> Release {
+        Release::V0_8
+    }
+
+    fn violation_at_end(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        checks::guarantees::violation_at_end(world, property)
     }
 
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {

@@ -24,8 +24,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Study,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Phrase, Run, Shot,
+    Study, Tone, Values,
 };
 use crate::sim::{Network, NodeId, World};
 use engine::message::{Message, Note};
@@ -119,7 +119,7 @@ impl Lesson for Paxos {
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        checks::measures::metrics(&self.0, run.world.history())
+        checks::measures::metrics(&self.0, run)
     }
 
     fn study() -> Study {
@@ -134,7 +134,11 @@ impl Lesson for Paxos {
         include_str!("activities/exercises.txt")
     }
 
+    fn deciding_events(&self, end: &Shot<'_, Self>) -> Vec<(u32, Phrase)> {
+        text::choices::deciding_accepts(&self.0, end)
+    }
+
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {
-        text::failures::sentences(end)
+        text::failures::sentences(&self.0, end)
     }
 }

@@ -39,6 +39,8 @@ const OTHER_RUNS: &[&str] = &[
     // Faults that end a chapter
     changed!("1", "300ms", "protocol=first", "~0.crash.A~0.drop.M-C.1"),
     "do=120ms.crash.M&note=chapter.2",
+    "do=160ms.crash.M&note=chapter.2",
+    "do=145ms.cut.A,B,C-M&note=chapter.2",
     "do=200ms.crash.T&note=chapter.2",
     "do=200ms.pause.T&note=chapter.2",
     "do=200ms.crash.B&note=chapter.2",

@@ -232,6 +232,10 @@ impl Lesson for Raft {
         compat::corrections::is_corrected(moment)
     }
 
+    fn corrected_in(&self, moment: &Moment<'_, Self>) -> run::digest::Release {
+        compat::corrections::corrected_in(moment)
+    }
+
     /// A request begins when its client sends it, and completes when the client receives the reply.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         match note {

@@ -4,6 +4,7 @@
 
 use super::{Move, Violation};
 use crate::fault::Fault;
+use crate::machines::machine_name;
 use crate::protocol::Protocol;
 use crate::time::NodeId;
 use crate::world::Event;
@@ -60,6 +61,7 @@ impl<P: Protocol> Move<P> {
     pub fn describe(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let name = |id: &NodeId| cast[id.index()].name.clone();
+        let machine = |id: &NodeId| machine_name(&name(id), cast[id.index()].kind);
         let between = |predicate: &str, from, to, message: &dyn Display| {
             format!("{} → {}: {message} {predicate}", name(from), name(to))
         };
@@ -73,10 +75,10 @@ impl<P: Protocol> Move<P> {
                 Event::Timer { node, timer } => format!("{}, timer: {timer}", name(node)),
                 Event::Forced { node, token } => format!("{}: {token} is durable", name(node)),
                 Event::Command { node, command } => format!("{}: {command}", name(node)),
-                Event::Fault(Fault::Crash(node)) => format!("{} crashes", name(node)),
-                Event::Fault(Fault::Restart(node)) => format!("{} restarts", name(node)),
-                Event::Fault(Fault::Pause(node)) => format!("{} pauses", name(node)),
-                Event::Fault(Fault::Resume(node)) => format!("{} goes on", name(node)),
+                Event::Fault(Fault::Crash(node)) => format!("{} crashes", machine(node)),
+                Event::Fault(Fault::Restart(node)) => format!("{} restarts", machine(node)),
+                Event::Fault(Fault::Pause(node)) => format!("{} pauses", machine(node)),
+                Event::Fault(Fault::Resume(node)) => format!("{} goes on", machine(node)),
                 Event::Fault(Fault::Clock(node, _, rate)) => {
                     let percent = f64::from(*rate) / 10_000.0;
                     format!("{}'s clock runs at {percent}%", name(node))

@@ -54,10 +54,11 @@ fn network(trace: &Trace, groups: &[CutGroup]) -> String {
 }
 
 fn names(trace: &Trace, nodes: &[NodeId]) -> String {
-    let mut names: Vec<&str> = nodes.iter().take(NAMES_MAX).map(|it| trace.name(*it)).collect();
+    let mut names: Vec<String> =
+        nodes.iter().take(NAMES_MAX).map(|it| trace.machine(*it)).collect();
     let rest = format!("{} more", nodes.len() - names.len());
     if nodes.len() > NAMES_MAX {
-        names.push(&rest);
+        names.push(rest);
     }
     listed(&names)
 }

@@ -46,7 +46,7 @@ impl<L: Lesson> Recorder<'_, L> {
         let crash = step.crashed.map(|id| {
             let name = |id: NodeId| cast[id.index()].name.as_str();
             let recipients: Vec<&str> = moment.sent().map(|it| name(it.name.to)).collect();
-            text::crashes_mid_step(name(id), &recipients)
+            text::crashes_mid_step(&cast[id.index()].machine(), &recipients)
         });
         for symbol in moment.notes().flat_map(|(_, note)| lesson.symbols(note)) {
             if !self.builder.symbols.contains(symbol) {

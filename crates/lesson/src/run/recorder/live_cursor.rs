@@ -237,7 +237,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                     Intervention::Command(node, _)
                         if world.slot(*node).status == Status::Paused =>
                     {
-                        Some(format!("{} is paused. Waiting", cast[node.index()].name))
+                        Some(format!("{} is paused. Waiting", cast[node.index()].machine()))
                     }
                     _ => None,
                 };

@@ -29,6 +29,7 @@ mod story;
 mod trial;
 
 use super::countdowns::Countdown;
+use super::digest::Release;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
 use super::trace::{Actor, Message, Record, Stretch, StretchKind, Trace};
 use crate::lesson::narration::Finished;
@@ -225,7 +226,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         self.monitor.record_fault(&step);
         self.cost_counter.count(self.lesson, &moment);
         if self.lesson.is_corrected(&moment) {
-            self.builder.corrections.events.push(step.index);
+            self.builder.corrections.events.push((step.index, self.lesson.corrected_in(&moment)));
         }
         self.builder.record_step(&summary, details);
         self.builder.update_planned_cut(&summary, world.cuts().as_slice());
@@ -271,14 +272,14 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             flights: simulation.flights(),
             notes: &[],
             time: self.builder.records.last().map_or(Time(0), |record| record.time),
-            is_complete: matches!(end, End::Quiet | End::Settled),
+            is_complete: end.is_final(),
         };
         let last = (self.builder.records.len() as u32).saturating_sub(1);
         let story = self.storyteller.map(|it| it.finish(finished, &self.monitor.verdicts, last));
         self.builder.corrections.earlier_length = simulation.extended_after();
         if end == End::Settled && simulation.has_blocked_retries() {
             // Earlier releases went on retrying from here.
-            self.builder.corrections.events.push(last);
+            self.builder.corrections.events.push((last, Release::V0_7));
         }
         let (times, costs) = (&self.cost_counter.times, self.cost_counter.costs);
         let run = Run { world, flights: simulation.flights(), times, costs };

@@ -114,11 +114,17 @@ impl<'l, L: Lesson> PropertyMonitor<'l, L> {
     pub(super) fn close(&mut self, world: &World<L>, end: End, last: u32) {
         for (at, (property, verdict)) in self.properties.iter().zip(&mut self.verdicts).enumerate()
         {
-            if property.when == When::Finally && matches!(end, End::Quiet | End::Settled) {
+            if property.when == When::Finally && end.is_final() {
                 verdict.standing = match (property.holds)(self.lesson, world) {
                     Ok(()) => PropertyStatus::Held,
                     Err(why) => PropertyStatus::Broken(last, why),
                 };
+            }
+            if end.is_final()
+                && verdict.standing == PropertyStatus::Held
+                && let Some(why) = self.lesson.violation_at_end(world, property.name)
+            {
+                verdict.standing = PropertyStatus::Broken(last, why);
             }
             // For a property that broke during the run, `set` has already checked for an exemption,
             // using the state at that moment.

@@ -10,6 +10,7 @@ use crate::lesson::Lesson;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
 use crate::lesson::outline::Outline;
+use crate::lesson::phrase::Phrase;
 use crate::lesson::story::Moment;
 use crate::lesson::tree::{Detail, Tree};
 use crate::lesson::{Direction, Shot, has_scene};
@@ -339,6 +340,11 @@ impl<L: Lesson> Stage for Replay<L> {
 
     fn poster(&self, trace: &Trace, at: u32) -> Vec<Item> {
         self.with_shot(trace, at, &Direction::default(), |shot| self.lesson.poster(shot))
+    }
+
+    fn deciding_events(&self, trace: &Trace) -> Vec<(u32, Phrase)> {
+        let direction = Direction::default();
+        self.with_shot(trace, trace.last(), &direction, |end| self.lesson.deciding_events(end))
     }
 
     fn failed_outcomes(&self, trace: &Trace) -> Vec<(u32, String)> {

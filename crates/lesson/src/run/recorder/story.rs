@@ -12,6 +12,7 @@ use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{self, NarratedPart, PropertyStatus, Verdict};
+use crate::sim::machines::machine_name;
 use crate::sim::protocol::Role;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
@@ -209,7 +210,8 @@ impl Story {
 
     fn missed_requests(&self, cast: &[Role]) -> Option<String> {
         let nodes = (0..).map(NodeId).zip(cast).filter(|(node, _)| self.missed.contains(node));
-        let names: Vec<&str> = nodes.map(|(_, role)| role.name.as_str()).collect();
+        let names: Vec<String> =
+            nodes.map(|(_, role)| machine_name(&role.name, role.kind)).collect();
         let requests = pluralize(self.missed.len() as u64, "request");
         (!names.is_empty()).then(|| format!("{} missed {requests} while down.", listed(&names)))
     }

@@ -67,7 +67,7 @@ impl Play<Isolation> for FreePlay {
         let sale = |id, label, seller, row| {
             let button = Button::new(id, label, Style::Request);
             let button = button.does(sell(seller, row), format!("2 {row}"));
-            unless_down(button, shot.status(seller), name(seller))
+            unless_down(button, shot.status(seller), "computer")
         };
         let commit = Button::new("commit", "Commit", Style::Request);
         let next = Button::new("next-boat", "Next boat", Style::Request);

@@ -30,22 +30,26 @@ impl Default for Boat {
 impl Boat {
     /// Changes the count of a row: adds passengers like `newcomer`, or removes the latest ones.
     pub fn apply(&mut self, newcomer: Passenger, change: Change) {
-        let old = self.passengers.iter().filter(|it| it.row == newcomer.row).count() as u8;
-        let new = change.apply(old);
+        let old = self.passengers.iter().filter(|it| it.row == newcomer.row).count();
+        // Unlike a row, the boat has no upper limit.
+        let new = match change {
+            Change::Set(value) => usize::from(value),
+            Change::Add(amount) => old.saturating_add_signed(amount as isize),
+        };
         self.passengers.extend((old..new).map(|_| newcomer));
         let mut place = 0;
         self.passengers.retain(|passenger| {
-            place += u8::from(passenger.row == newcomer.row);
+            place += usize::from(passenger.row == newcomer.row);
             passenger.row != newcomer.row || place <= new
         });
     }
 
-    pub fn tickets(&self) -> u8 {
-        self.passengers.len() as u8
+    pub fn tickets(&self) -> u32 {
+        self.passengers.len() as u32
     }
 
     /// Returns the number of passengers without a seat.
-    pub fn overbooked(&self) -> u8 {
-        self.tickets().saturating_sub(SEATS)
+    pub fn overbooked(&self) -> u32 {
+        self.tickets().saturating_sub(SEATS.into())
     }
 }

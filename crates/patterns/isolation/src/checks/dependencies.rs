@@ -52,15 +52,34 @@ impl Dependency {
     }
 }
 
+/// Returns a clause for each of `all`. Numbers the transactions of a clerk who has several there.
+pub fn clauses(all: &[Dependency]) -> Vec<String> {
+    let is_ambiguous = |tx: TxId| {
+        let mut members = all.iter().flat_map(|it| [it.first, it.then]);
+        members.any(|other| other.clerk == tx.clerk && other != tx)
+    };
+    let name = |tx: TxId| {
+        if is_ambiguous(tx) { format!("{tx}'s transaction {}", tx.number) } else { tx.to_string() }
+    };
+    let write = |tx: TxId, row: Row| {
+        if is_ambiguous(tx) {
+            format!("the write to {row} by {}", name(tx))
+        } else {
+            format!("{tx}'s write to {row}")
+        }
+    };
+    let clause = |&Dependency { first, then, row, reason }: &Dependency| match reason {
+        Reason::Replaced => format!("{} replaced {}", name(then), write(first, row)),
+        Reason::Saw => format!("{} saw {}", name(then), write(first, row)),
+        Reason::Missed => format!("{} missed {}", name(first), write(then, row)),
+        Reason::Locked => format!("{then} needs {first}'s lock on {row}"),
+    };
+    all.iter().map(clause).collect()
+}
+
 impl Display for Dependency {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Dependency { first, then, row, reason } = self;
-        match reason {
-            Reason::Replaced => write!(f, "{then} replaced {first}'s write to {row}"),
-            Reason::Saw => write!(f, "{then} saw {first}'s write to {row}"),
-            Reason::Missed => write!(f, "{first} missed {then}'s write to {row}"),
-            Reason::Locked => write!(f, "{then} needs {first}'s lock on {row}"),
-        }
+        f.write_str(&clauses(&[*self])[0])
     }
 }
 

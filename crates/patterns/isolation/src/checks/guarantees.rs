@@ -1,12 +1,13 @@
 //! The guarantees: their wording, their checks, and the levels that promise them.
 
+use super::dependencies::{Dependency, clauses};
 use super::history::Disorder;
 use crate::Isolation;
 use crate::engine::protocol::DATABASE;
-use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
+use crate::kit::guarantees::{Finding, guarantee, require};
 use crate::kit::words::listed;
 use crate::settings::Level;
-use crate::sim::When::Always;
+use crate::sim::When::{Always, Finally};
 use crate::sim::World;
 use pieces::{Guarantee, Guarantees, guarantees};
 
@@ -26,8 +27,8 @@ pub const GUARANTEES: Guarantees<Isolation> = guarantees![
     Guarantee::new(
         NO_LOST_UPDATE,
         "No transaction overwrites a change that its read missed",
-        "An update is lost if a transaction reads a row, another changes it, and the first then \
-         sets it and commits.",
+        "An update is lost if a transaction's last read of a row misses another's change, and it \
+         then sets the row and commits. An Add loses nothing, nor does a sale that builds on it.",
     )
     .reported("an update was lost", "no update has been lost")
     .checked(|id| guarantee(id, Always, check_updates).of_history().given(has_snapshots)),
@@ -35,7 +36,8 @@ pub const GUARANTEES: Guarantees<Isolation> = guarantees![
         SERIALIZABLE,
         "Committed transactions could have run in turn",
         "A transaction comes after the writes that it saw or replaced, and before those that it \
-         missed. No order fits if that gives a cycle, or if it saw a write that is undone.",
+         missed. No order fits if that gives a cycle, or if it saw a write that is never \
+         committed.",
     )
     .reported("no serial order fits the transactions", "no commit has ruled out a serial order")
     .checked(|id| guarantee(id, Always, check_order).of_history().given(tracks_reads)),
@@ -45,7 +47,8 @@ pub const GUARANTEES: Guarantees<Isolation> = guarantees![
         "At the end of the run, the database has no open transaction, and so no locked row.",
     )
     .reported("a transaction never ended", "every transaction ended")
-    .checked(|id| final_guarantee!(id, check_ends)),
+    .checked(|id| guarantee(id, Finally, check_ends))
+    .excused(excuse_open_transaction),
 ];
 
 fn hides_uncommitted(Isolation(settings): &Isolation) -> Finding {
@@ -73,20 +76,30 @@ fn check_updates(_: &Isolation, world: &World<Isolation>) -> Finding {
 fn check_order(_: &Isolation, world: &World<Isolation>) -> Finding {
     match &world.history().anomalies.disorder {
         None => Ok(()),
-        Some(Disorder::UndoneRead(read)) => Err(format!("{read}, which was never committed")),
+        Some(Disorder::UndoneRead(read)) => Err(never_committed(*read)),
         Some(Disorder::Cycle(cycle)) => {
-            let steps: Vec<String> = cycle.iter().map(ToString::to_string).collect();
-            Err(format!("{}, so no order fits", listed(&steps)))
+            Err(format!("{}, so no order fits", listed(&clauses(cycle))))
         }
     }
 }
 
-fn check_ends(_: &Isolation, world: &World<Isolation>) -> FinalFinding {
-    if !world.is_up(DATABASE) {
-        return Err(Unmet::NotJudged("the database is not running".into()));
-    }
+/// A write whose transaction is open at the end of the run is never committed.
+pub fn violation_at_end(world: &World<Isolation>, id: &str) -> Option<String> {
+    world.history().read_of_open_write().filter(|_| id == SERIALIZABLE).map(never_committed)
+}
+
+fn never_committed(read: Dependency) -> String {
+    format!("{read}, which was never committed")
+}
+
+fn check_ends(_: &Isolation, world: &World<Isolation>) -> Finding {
     match world.history().records.iter().find(|record| record.end.is_none()) {
-        Some(open) => Err(Unmet::Broken(format!("{}'s transaction is still open", open.id))),
+        Some(open) => Err(format!("{}'s transaction is still open", open.id)),
         None => Ok(()),
     }
+}
+
+fn excuse_open_transaction(isolation: &Isolation, world: &World<Isolation>) -> Option<String> {
+    let is_blocked = !world.is_up(DATABASE) && check_ends(isolation, world).is_err();
+    is_blocked.then(|| "the database is not running at the end".to_string())
 }

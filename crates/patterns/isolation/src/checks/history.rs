@@ -31,8 +31,8 @@ pub struct RecordedWrite {
     pub write: Write,
     /// The effect on the real boat, to which a sale adds its party whatever value it sets.
     effect: Change,
-    /// The other transaction whose version this Set replaces, if the last read had missed that.
-    overwrites: Option<TxId>,
+    /// The other transaction's version that this Set discards, if the last read had missed that.
+    overwrites: Option<Version>,
 }
 
 impl Record {
@@ -61,11 +61,23 @@ impl Record {
     }
 
     fn add_write(&mut self, write: Write) {
-        let is_missed = self.last_read(write.row).is_some_and(|it| it.number < write.old.number);
-        let is_set = matches!(write.change, Change::Set(_));
-        let overwrites = write.old.writer.filter(|it| *it != self.id && is_set && is_missed);
-        let effect = self.sale.take().map_or(write.change, |it| Change::Add(it.size.into()));
+        let overwrites = self.missed_version(write);
+        let effect = match (self.sale.take(), write.change) {
+            (Some(party), _) => Change::Add(party.size.into()),
+            (None, Change::Add(_)) => Change::Add(write.difference()),
+            (None, set) => set,
+        };
         self.writes.push(RecordedWrite { write, effect, overwrites });
+    }
+
+    /// Returns the version that `write` discards, if the last read of its row had missed that.
+    fn missed_version(&self, write: Write) -> Option<Version> {
+        let first_own = self.writes.iter().map(|it| it.write).find(|it| it.row == write.row);
+        // A sale adds its party to the value that the clerk's previous write has returned.
+        let is_relative =
+            matches!(write.change, Change::Add(_)) || (self.sale.is_some() && first_own.is_some());
+        let replaced = first_own.unwrap_or(write).old;
+        (!is_relative && self.last_read(write.row)?.number < replaced.number).then_some(replaced)
     }
 }
 
@@ -104,7 +116,7 @@ pub struct Tally {
     /// Number of statements that have waited, for however many locks.
     pub waits: u32,
     /// The sum of the finished waits.
-    pub waited: Span,
+    waited: Span,
     pub read_sum: u32,
     /// Number of customers whom a committed transaction has turned away.
     pub turned_away: u32,
@@ -127,6 +139,22 @@ impl History {
 
     pub fn latest_of(&self, clerk: NodeId) -> Option<&Record> {
         self.records.iter().rfind(|record| record.id.clerk == clerk)
+    }
+
+    /// Returns the sum of all waits for locks, including those that are not over at `now`.
+    pub fn waited(&self, now: Time) -> Span {
+        let open = self.records.iter().filter_map(|record| record.waiting_since);
+        Span(self.tally.waited.0 + open.map(|since| now.since(since).0).sum::<u64>())
+    }
+
+    /// Returns a committed transaction's read of a write whose transaction is still open.
+    pub fn read_of_open_write(&self) -> Option<Dependency> {
+        self.records.iter().filter(|it| it.end.is_none()).find_map(|it| self.committed_read_of(it))
+    }
+
+    fn committed_read_of(&self, writer: &Record) -> Option<Dependency> {
+        let mut committed = self.records.iter().filter(|it| it.is_committed());
+        committed.find_map(|reader| Dependency::read_from(writer, reader))
     }
 
     pub fn record(&mut self, now: Time, &Note(tx, step): &Note) {
@@ -157,6 +185,7 @@ impl History {
         match step {
             Step::Sells(party) => record.sale = Some(party),
             Step::SoldOut(party, _) => record.turned_away += u32::from(party.size),
+            Step::Deadlocked => self.tally.deadlocks += 1,
             Step::Waits(..) if record.waiting_since.is_none() => {
                 record.waiting_since = Some(now);
                 self.tally.waits += 1;
@@ -214,8 +243,10 @@ impl History {
             self.boat.apply(Passenger { row, clerk: Some(record.id.clerk) }, effect);
             self.versions.set_fate(row, write.new, Fate::Current);
             self.versions.set_fate(row, write.old, Fate::Replaced);
-            if let Some(first) = overwrites {
-                self.versions.set_fate(row, write.old, Fate::Lost);
+            if let Some(lost) = overwrites
+                && let Some(first) = lost.writer
+            {
+                self.versions.set_fate(row, lost, Fate::Lost);
                 let loss = Dependency { first, then: record.id, row, reason: Reason::Replaced };
                 self.anomalies.lost_update = Some(loss);
             }
@@ -226,8 +257,7 @@ impl History {
     fn disorder_of(&self, ended: &Record) -> Option<Disorder> {
         let committed: Vec<&Record> = self.records.iter().filter(|it| it.is_committed()).collect();
         if ended.is_undone() {
-            let read = committed.iter().find_map(|reader| Dependency::read_from(ended, reader));
-            return read.map(Disorder::UndoneRead);
+            return self.committed_read_of(ended).map(Disorder::UndoneRead);
         }
         let mut undone = self.records.iter().filter(|it| it.is_undone());
         match undone.find_map(|writer| Dependency::read_from(writer, ended)) {

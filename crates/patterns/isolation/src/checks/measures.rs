@@ -11,17 +11,22 @@ use crate::sim::Time;
 pub const QUANTITIES: &[Quantity] = &[
     quantity("commits", Count("commit", "commits"), "the run had {}"),
     quantity("aborts", Count("abort", "aborts"), "the run had {}"),
-    quantity("deadlocks", Count("deadlock", "deadlocks"), "the database found {}"),
+    quantity("deadlocks", Count("deadlock", "deadlocks"), "the run had {}"),
     quantity("wait_ms", Millis, "the clerks waited {} for locks"),
     quantity("read_sum", Count("ticket", "tickets"), "the reads found {}"),
     quantity("overbooked", Count("ticket", "tickets"), "{} had no seat")
         .if_zero("every ticket had a seat"),
-    quantity("turned_away", Count("customer", "customers"), "the clerks turned {} away"),
+    quantity(
+        "turned_away",
+        Count("customer", "customers"),
+        "committed transactions turned {} away",
+    ),
 ];
 
 pub fn metrics(run: &Run<'_, Isolation>) -> Vec<Metric> {
     let history = run.world.history();
     let tally = history.tally;
+    let end = run.times.last().copied().unwrap_or(Time(0));
     let count = |name, label, count: u32| Metric::new(name, label, Some(count.into()));
     let first_abort = tally.first_abort.map(|time| time.since(Time(0)).as_ms());
     let mut all = vec![
@@ -30,10 +35,10 @@ pub fn metrics(run: &Run<'_, Isolation>) -> Vec<Metric> {
         count("deadlocks", "deadlocks", tally.deadlocks),
         Metric::new("first_abort_ms", "first abort (ms)", first_abort),
         count("waits", "statements that waited", tally.waits),
-        Metric::new("wait_ms", "wait for locks (ms)", Some(tally.waited.as_ms())),
+        Metric::new("wait_ms", "wait for locks (ms)", Some(history.waited(end).as_ms())),
         count("read_sum", "sum of all values read", tally.read_sum),
-        count("overbooked", "tickets without a seat", history.boat.overbooked().into()),
-        count("turned_away", "customers turned away", tally.turned_away),
+        count("overbooked", "tickets without a seat", history.boat.overbooked()),
+        count("turned_away", "customers turned away (committed)", tally.turned_away),
     ];
     for row in Row::ALL {
         let value = database(run.world).table.newest_committed(row).value;

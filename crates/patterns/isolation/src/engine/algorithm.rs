@@ -71,7 +71,7 @@ pub static RULES: [Rule; 5] = [
     rule(
         "idle",
         ENDS,
-        "A clerk who has crashed never ends the transaction, so its locks would stay forever.",
+        "A crashed computer never ends its transaction, so the locks would stay forever.",
         HOLDER_CRASHES,
     ),
     rule(

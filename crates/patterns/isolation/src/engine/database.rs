@@ -69,7 +69,9 @@ impl Executor<'_, '_> {
             self.begin(tx, previous_tx);
         }
         if !self.db.transactions.is_open(tx) {
-            return self.reply(tx, Reply::Aborted);
+            // The abort has done what a Rollback asks for, and Aborted would cause a retry.
+            let is_rollback = statement == Statement::Rollback;
+            return self.reply(tx, if is_rollback { Reply::RolledBack } else { Reply::Aborted });
         }
         self.io.disarm(Timer::Idle(tx));
         let result = self.execute(tx, statement);
@@ -159,6 +161,9 @@ impl Executor<'_, '_> {
         let writer = self.db.transactions.get_mut(tx);
         writer.written = writer.written.union(RowSet::of(row));
         self.io.note(Note(tx, Step::Wrote(write)));
+        if matches!(change, Change::Add(amount) if amount != write.difference()) {
+            self.io.note(Note(tx, Step::Clamped(write.new.count())));
+        }
         self.check(tx)?;
         Ok(Reply::Saved(row, write.new.count()))
     }
@@ -172,11 +177,15 @@ impl Executor<'_, '_> {
             return Err(Stop::Abort(Cause::Changed(row)));
         }
         let Err(holder) = self.db.locks.acquire(tx, row) else { return Ok(()) };
-        if self.db.locks.waits_for(holder, tx) && self.io.line(Line::Deadlock) {
+        let closes_cycle = self.db.locks.waits_for(holder, tx);
+        if closes_cycle && self.io.line(Line::Deadlock) {
             return Err(Stop::Abort(Cause::Deadlock));
         }
         self.io.line(Line::Wait);
         self.io.note(Note(tx, Step::Waits(row, holder)));
+        if closes_cycle {
+            self.io.note(Note(tx, Step::Deadlocked));
+        }
         self.db.locks.waiters.push(waiter);
         Err(Stop::Wait)
     }

@@ -8,12 +8,12 @@
 //!   two overlapping writers of a row may commit. At serializable, the database also marks what
 //!   each transaction reads, and aborts one before missed writes can form a cycle.
 //!
-//! `checks/guarantees.rs` says what must hold. No fault excuses a violation.
+//! `checks/guarantees.rs` says what must hold.
 //!
 //! - From read committed up, no transaction reads another's uncommitted write.
 //! - From snapshot up, no transaction overwrites a change that its read missed.
 //! - At serializable, the committed transactions could have run in turn.
-//! - Every transaction ends.
+//! - Every transaction ends, unless the database stays down or paused.
 //!
 //! Read `rows.rs` and `message.rs` first, then `clerk.rs` and `database.rs`. The database keeps its
 //! versions in `table.rs` and its locks in `locks.rs`, and `conflicts.rs` is serializable snapshot

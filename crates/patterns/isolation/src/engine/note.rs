@@ -37,8 +37,12 @@ pub enum Step {
     Opened(Level),
     Read(Reading),
     Wrote(Write),
+    /// An Add has stopped at this limit of a row.
+    Clamped(u8),
     /// The row is locked by this other transaction.
     Waits(Row, TxId),
+    /// The wait has closed a cycle, and no transaction is aborted.
+    Deadlocked,
     Doomed,
     Ended(End),
 }
@@ -49,6 +53,13 @@ pub struct Write {
     pub change: Change,
     pub old: Version,
     pub new: Version,
+}
+
+impl Write {
+    /// Returns the amount by which the row has grown.
+    pub fn difference(self) -> i32 {
+        i32::from(self.new.count()) - i32::from(self.old.count())
+    }
 }
 
 /// The end of a transaction at the database.
@@ -119,8 +130,12 @@ describe! {
             "It finds {} for {tx}.", reading.counts();
         Note(tx, Step::Wrote(write)) => fact("writes").flag("write", Tone::Plain),
             "It adds {tx}'s version {} = {}.", write.row, write.new.count();
+        Note(_, Step::Clamped(limit)) => fact("clamps").flag("limit", Tone::Warn),
+            "The row cannot go {} {limit}.", if limit == 0 { "below" } else { "above" };
         Note(tx, Step::Waits(row, holder)) => fact("waits").flag("waits", Tone::Warn),
             "{tx} has to wait for {holder}'s lock on {row}.";
+        Note(_, Step::Deadlocked) => fact("deadlocked").flag("deadlock", Tone::Bad),
+            "That is a deadlock.";
         Note(tx, Step::Doomed) => fact("dooms").flag("doomed", Tone::Warn),
             "It finds a chain of two missed writes, so {tx} may not commit.";
         Note(tx, Step::Ended(End::Committed)) => fact("db-commit").flag("commit", Tone::Good),
@@ -140,7 +155,9 @@ pub const FACTS: &[Phrase] = &[
     phrase("timed-out", "No reply comes", ""),
     phrase("reads", "A clerk counts", ""),
     phrase("writes", "A new version", "A write locks its row until its transaction ends."),
+    phrase("clamps", "A row reaches its limit", "This model drops the rest of the Add."),
     phrase("waits", "A row is locked", ""),
+    phrase("deadlocked", "The waits form a cycle", ""),
     phrase("dooms", "A cycle could form", ""),
     phrase("db-commit", "A commit", ""),
     phrase("db-rollback", "A rollback", ""),

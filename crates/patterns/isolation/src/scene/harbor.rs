@@ -63,7 +63,7 @@ pub(super) fn items(view: &View<'_>, river: &River) -> Vec<Item> {
 fn has_wasted_seats(view: &View<'_>) -> bool {
     let misled = view.desks.iter().filter(|desk| desk.tone == Color::Bad);
     let mut parties = misled.flat_map(|desk| &desk.turned_away);
-    parties.any(|party| view.history.boat.tickets() + party.size <= SEATS)
+    parties.any(|party| view.history.boat.tickets() + u32::from(party.size) <= u32::from(SEATS))
 }
 
 fn customers(view: &View<'_>, parties: fn(&Desk) -> &Vec<Party>) -> Vec<Passenger> {
@@ -134,7 +134,7 @@ impl Harbor<'_> {
         }
     }
 
-    fn add_hull(&mut self, tickets: u8) {
+    fn add_hull(&mut self, tickets: u32) {
         let river = self.river;
         let length = 2.0 * OVERHANG + river.pitch * f64::from(SEATS - 1);
         let deck_end = length as u32 - 30;

@@ -2,7 +2,7 @@
 //! dependencies among the clerks' latest transactions. `inset.rs` draws it.
 
 use super::View;
-use crate::checks::dependencies::{Dependency, Reason, shortest_cycle};
+use crate::checks::dependencies::{Dependency, Reason, clauses, shortest_cycle};
 use crate::checks::history::{Disorder, History, Record};
 use crate::draw::Color;
 use crate::engine::locks::Locks;
@@ -92,7 +92,7 @@ impl Order {
 impl Display for Order {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Order of the transactions: {}", self.verdict)?;
-        for arrow in &self.arrows {
+        for arrow in clauses(&self.arrows) {
             write!(f, "; {arrow}")?;
         }
         f.write_str(".")

@@ -2,9 +2,9 @@
 
 use super::{lesson, run};
 use crate::Isolation;
-use crate::checks::guarantees::ENDS;
 use crate::engine::protocol::database;
 use crate::link::Link;
+use crate::run::digest::{DigestMatch, compare, for_link};
 
 #[test]
 fn a_duplicated_statement_runs_once() {
@@ -76,10 +76,32 @@ fn the_next_boat_does_not_repair_a_verdict() {
 }
 
 #[test]
-fn the_end_of_transactions_is_not_judged_without_the_database() {
-    for fault in ["crash", "pause"] {
-        testing::assert_not_judged(run(&format!("0.read.A.all~1s.{fault}.D")).trace(), ENDS);
+fn an_add_that_stops_at_a_limit_says_so() {
+    for (add, words) in [("kids.-2", "below 0"), ("adults.7", "above 9")] {
+        let clamped = run(&format!("0.add.A.{add}"));
+        assert!(testing::sentences_of(clamped.trace(), "clamps")[0].contains(words));
     }
+    run("0.add.A.kids.-1~0.add.A.adults.6").count("clamps", 0);
+}
+
+const LATE_ROLLBACK: &str = "100ms.sell.A.adults.2~6s.rollback.A";
+
+#[test]
+fn the_rollback_of_an_aborted_transaction_repeats_nothing() {
+    for more in ["", "&retry=off", "~1s.crash.D~2s.restart.D"] {
+        run(&format!("{LATE_ROLLBACK}{more}")).count("writes", 1).times("rolled-back", &[6_020]);
+    }
+}
+
+#[test]
+fn a_shared_run_that_repeated_the_sale_is_reported_as_earlier() {
+    const SHARED: &str = "f16-J7yRwrkd4dqeySebbrfW";
+    let claim = run(LATE_ROLLBACK);
+    let marked = |mark| compare(&format!("{mark}{SHARED}"), claim.trace());
+    assert_eq!(["", "e"].map(marked), [DigestMatch::Earlier(16); 2]);
+    assert!(matches!(marked("g"), DigestMatch::Differs(..)));
+    assert!(for_link(claim.trace()).starts_with("gf"));
+    assert!(for_link(run("100ms.sell.A.adults.2~1s.rollback.A").trace()).starts_with('f'));
 }
 
 #[test]

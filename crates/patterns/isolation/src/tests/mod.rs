@@ -5,6 +5,7 @@ mod engine;
 mod experiments;
 mod postgres;
 mod random_schedules;
+mod verdicts;
 
 use crate::Isolation;
 use crate::engine::algorithm::{Line, RULES};

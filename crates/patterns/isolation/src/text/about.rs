@@ -11,7 +11,8 @@ pub const ABOUT: About = About {
     idea: "The isolation level decides what overlapping transactions see of each other. Stricter \
            levels trade wrong results for aborts.",
     omitted: "Deletes, WHERE conditions, dirty writes, shared locks, mixed levels, constraints, \
-              vacuum and backoff are left out. The model follows PostgreSQL 15, which calls \
+              vacuum and backoff are left out. A row holds 0 to 9 tickets, and Add stops at \
+              those limits. The model follows PostgreSQL 15, which calls \
               snapshot “repeatable read” and has no true read uncommitted. By default, PostgreSQL \
               looks for a deadlock only after 1\u{a0}s, and has no idle timeout. Its read marks \
               can cover whole pages, so it aborts more often at serializable. It also lets two \

@@ -30,7 +30,7 @@ on Read, Set or Add:                       # +find
   mark absent rows too                     # mark-absent
   check()                                  # +mark
   Read: lock(found rows); take the newest  # lock-read
-  Set, Add: lock(row)                      # +write
+  Set, Add (stops at 0 and 9): lock(row)   # +write
     append a version; check()              # write
 on Commit:                                 # +on-commit
   if doomed: abort                         # ~doomed

@@ -12,6 +12,7 @@ use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::{Ending, PlannedIntervention, StretchKind};
 use crate::sim::NodeId;
+use crate::sim::machines::machine_name;
 use crate::sim::simulation::Loss;
 use crate::sim::sorted::sort_by_key;
 use crate::text::{node, price};
@@ -148,7 +149,10 @@ fn no_successor(run: &Run) -> Option<Outcome> {
 /// Names a fault among the nodes of `path` between two events: a lost message, or else a crash, or
 /// a pause that is not over by then.
 fn obstacle(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<String> {
-    let state = |id: NodeId, state: &str| format!("{} is {state}.", capitalize(&name(run, id)));
+    let state = |id: NodeId, state: &str| {
+        let machine = machine_name(&name(run, id), run.trace.cast[id.index()].kind);
+        format!("{} is {state}.", capitalize(&machine))
+    };
     let lost = run.trace.letters.iter().rev().find_map(|message| {
         let Ending::Lost(event, reason) = message.ending else { return None };
         let ends = [message.name.from, message.name.to];

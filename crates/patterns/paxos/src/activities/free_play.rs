@@ -50,7 +50,8 @@ const WORDING: Wording<Paxos> = Wording {
     result,
     lost: |now, request| {
         let is_down = now.world.slot(request.at).status == Status::Down;
-        is_down.then(|| "The robot crashed before it could paint.".into())
+        let choice = || unknown_choice(now, request.number);
+        is_down.then(|| format!("The robot crashed before it could paint.{}", choice()))
     },
     batch: |batch| format!("Of {} proposals, {} went wrong.", batch.count, batch.bad),
 };
@@ -80,14 +81,28 @@ fn message_fault(now: &Moment<'_, Paxos>, message: &Message, _: MessageFault) ->
 
 fn result(now: &Moment<'_, Paxos>, note: &Note, wait: Span) -> Verdict {
     let wait = duration(wait);
-    let Note::Painted(Vote { ballot, color }) = *note else {
-        return Verdict::bad(format!("The robot gives up after {TRIES_MAX} tries and {wait}."));
+    let Vote { ballot, color } = match *note {
+        Note::Painted(vote) => vote,
+        Note::GaveUp(ballot) => {
+            let text = format!("The robot gives up after {TRIES_MAX} tries and {wait}.");
+            return Verdict::bad(text + &unknown_choice(now, ballot.car));
+        }
+        _ => unreachable!("no other note completes a proposal"),
     };
     if now.world.history().car(ballot.car).is_ruined() {
         let cause = has_overlap(now.protocol).err().unwrap_or("a rule is switched off".into());
         return Verdict::bad(format!("The robot paints {color}, which ruins the car: {cause}."));
     }
     Verdict::good(format!("The robot paints {color} after {wait}."))
+}
+
+/// Returns a sentence, with a leading space, if a robot leaves `car` although a color is chosen.
+fn unknown_choice(now: &Moment<'_, Paxos>, car: Car) -> String {
+    match now.world.history().car(car).choices(now.protocol.0.q2)[..] {
+        [] => String::new(),
+        [vote] => format!(" It has not learned that {} is chosen.", vote.color),
+        _ => " It has not learned that both colors are chosen.".into(),
+    }
 }
 
 #[derive(Clone, Default)]

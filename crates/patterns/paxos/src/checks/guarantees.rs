@@ -34,7 +34,8 @@ pub const GUARANTEES: Guarantees<Paxos> = guarantees![
     Guarantee::new(
         PROGRESS,
         "No robot gives up",
-        "A robot gives up after 6 failed tries. This stands for a run that might never end.",
+        "A robot gives up after 6 tries, even if a color is chosen without its knowledge. This \
+         stands for a run that might never end.",
     )
     .reported("a robot gave up", "no robot has given up")
     .checked(|id| guarantee(id, Always, check_progress).of_history().given(never)),
@@ -53,7 +54,7 @@ pub fn has_overlap(Paxos(settings): &Paxos) -> Finding {
 }
 
 fn never(_: &Paxos) -> Finding {
-    Err("faults or unlucky timing can make every try fail".into())
+    Err("faults or unlucky timing can keep a robot from hearing a quorum".into())
 }
 
 fn check_agreement(Paxos(settings): &Paxos, world: &World<Paxos>) -> Finding {

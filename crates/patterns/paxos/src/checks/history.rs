@@ -22,13 +22,23 @@ static UNTOUCHED: CarHistory =
 impl CarHistory {
     /// Returns the lowest vote for `color` that `q2` acceptors have accepted.
     pub fn choice(&self, color: Paint, q2: u16) -> Option<Vote> {
-        let with_quorum = self.votes.iter().filter(|(_, voters)| voters.len() >= q2.into());
-        with_quorum.map(|(vote, _)| *vote).find(|vote| vote.color == color)
+        self.with_quorum(q2).find(|vote| vote.color == color)
     }
 
     /// Returns the [choice](Self::choice) of each color that has one.
     pub fn choices(&self, q2: u16) -> Vec<Vote> {
         Paint::ALL.into_iter().filter_map(|color| self.choice(color, q2)).collect()
+    }
+
+    /// Returns the color that is chosen for a proposal of `robot`: its own, or else one that it has
+    /// adopted and got accepted by `q2` acceptors.
+    pub fn chosen_for(&self, robot: NodeId, own_color: Paint, q2: u16) -> Option<Paint> {
+        let adopted = || self.with_quorum(q2).find(|vote| vote.ballot.owner() == robot);
+        self.choice(own_color, q2).or_else(adopted).map(|vote| vote.color)
+    }
+
+    fn with_quorum(&self, q2: u16) -> impl Iterator<Item = Vote> {
+        self.votes.iter().filter(move |(_, voters)| voters.len() >= q2.into()).map(|it| *it.0)
     }
 
     /// Returns the votes that `acceptor` has ever accepted, lowest first.
@@ -50,7 +60,6 @@ impl CarHistory {
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
     pub ballots: u32,
-    pub rejects: u32,
     pub adoptions: u32,
     pub finished_cars: u32,
     pub ruined_cars: u32,
@@ -90,7 +99,6 @@ impl History {
             Note::Painted(vote) => self.paint(now, who, vote),
             Note::GaveUp(_) => self.gave_up = Some(who),
             Note::Started(..) => self.tally.0.ballots += 1,
-            Note::Rejected(..) => self.tally.0.rejects += 1,
             Note::Adopted(..) => self.tally.0.adoptions += 1,
             _ => {}
         }

@@ -1,10 +1,11 @@
 //! The metrics of a run, and the sentences with which exercises and trade-offs state them.
 
-use super::history::History;
+use crate::Paxos;
 use crate::engine::ballot::Paint;
-use crate::lesson::Metric;
+use crate::engine::message::Message;
 use crate::lesson::statement::Unit::{Count, Millis};
 use crate::lesson::statement::{Quantity, quantity};
+use crate::lesson::{Metric, Run};
 use crate::settings::Settings;
 use crate::sim::Time;
 
@@ -14,11 +15,14 @@ pub const QUANTITIES: &[Quantity] = &[
         .if_zero("no robot has painted gold"),
     quantity("purple_halves", Count("half", "halves"), "the robots painted {} purple")
         .if_zero("no robot has painted purple"),
-    quantity("painted_ms", Millis, "the painting was done at {}")
+    quantity("painted_ms", Millis, "a robot last painted at {}")
         .if_unmeasured("no robot has painted"),
 ];
 
-pub fn metrics(settings: &Settings, history: &History) -> Vec<Metric> {
+pub fn metrics(settings: &Settings, run: &Run<'_, Paxos>) -> Vec<Metric> {
+    let history = run.world.history();
+    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none());
+    let rejects = sent.filter(|envelope| matches!(envelope.message, Message::Reject(..)));
     let tally = &history.tally.0;
     let count = |name, label, count: u32| Metric::new(name, label, Some(count.into()));
     let halves = |color| {
@@ -29,7 +33,7 @@ pub fn metrics(settings: &Settings, history: &History) -> Vec<Metric> {
     let first_chosen = tally.quorum_times.get(usize::from(settings.q2) - 1).copied();
     vec![
         count("ballots", "ballots", tally.ballots),
-        count("rejects", "Rejects", tally.rejects),
+        count("rejects", "Rejects", rejects.count() as u32),
         count("adoptions", "adopted colors", tally.adoptions),
         count("gold_halves", "gold halves", halves(Paint::Gold)),
         count("purple_halves", "purple halves", halves(Paint::Purple)),

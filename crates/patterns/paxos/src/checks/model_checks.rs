@@ -12,6 +12,34 @@ pub const SECOND_THOUGHTS: Commands = &["propose.M.gold", "propose.M.purple"];
 const CALM: Bounds = Bounds::CALM;
 const ONE_TIMER: Bounds = Bounds { timers: Timers::AtMost(1), ..CALM };
 
+/// Only A has accepted gold, and Tom asks for purple because B and C have reported no color.
+/// Mia's retry can then hear both colors, which is too deep for a search from the start.
+const TWO_COLORS: Bounds = Bounds {
+    opening: &[
+        "command.M",
+        "deliver.M-A.Prepare",
+        "deliver.M-B.Prepare",
+        "drop.M-C.Prepare",
+        "deliver.A-M.Promise",
+        "deliver.B-M.Promise",
+        "deliver.M-A.Accept",
+        "deliver.A-M.Accepted",
+        "command.T",
+        "drop.T-A.Prepare",
+        "deliver.T-B.Prepare",
+        "deliver.T-C.Prepare",
+        "deliver.B-T.Promise",
+        "deliver.C-T.Promise",
+        "drop.M-C.Accept",
+        "deliver.M-B.Accept",
+        "deliver.B-M.Reject",
+    ],
+    ..ONE_TIMER
+};
+
+pub const BOTH_REPORTED: Check =
+    safe_in("A retry that may hear both colors", "backoff=on", TWO_COLORS, 16_876);
+
 pub const CHECKS: ModelChecks = model_checks![
     ("no-overlap", unsafe_in("Quorums that do not overlap", "backoff=on&q1=1", CALM, 10)),
     ("majorities", safe_in("Majorities choose one color", "backoff=on", CALM, 65_743)),
@@ -22,6 +50,7 @@ pub const CHECKS: ModelChecks = model_checks![
         "save-promise",
         unsafe_in("Broken rule: a promise is forgotten", "backoff=on&off=save-promise", CRASH, 16),
     ),
+    ("highest", BOTH_REPORTED),
 ];
 
 /// Declares that both proposals keep agreement, in this many states.

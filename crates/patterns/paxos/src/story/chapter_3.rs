@@ -62,6 +62,10 @@ fn between_phases(settings: &Settings, story: &mut Telling, rejected: u32) {
 
 fn next_ballots(run: &Run, story: &mut Telling) -> Option<()> {
     let event = rejection(run, 2)?.max(rejection(run, 3)?);
+    let q2 = run.settings.0.q2;
+    if !run.at(event, |it| it.world.history().car(FIRST_CAR).choices(q2).is_empty()) {
+        return None;
+    }
     let are_all_up = run.at(event, |it| it.world.nodes().all(|(id, _)| it.world.is_up(id)));
     let workers = if are_all_up { "Every node works" } else { "The robots keep trying" };
     story
@@ -80,7 +84,7 @@ fn next_ballots(run: &Run, story: &mut Telling) -> Option<()> {
 pub(super) fn mia_gives_up(run: &Run, story: &mut Telling, id: &'static str) -> Option<()> {
     let mia = Request::first(run.end, MIA).filter(|mia| mia.fate == Fate::GaveUp)?;
     let tom = Request::first(run.end, TOM).filter(|tom| tom.painted().is_some())?;
-    if tom.ended < mia.ended {
+    if tom.ended < mia.ended || mia.chosen(run.end, run.settings.0.q2).is_some() {
         return None;
     }
     let part = story.part(id, tom.ended, "After six tries").focus(&["car"]);

@@ -42,7 +42,8 @@ fn keep_first(run: &Run, story: &mut Telling) -> Option<()> {
     }
     let mia = Request::first(run.end, MIA)?;
     let tom = Request::first(run.end, TOM)?;
-    if mia.fate == Fate::GaveUp && tom.fate == Fate::GaveUp {
+    let is_undecided = run.end.world.history().car(FIRST_CAR).choices(settings.q2).is_empty();
+    if is_undecided && mia.fate == Fate::GaveUp && tom.fate == Fate::GaveUp {
         return vote_splits(run, story);
     }
     if run.end.world.history().car(FIRST_CAR).halves != [Some(Paint::Gold); 2] {

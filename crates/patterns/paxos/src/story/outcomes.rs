@@ -22,11 +22,13 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 fn outcome(run: &Run, request: &Request) -> Outcome {
     let name = person(request.id.at);
     let car = for_car(request.id.number);
-    let unpainted = Outcome::new(request.ended, format!("{name} paints nothing{car}."));
+    let chosen = request.chosen(run.end, run.settings.0.q2);
+    let choice = chosen.map(|color| format!(", although {color} is chosen")).unwrap_or_default();
+    let unpainted = Outcome::new(request.ended, format!("{name} paints nothing{car}{choice}."));
     match request.fate {
         Fate::Painted(color) => painted(run, request, color),
         Fate::GaveUp => {
-            let result = format!("{name} gives up after {} tries{car}.", request.tries);
+            let result = format!("{name} gives up after {} tries{car}{choice}.", request.tries);
             Outcome::new(request.ended, result).because(why_failed(run, request))
         }
         Fate::Crashed => unpainted.because("The robot crashes and forgets its proposal."),
@@ -56,7 +58,7 @@ fn why_failed(run: &Run, request: &Request) -> &'static str {
     // A ballot ends either with a Reject or with a timer.
     if run.trace.record(request.ended).message.is_some() {
         "A higher ballot has closed the last one."
-    } else if round.is_split() {
+    } else if round.is_split() && request.chosen(run.end, run.settings.0.q2).is_none() {
         "The vote is split between the two colors."
     } else {
         "The robot hears from too few acceptors in time."

@@ -3,14 +3,15 @@
 mod chapters;
 mod engine;
 mod experiments;
+mod verdicts;
 
 use crate::Paxos;
-use crate::checks::model_checks::CHECKS;
+use crate::checks::model_checks::{BOTH_REPORTED, CHECKS};
 use crate::engine::algorithm::{Line, RULES, both};
 use crate::engine::ballot::{FIRST_CAR, Paint};
 use crate::engine::cast::{MIA, TOM};
 use crate::engine::commands::Command;
-use crate::lesson::{CheckResult, Expected, Lesson};
+use crate::lesson::{Check, CheckResult, Expected, Lesson};
 use crate::link::Link;
 use crate::sim::Checker;
 use crate::sim::search::assert_symmetric;
@@ -58,6 +59,15 @@ fn every_model_check_ends_within_the_limit_of_a_browser() {
         assert_eq!(result, check.expected, "{}", check.params);
         assert!(checked.states < crate::check::STATES_MAX, "{}", check.params);
     }
+}
+
+#[test]
+fn the_proof_with_both_colors_reported_needs_the_highest_report() {
+    let proof = lesson().check(&BOTH_REPORTED).go(u32::MAX);
+    assert!(matches!(proof.found, Some(CheckResult::Holds)));
+    assert_eq!(Expected::Holds(proof.states), BOTH_REPORTED.expected);
+    let check = Check { params: "backoff=on&off=highest", ..BOTH_REPORTED };
+    assert!(matches!(lesson().check(&check).go(u32::MAX).found, Some(CheckResult::Broken(_))));
 }
 
 #[test]
@@ -112,6 +122,15 @@ fn the_feed_says_why_tom_paints_gold() {
     let mut game = Game::open(lesson(), "");
     let entry = game.press("mia").wait(3.0).press("tom").wait(3.0).feed().pop().unwrap();
     assert!(entry.contains("reports gold in ballot 1") && entry.ends_with("80 ms."), "{entry}");
+}
+
+#[test]
+fn the_feed_names_a_chosen_color_that_the_robot_never_learns() {
+    for fault in ["cut.A,B,C-M", "crash.M"] {
+        let mut game = Game::open(lesson(), "");
+        let feed = game.press("mia").wait(1.2).act(fault).wait(40.0).feed().join(" ");
+        assert!(feed.contains("not learned that gold is chosen"), "{feed}");
+    }
 }
 
 #[test]

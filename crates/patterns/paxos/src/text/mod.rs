@@ -4,5 +4,6 @@
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;
+pub(crate) mod choices;
 pub(crate) mod failures;
 pub(crate) mod pseudocode;

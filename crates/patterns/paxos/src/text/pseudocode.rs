@@ -11,7 +11,7 @@ const PAXOS: &str = "
 ## Proposer: each robot
 on Propose or retry:                       # +on-propose
   ballot = my next, above any Reject's     # on-propose
-  save ballot                              # save-ballot
+  save ballot  // Mia's odd, Tom's even    # save-ballot
   send Prepare(ballot)                     # send-prepare
 on Promise or Accepted:                    # on-reply
   ignore other ballots                     # this-ballot
@@ -33,13 +33,13 @@ on Prepare(b):                             # on-prepare
   if b < promised:                         # check-prepare
     return Reject(b, promised)             # ~check-prepare
   promised = b                             # promise
-  send Promise(b, accepted)                # +promise
+  save; send Promise(b, accepted)          # +promise
 on Accept(b, color):                       # on-accept
   if b < promised:                         # check-accept
     return Reject(b, promised)             # ~check-accept
   promised = max(promised, b)              # raise-promise
   accepted = (b, color)                    # accept
-  send Accepted(b, color)                  # +accept
+  save; send Accepted(b, color)            # +accept
 on restart:                                # on-restart
   restore promised                         # save-promise
   restore accepted                         # save-accepted";
@@ -60,7 +60,7 @@ after 300 ms:                              # abandon
 ## Acceptor
 on Accept(color):                          # on-accept
   accepted = color                         # accept
-  send Accepted(accepted)                  # +accept";
+  save; send Accepted(accepted)            # +accept";
 
 pub fn algorithm(settings: &Settings) -> Algorithm {
     let mut code = if settings.is_paxos() {

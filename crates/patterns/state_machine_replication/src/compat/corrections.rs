@@ -9,6 +9,7 @@ use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Refusal, Round};
 use crate::lesson::Moment;
 use crate::sim::simulation::DeliveryStatus;
+use crate::run::digest::Release;
 use crate::sim::{Event, Fault};
 
 /// Whether this step takes a path that has been fixed since an earlier release.
@@ -44,6 +45,15 @@ pub(crate) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
             })
         }
         _ => false,
+    }
+}
+
+/// Returns the release that changed a corrected step. Before 0.8.0, no fix concerned a rejection
+/// that names a round.
+pub(crate) fn corrected_in(now: &Moment<'_, Raft>) -> Release {
+    match now.arrived() {
+        Some((.., Message::Rejected { round: 1.., .. })) => Release::V0_8,
+        _ => Release::V0_7,
     }
 }
 

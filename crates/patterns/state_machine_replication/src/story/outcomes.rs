@@ -43,7 +43,7 @@ fn is_replicated(run: &Run) -> bool {
 
 /// Returns the name with which a sentence about a node or a client begins.
 fn subject<'r>(run: &Run<'r>, id: NodeId) -> &'r str {
-    if id == run.settings.operators() { "The operator" } else { run.trace.name(id) }
+    if id == run.settings.operators() { "The operator's computer" } else { run.trace.name(id) }
 }
 
 /// Tells a request, unless it is a reading that gets its reply.

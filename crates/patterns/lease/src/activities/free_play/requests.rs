@@ -58,7 +58,7 @@ impl Requests {
                 return true;
             }
             let text = match open.progress {
-                Progress::Reading => "The trader crashed before the price arrived.",
+                Progress::Reading => "The trader's computer crashed before the price arrived.",
                 Progress::Preparing => "The node crashed before it sent the write.",
                 Progress::Sent | Progress::Abandoned => "The node crashed after it sent the write.",
             };

@@ -64,6 +64,11 @@ impl Request {
         if let Fate::Painted(color) = self.fate { Some(color) } else { None }
     }
 
+    /// Returns the color that is chosen for it by `end`, whether or not its robot knows that.
+    pub fn chosen(&self, end: &Shot<'_, Paxos>, q2: u16) -> Option<Paint> {
+        end.world.history().car(self.id.number).chosen_for(self.id.at, self.own_color, q2)
+    }
+
     /// Creates a request with the fate that it has if its robot neither paints nor gives up.
     fn unfinished(end: &Shot<'_, Paxos>, began: u32, id: OpId, own_color: Paint) -> Request {
         let outages = end.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(id.at));

@@ -8,7 +8,8 @@ use crate::engine::machine::Action;
 use crate::engine::message::{Command, Note};
 use crate::kit::faults::crashed;
 use crate::lesson::text::{command_issued, fsync_completed, message_delivered, timer_fired};
-use crate::sim::{Event, NodeId, Outcome};
+use crate::sim::machines::machine_name;
+use crate::sim::{Event, NodeId, Outcome, Protocol};
 use crate::text;
 use crate::text::Forgotten;
 use crate::{Raft, Replication};
@@ -20,9 +21,12 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     else {
         return caption;
     };
+    let kind = now.protocol.cast()[who.index()].kind;
     let who = name(now, who);
     let step = match &now.step.event {
-        Some(Event::Fault(_)) => return Some(text::crashes_and_forgets(&who, &forgotten)),
+        Some(Event::Fault(_)) => {
+            return Some(text::crashes_and_forgets(&machine_name(&who, kind), &forgotten));
+        }
         Some(Event::Deliver { from, message, .. }) => {
             message_delivered(&text::names::title(message), &name(now, *from), &who)
         }

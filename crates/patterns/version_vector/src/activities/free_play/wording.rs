@@ -132,7 +132,8 @@ pub fn arrived(at: Writer, note: &Note) -> String {
 }
 
 pub fn unreachable(who: Writer) -> String {
-    format!("{who} is down, so nothing happened.")
+    let device = if matches!(who, Writer::Clerk(_)) { "'s computer" } else { "" };
+    format!("{who}{device} is down, so nothing happened.")
 }
 
 pub fn too_few(who: Writer, asked: i64, known: i64) -> String {

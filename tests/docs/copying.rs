@@ -164,8 +164,9 @@ pub fn results_table() -> String {
 
 #[test]
 fn crashing_the_coordinator_soon_after_the_time_in_the_task_is_counted() {
+    let catalog = catalog();
     for name in ["half-a-transfer", "blocked"] {
-        let one = MEASUREMENTS.iter().find(|one| one.name == name).expect(name);
+        let one = measure(&catalog, catalog_entry(&catalog, "two-phase-commit"), name.to_owned());
         assert_eq!((one.rule, one.advice()), (Some(100), "With a question"));
     }
 }

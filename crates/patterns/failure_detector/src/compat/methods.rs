@@ -122,3 +122,20 @@ mod watch {
         }
     }
 }
+
+impl crate::checks::swim::history::Crash {
+    /// Returns the time by which all other members had learned of the crash, or `None` if that has
+    /// not happened yet. Members that crashed before learning of it are ignored. `members` is the
+    /// group size.
+    pub fn known_to_all_at(&self, members: u16) -> Option<crate::sim::Time> {
+        let mut last = self.declared?;
+        for id in (0..members).map(crate::sim::NodeId).filter(|id| *id != self.who) {
+            match self.learned_at.get(&id) {
+                Some(time) => last = last.max(*time),
+                None if self.crashed_later.contains(&id) => {}
+                None => return None,
+            }
+        }
+        Some(last)
+    }
+}

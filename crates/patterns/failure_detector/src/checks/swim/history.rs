@@ -43,6 +43,8 @@ pub struct Crash {
     pub suspected: Option<Time>,
     /// Time at which it was first declared dead.
     pub declared: Option<Time>,
+    /// The time at which each member marked the crashed member as dead.
+    pub learned_at: SortedMap<NodeId, Time>,
     /// The members that crashed later and may never learn of this crash.
     pub crashed_later: SortedSet<NodeId>,
 }
@@ -328,6 +330,13 @@ impl History {
 
     /// Records that `who` now has `entry` about the member `about`.
     fn record_knowledge(&mut self, who: NodeId, about: NodeId, entry: MemberStatus) {
+        if let Some(crash) = &mut self.crash
+            && (crash.who, crash.life) == (about, entry.incarnation.life)
+            && crash.declared.is_some()
+            && entry.state == State::Dead
+        {
+            crash.learned_at.entry(who).or_insert(self.now);
+        }
         for news in &mut self.disseminations {
             if news.who == about && news.is_known_from(entry) {
                 news.stop_waiting_for(who, self.now);
@@ -356,8 +365,16 @@ impl History {
 
 impl Crash {
     fn new(who: NodeId, life: u32, at: Time) -> Crash {
-        let crashed_later = SortedSet::new();
-        Crash { who, life, at, probed: None, suspected: None, declared: None, crashed_later }
+        Crash {
+            who,
+            life,
+            at,
+            probed: None,
+            suspected: None,
+            declared: None,
+            learned_at: SortedMap::new(),
+            crashed_later: SortedSet::new(),
+        }
     }
 
     /// Returns the number of periods from the crash to `time`, rounded up and at least 1.

@@ -65,7 +65,7 @@ fn caching_tells_each_kind_of_failed_read_and_write() {
             (outage, "Ana's read got no price"),
             (outage, "2 of 2 reads at Server B timed out"),
             ("100ms.read.B~150ms.pause.B", "Ben's read still had no price"),
-            ("100ms.read.B~150ms.pause.B", "is not judged"),
+            ("100ms.read.B~150ms.pause.B", "every read got a price"),
             ("0.cut.B-D~100ms.write.B.30~200ms.heal~1s.read.A", "$30 was never saved"),
             ("0.pause.D~100ms.write.B.30~1s.write.A.20", "2 price changes were still not saved"),
             ("0.drop.D-B.1~100ms.write.B.30", "saved, but not confirmed"),

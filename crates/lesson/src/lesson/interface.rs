@@ -663,7 +663,7 @@ pub trait Lesson: Protocol {
     }
 
     /// Explains why the invariant `property` is broken if the run ends in `world`, although it held
-    /// for as long as unfinished work could still finish. No fault excuses this.
+    /// for as long as unfinished work could still finish.
     #[doc(hidden)]
     fn violation_at_end(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
         None

@@ -124,6 +124,10 @@ impl Lesson for Caching {
         checks::measures::metrics(run)
     }
 
+    fn violation_at_end(&self, world: &World<Self>, property: &'static str) -> Option<String> {
+        checks::guarantees::violation_at_end(world, property)
+    }
+
     fn study() -> Study {
         Study { compare: Some("on_write"), measure: "" }
     }

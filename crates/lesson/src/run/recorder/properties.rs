@@ -120,17 +120,19 @@ impl<'l, L: Lesson> PropertyMonitor<'l, L> {
                     Err(why) => PropertyStatus::Broken(last, why),
                 };
             }
+            let mut is_decided_at_end = property.when == When::Finally;
             if end.is_final()
                 && verdict.standing == PropertyStatus::Held
                 && let Some(why) = self.lesson.violation_at_end(world, property.name)
             {
                 verdict.standing = PropertyStatus::Broken(last, why);
+                is_decided_at_end = true;
             }
             // For a property that broke during the run, `set` has already checked for an exemption,
             // using the state at that moment.
             let is_broken = matches!(verdict.standing, PropertyStatus::Broken(..));
-            let is_exempt = (!is_broken || property.when == When::Finally)
-                && apply_exemption(self.lesson, world, verdict);
+            let is_exempt =
+                (!is_broken || is_decided_at_end) && apply_exemption(self.lesson, world, verdict);
             if is_broken && is_exempt {
                 self.excused.push(at);
             }

@@ -44,8 +44,20 @@ pub fn stale_hit(settings: &Caching, world: &World<Caching>) -> Option<String> {
     }
 }
 
+pub fn has_paused_read(world: &World<Caching>) -> bool {
+    world.history().open_reads.0.ids().any(|read| world.slot(read.at).status == Status::Paused)
+}
+
+/// Excuses a read without a price.
+pub fn unanswered(settings: &Caching, world: &World<Caching>) -> Option<String> {
+    if world.history().has_timeout {
+        return timeout(settings, world);
+    }
+    has_paused_read(world).then(|| "the read's server stays paused".to_string())
+}
+
 /// Excuses a timeout by what its read was waiting for.
-pub fn timeout(settings: &Caching, world: &World<Caching>) -> Option<String> {
+fn timeout(settings: &Caching, world: &World<Caching>) -> Option<String> {
     let (read, now) = world.history().open_reads.0.timeout?;
     let is_stampede = !settings.is_on(Line::Wait) && read.has_lease && is_far_back(read);
     let is_locked_out = !settings.is_on(Line::LeaseExpiry) && awaited_old_lease(world, read, now);

@@ -56,8 +56,8 @@ pub const GUARANTEES: Guarantees<Caching> = guarantees![
         "No read reaches its timeout of 3\u{a0}s, even if the cache or the other server crashes.",
     )
     .reported("not every read got a price in time", "no read has timed out")
-    .checked(|id| guarantee(id, Always, check_answered).of_history().within(can_time_out))
-    .excused(excuses::timeout),
+    .checked(|id| guarantee(id, Always, check_answered).of_history())
+    .excused(excuses::unanswered),
 ];
 
 fn has_no_cache(settings: &Caching) -> Finding {
@@ -111,7 +111,8 @@ fn check_answered(_: &Caching, world: &World<Caching>) -> Finding {
     require(!world.history().has_timeout, "a running server left a shopper without a price")
 }
 
-fn can_time_out(_: &Caching, world: &World<Caching>) -> Finding {
-    let mut open = world.history().open_reads.0.ids();
-    require(open.all(|read| world.is_up(read.at)), "a read is still open at a paused server")
+/// A read at a server that stays paused never even times out.
+pub fn violation_at_end(world: &World<Caching>, id: &str) -> Option<String> {
+    let is_broken = id == ANSWERED && excuses::has_paused_read(world);
+    is_broken.then(|| "a paused server left a shopper without a price".to_string())
 }

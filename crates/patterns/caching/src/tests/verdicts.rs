@@ -31,6 +31,7 @@ fn a_timeout_is_excused_by_what_its_read_waited_for() {
         ("0.drop.A-D.1~100ms.read.A", "lost or delayed"),
         ("0.clock.A.0s,1000%~100ms.rush.A.8", "fast clock"),
         (crowd, "in line"),
+        ("100ms.read.B~150ms.pause.B", "stays paused"),
     ] {
         let why = excuse(acts, ANSWERED);
         assert!(why.as_ref().is_some_and(|it| it.contains(cause)), "{acts}: {why:?}");

@@ -8,8 +8,8 @@ use crate::Raft;
 use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Refusal, Round};
 use crate::lesson::Moment;
-use crate::sim::simulation::DeliveryStatus;
 use crate::run::digest::Release;
+use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, Fault};
 
 /// Whether this step takes a path that has been fixed since an earlier release.

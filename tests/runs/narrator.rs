@@ -170,7 +170,7 @@ fn a_fault_of_a_person_hits_their_device() {
         ("vv?clerks=1&", "K1", "Clerk 1's computer"),
         ("raft?", "OP", "Operator's computer"),
         ("federated-query?", "M", "Portfolio manager's laptop"),
-        ("idempotency?", "Crowd", "Crowd's app"),
+        ("idempotency?customers=2&", "Crowd", "Crowd's app"),
     ] {
         let faults = format!("1ms.crash.{code}~2ms.restart.{code}~3ms.pause.{code}");
         let story = story(&format!("{start}skip=all&do={faults}"));

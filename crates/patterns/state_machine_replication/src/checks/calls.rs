@@ -37,7 +37,7 @@ pub struct Calls {
     conflicting: Vec<Call>,
     /// Index in `calls` of each client's pending request.
     pending: SortedMap<NodeId, u32>,
-    /// Whether the last step of a client had a response. Only that makes a new check necessary.
+    /// Whether the last event, or one in this step, was a response. Only that requires a new check.
     last_was_response: bool,
     /// The value of `clock` before the current step.
     step_began: DisplayOnly<u32>,
@@ -80,6 +80,10 @@ impl Model for SingleMachine {
 impl Calls {
     pub(crate) fn begin_step(&mut self) {
         self.step_began = DisplayOnly(self.clock);
+        // A response that a request followed was checked in its own step.
+        if self.calls.last().is_some_and(|call| call.began == self.clock) {
+            self.last_was_response = false;
+        }
     }
 
     pub(crate) fn record(&mut self, now: Time, note: &Note) {

@@ -9,6 +9,7 @@
 use ::lesson::{lesson, link, live, run, sim};
 
 mod finding;
+mod inapplicable;
 mod judge;
 mod nemesis;
 mod requests;
@@ -32,6 +33,7 @@ use crate::live::{MODE, is_live};
 use crate::run::trace::Verdict;
 use crate::run::trial::{Observation, Trial};
 use crate::sim::sorted::sort_by_key;
+use inapplicable::inapplicable;
 use judge::{Judge, Rank};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
@@ -100,7 +102,15 @@ impl Searched {
         all.retain(|verdict| !self.checked.iter().any(|name| name == verdict.name));
         sort_by_key(&mut all, |verdict| verdict.when == "sometimes");
         let unused = lesson.optional_command().filter(|option| !option.is_used_in(link));
-        all.iter().map(|it| (it.title, self.why_untested(it, unused))).collect()
+        let inapplicable = inapplicable(lesson, link);
+        let why = |guarantee: &Verdict| match inapplicable
+            .iter()
+            .find(|(name, _)| *name == guarantee.name)
+        {
+            Some((_, why)) if guarantee.promised.is_ok() => format!("Not judged here: {why}."),
+            _ => self.why_untested(guarantee, unused),
+        };
+        all.iter().map(|it| (it.title, why(it))).collect()
     }
 
     /// Returns why `guarantee` was not tested. `unused` is the optional command, if the link does
@@ -132,6 +142,8 @@ pub struct Search<'l> {
     /// The pattern's optional command, if the search draws it.
     option: Option<OptionalCommand>,
     judge: Judge<'l>,
+    /// The guarantees that these settings leave unjudged.
+    inapplicable: Vec<&'static str>,
     nemesis: Option<Nemesis>,
     /// The story and the link's own run, which are tried if no random run fails.
     prepared: Vec<Link>,
@@ -166,6 +178,7 @@ impl<'l> Search<'l> {
         Search {
             lesson,
             judge: Judge::new(lesson, &base, option, guarantees),
+            inapplicable: inapplicable(lesson, link).into_iter().map(|(name, _)| name).collect(),
             option,
             base,
             nemesis: None,
@@ -200,7 +213,7 @@ impl<'l> Search<'l> {
             }
         });
         self.progress.is_over = self.is_over() || !has_simulator;
-        let all = self.judge.targets.all.iter();
+        let all = self.judge.targets.all.iter().filter(|it| !self.inapplicable.contains(&it.name));
         let tested = all.filter(|target| !(target.is_final && self.progress.is_cut_short));
         self.progress.checked = tested.map(|target| target.name.to_string()).collect();
         self.progress.clone()

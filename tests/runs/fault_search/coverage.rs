@@ -47,11 +47,25 @@ fn check_reasons(lesson: &dyn AnyLesson, link: &Link) {
             None => is_checked && !lacks_its_command(lesson, link, name),
             Some(_) if is_checked => false,
             Some(it) if it.starts_with("Not guaranteed") => verdict.promised.is_err(),
+            Some(it) if it.starts_with("Not judged") => {
+                let verdicts = lesson.run_within(link, EVENTS).verdicts;
+                let verdict = verdicts.iter().find(|it| it.name == name).expect(name);
+                matches!(verdict.standing, PropertyStatus::Unjudged(_))
+            }
             Some(it) if it.contains("goal") => verdict.when == "sometimes",
             Some(it) if it.contains("command") => lacks_its_command(lesson, link, name),
             Some(it) => it.contains("event limit") && searched.is_cut_short,
         };
         assert!(is_true, "{link}: {name}: {reason:?}");
+    }
+}
+
+#[test]
+fn only_a_protocol_with_leases_is_tested_for_one_holder() {
+    let lease = catalog().get("lease").expect("a pattern");
+    for (text, is_tested) in [("lease", true), ("lease?coordination=none", false)] {
+        let checked = after_one_run(lease, &Link::parse(text), &[]).checked;
+        assert_eq!(checked.iter().any(|name| name == "one"), is_tested, "{text}");
     }
 }
 

@@ -548,8 +548,7 @@ fn heard(raft: &Raft, world: &World<Raft>) -> Outcome {
 
 fn elected(raft: &Raft, world: &World<Raft>) -> FinalFinding {
     let voters = raft.latest_voters(world);
-    let working = voters.iter().filter(|id| working_server(world, *id).is_some());
-    let groups = world.groups(working, |id| voters.iter().filter(|it| *it != id).collect());
+    let groups = world.groups(voters.iter(), |id| voters.iter().filter(|it| *it != id).collect());
     let is_majority = |group: &&Vec<NodeId>| group.len() >= voters.majority();
     let Some(group) = groups.iter().find(is_majority) else {
         return Err(Unmet::NotJudged(open::NO_MAJORITY.to_string()));

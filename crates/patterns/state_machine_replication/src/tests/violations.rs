@@ -13,7 +13,7 @@ use crate::engine::state::Server;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::{NodeId, Status, Time};
-use testing::{assert_holds, assert_not_judged, assert_violated, excuse, metric, property_status};
+use testing::{assert_holds, assert_violated, excuse, metric, property_status};
 
 const A: NodeId = NodeId(0);
 /// Settings under which Node C leads from 248 ms on.
@@ -101,11 +101,11 @@ fn a_replaced_leader_that_asks_no_majority_answers_alone() {
 }
 
 #[test]
-fn nodes_that_wait_for_repair_are_no_majority() {
+fn nodes_that_wait_for_repair_neither_keep_nor_elect_a_leader() {
     let halts = |id| format!("400ms.damage.{id}~410ms.crash.{id}~420ms.restart.{id}");
     let faults = ["A", "B", "D"].map(halts).join("~");
     assert_violated(&play(&format!("check_quorum=off&do={faults}")), HEARD);
-    assert_not_judged(&play(&format!("do={faults}")), ELECTED);
+    assert_violated(&play(&format!("do={faults}")), ELECTED);
 }
 
 #[test]

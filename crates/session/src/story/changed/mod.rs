@@ -133,7 +133,9 @@ impl<'t> Teller<'t> {
             let new = outcomes::missing_from(&self.outcomes, &self.plain);
             let later = new.into_iter().find(|outcome| outcome.event > part.event);
             let result = later.map(|it| format!("Later, {}", self.continuing(&it.result)));
-            part.say(faults).say(result.or_else(|| self.changed_verdict()).unwrap_or_default());
+            // A written branch already tells what a setting changes.
+            let verdict = self.changed_verdict().filter(|_| !self.edits.faults.is_empty());
+            part.say(faults).say(result.or(verdict).unwrap_or_default());
         }
     }
 

@@ -83,7 +83,7 @@ fn the_queue_tells_each_order_without_a_parcel() {
         "message-queue",
         &[
             (paused, "Ana 1 is still waiting"),
-            (paused, "is not judged"),
+            (paused, "Not every order has shipped"),
             ("0.crash.D~100ms.rush.S.12", "12 orders are still waiting"),
             ("0.cut.B-S~100ms.order.S.Ana~600ms.crash.P1&commit=before", "Ana 1 is lost"),
             ("0.pause.P1~100ms.order.S.Ana&queue=off", "Ana 1 is still waiting"),

@@ -19,12 +19,16 @@ use crate::checks::measures::expected_max_round_trip;
 use crate::lesson::Costs;
 use crate::run::Trace;
 use crate::sim::random::{Random, Tag, below};
-use testing::{assert_holds, mean, metric};
+use testing::{assert_holds, assert_not_judged, mean, metric};
 
 fn costs(protocol: &str, participants: u64, more: &str) -> Costs {
     let query = format!("protocol={protocol}&participants={participants}&latency=constant{more}");
     let trace: Trace = run(&query);
-    assert_holds(&trace, TERMINATION);
+    if protocol == "none" {
+        assert_not_judged(&trace, TERMINATION);
+    } else {
+        assert_holds(&trace, TERMINATION);
+    }
     trace.costs
 }
 

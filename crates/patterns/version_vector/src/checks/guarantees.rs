@@ -134,7 +134,7 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
         "This covers the true stock, which all movements make together, and the stock in each \
          record. A shipment is checked only against what its author knows.",
     )
-    .reported("the stock fell below zero", "the stock has not fallen below zero")
+    .reported("the stock fell below zero", "no stock has fallen below zero")
     .ranked(1)
     .checked(|id| guarantee(id, Always, not_oversold).given(never_promised)),
     Guarantee::new(

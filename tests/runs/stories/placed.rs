@@ -22,6 +22,10 @@ const TOLD_AFTERWARD: [(&str, &str, &str); 6] = [
     ("two-phase-commit", "votes-yes", "[[yes]]"),
 ];
 
+/// A violation in background work after a chapter's last part: the pattern, the guarantee, and the
+/// words with which an earlier part must announce it. The next central copy takes data of any age.
+const TOLD_BEFOREHAND: (&str, &str, &str) = ("federated-query", "young", "never refreshes");
+
 /// Returns all that a reader can read of `part`.
 fn wording(part: &ToldPart) -> String {
     let quiz =
@@ -96,6 +100,10 @@ pub fn outcome(trace: &Trace) -> (Vec<&str>, bool) {
 fn tells_other_outcome(session: &Session, own: &Session) -> bool {
     let worst = session.trace.statements().most_important(broken(&session.trace));
     let new = worst.filter(|verdict| broken(&own.trace).all(|it| it.name != verdict.name));
+    let (pattern, guarantee, phrase) = TOLD_BEFOREHAND;
+    if session.trace.pattern == pattern && new.is_some_and(|verdict| verdict.name == guarantee) {
+        return shown_parts(session).any(|part| part.text.contains(phrase));
+    }
     let from = match new {
         Some(Verdict { standing: PropertyStatus::Broken(event, _), when: "always", .. }) => *event,
         _ => 0,

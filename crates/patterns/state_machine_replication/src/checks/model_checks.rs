@@ -375,7 +375,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
             &["remove.A.C"],
             removed!(),
             NOT_DEPOSED,
-            890,
+            848,
         )
     ),
     (

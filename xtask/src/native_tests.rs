@@ -22,7 +22,7 @@ pub const NEEDS_ENGINE: &str = "quickjs";
 const WITHHELD: &str = "PATTERNSCOPE_TEST_WITHOUT_ENGINE";
 
 /// CPU seconds to compile the tests and run them at quick effort, on a fast machine.
-const FIRST_RUN_SECONDS: u32 = 1_000;
+const FIRST_RUN_SECONDS: u32 = 1_200;
 
 /// Says how long the tests take, if they have never been compiled.
 pub fn announce_first_run(toolbox: &Toolbox) -> Result {

@@ -75,7 +75,7 @@ pub use playback::SPEEDS;
 pub use reducer::action::{Action, Guess, Kind};
 pub use reducer::rerun::first_difference;
 #[doc(hidden)]
-pub use story::passages::Passage;
+pub use story::{passages::Passage, stops, what_if};
 
 #[doc(hidden)]
 pub use crate::compat::{renamed::session::*, rounds};

@@ -155,7 +155,7 @@ fn sentence(trace: &Trace, Fault { kind, event }: Fault) -> String {
     }
 }
 
-pub(super) fn loss(trace: &Trace, message: &Message) -> String {
+fn loss(trace: &Trace, message: &Message) -> String {
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
     let title = in_sentence(trace.message_title(message));
     let is_random = matches!(message.ending, Ending::Lost(_, Loss::Weather));
@@ -163,7 +163,7 @@ pub(super) fn loss(trace: &Trace, message: &Message) -> String {
     format!("A message from {from} to {to} is lost: {title}.{remark}")
 }
 
-pub(super) fn cut(trace: &Trace, event: u32) -> String {
+fn cut(trace: &Trace, event: u32) -> String {
     let pairs = trace.stretches.iter().find_map(|stretch| match &stretch.kind {
         StretchKind::Cut(pairs) if stretch.from == event => Some(pairs.as_slice()),
         _ => None,

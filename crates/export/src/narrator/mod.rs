@@ -1,7 +1,6 @@
 //! The narrator that all patterns share. It adds the story parts that a pattern's own story leaves
 //! out. It reads only the trace, so it reports what happened and never names a cause.
 
-mod added_faults;
 mod ending;
 mod faults;
 mod outcomes;
@@ -10,7 +9,6 @@ mod unrepaired;
 use crate::run::trace::{NarratedPart, Trace};
 use crate::sim::sorted::sort_by_key;
 
-pub use added_faults::{AddedFault, added_faults};
 pub use ending::failures;
 pub use faults::faults;
 pub use outcomes::outcomes;

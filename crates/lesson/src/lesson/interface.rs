@@ -482,6 +482,12 @@ pub trait Lesson: Protocol {
         &[]
     }
 
+    /// Returns the text of the pattern's `stops.txt`, which says where its experiments stop and
+    /// what they tell there. `docs/changing-a-pattern.md` describes the format.
+    fn experiment_stops() -> &'static str {
+        ""
+    }
+
     // Exercises
 
     /// Returns the text of the pattern's `exercises.txt`, in the format that

@@ -10,9 +10,16 @@ pub(crate) struct StoryDetails {
     /// Number of parts that are first tellings of `Lesson::beats`. They have the lowest places.
     pub(crate) declared: u32,
     pub(crate) has_failed_request: bool,
+    pub(crate) experiment_stops: &'static str,
 }
 
 impl Trace {
+    /// Returns the pattern's `stops.txt`. It loads with the adaptive story, and is empty before.
+    #[doc(hidden)]
+    pub fn experiment_stops(&self) -> &'static str {
+        self.story.experiment_stops
+    }
+
     /// Returns the reason for the answer to the question of `part`, if the pattern gives one.
     #[doc(hidden)]
     pub fn explanation(&self, part: &NarratedPart) -> Option<&str> {

@@ -85,6 +85,10 @@ impl Lesson for FailureDetector {
         settings::params()
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

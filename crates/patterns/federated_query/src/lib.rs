@@ -108,6 +108,10 @@ impl Lesson for Federation {
         settings::params().working("freshness", settings::working_freshness)
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

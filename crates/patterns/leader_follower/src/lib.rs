@@ -127,6 +127,10 @@ impl Lesson for LeaderFollower {
         text::pseudocode::PART_LINES
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

@@ -86,6 +86,10 @@ impl Lesson for Lease {
         settings::working_ranges::declare(Lease::settings())
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

@@ -119,6 +119,10 @@ impl Lesson for MessageQueue {
         activities::trade_offs::TRADE_OFFS
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

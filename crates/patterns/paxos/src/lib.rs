@@ -130,6 +130,10 @@ impl Lesson for Paxos {
         activities::trade_offs::TRADE_OFFS
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

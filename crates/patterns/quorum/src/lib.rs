@@ -83,6 +83,10 @@ impl Lesson for Quorum {
             .working("anti_entropy", settings::working_anti_entropy)
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

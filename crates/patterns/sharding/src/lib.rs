@@ -211,6 +211,10 @@ impl Lesson for Sharding {
         scene::poster(self, shot)
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

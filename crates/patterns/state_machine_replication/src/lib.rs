@@ -84,6 +84,10 @@ impl Lesson for Raft {
         settings::with_working_ranges(Raft::settings())
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

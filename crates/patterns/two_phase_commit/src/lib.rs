@@ -89,6 +89,10 @@ impl Lesson for TwoPhaseCommit {
         TwoPhaseCommit::settings()
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

@@ -78,6 +78,10 @@ impl Lesson for VectorClocks {
         VectorClocks::settings()
     }
 
+    fn experiment_stops() -> &'static str {
+        include_str!("activities/stops.txt")
+    }
+
     fn exercises() -> &'static str {
         include_str!("activities/exercises.txt")
     }

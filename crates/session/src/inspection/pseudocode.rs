@@ -8,7 +8,7 @@ use crate::link::Link;
 use crate::sim::lines::Lines;
 
 /// Separator between rule names in `off=`.
-const SEPARATOR: char = '~';
+pub(crate) const SEPARATOR: char = '~';
 
 impl Session {
     /// Returns the lines that have executed so far.

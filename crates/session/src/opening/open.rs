@@ -153,12 +153,18 @@ fn tell(
     match origin {
         Some(Origin::Chapter(index, part)) => tell_chapter(lesson, (index, part), link, trace),
         Some(origin @ Origin::Experiment(preset)) => {
-            tell_experiment(lesson, trace);
             if origin.is_changed_in(lesson, link) {
-                Some(StoryPlace::ChangedExperiment(preset))
-            } else {
-                Some(StoryPlace::Experiment(preset))
+                tell_experiment(lesson, trace);
+                return Some(StoryPlace::ChangedExperiment(preset));
             }
+            let id = experiments::id_of(lesson, preset).unwrap_or_default();
+            let stops =
+                crate::stops::declared(trace.experiment_stops(), trace, id).unwrap_or_default();
+            tell_experiment(lesson, trace);
+            if !stops.is_empty() {
+                trace.beats = stops;
+            }
+            Some(StoryPlace::Experiment(preset))
         }
         None => {
             add_narrator(trace);

@@ -11,6 +11,8 @@ use crate::lesson::Param;
 use crate::lesson::setting_change::{self, Applied};
 use crate::link::Link;
 use crate::live::is_live;
+use crate::sim::time::Time;
+use crate::story::changed::kept_requests::Requests;
 use course::catalog::Catalog;
 use std::rc::Rc;
 
@@ -124,9 +126,11 @@ impl Session {
         // A live link keeps the spelling in which it was typed.
         let params = self.declared.params.canonicalize(&self.link.params);
         let with = self.link.with.clone().filter(|_| self.showing().is_none());
-        let link = Link { params, with, ..self.link.clone() };
+        let (lesson, origin) = (self.lesson?, self.place.origin().filter(|_| self.keeps_faults()));
+        let old = Requests::of(lesson, origin, &self.link).release(self.link.clone(), Time(0));
+        let link = Link { params, with, ..old.clone() };
         let wanted = self.latest_change().map_or(&link, |it| &it.wanted);
-        let mut applied = setting_change::apply(self.lesson?, (&link, wanted), changes).ok()?;
+        let mut applied = setting_change::apply(lesson, (&link, wanted), changes).ok()?;
         if self.exercise.is_some() {
             // An exercise judges each changed setting, so no other one may move. It also gives an
             // omitted setting its own value, so even a default is written.
@@ -139,7 +143,9 @@ impl Session {
                 applied.link = applied.link.with_param(name, Some(&text));
             }
         } else if self.live.is_none() {
-            self.adapt_chapter_script(&self.link, changes, &mut applied);
+            self.adapt_chapter_script(&old, changes, &mut applied);
+            let requests = Requests::of(lesson, origin, &applied.link);
+            applied.link = requests.keep(lesson, applied.link.clone(), Time(0));
         }
         Some(applied)
     }

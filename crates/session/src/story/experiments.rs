@@ -23,6 +23,10 @@ pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
     lesson.presets().iter().filter(may_match).find(is_match)
 }
 
+pub(crate) fn id_of(lesson: &dyn AnyLesson, preset: &Preset) -> Option<&'static str> {
+    Some(lesson.phrases().experiments.iter().find(|it| it.title == preset.title)?.id)
+}
+
 /// Returns the event of the link's first command or fault, or of the first violation if that is
 /// earlier. Returns `None` if the link has no command or fault. Message faults do not count.
 fn first_own_event(trace: &Trace) -> Option<u32> {

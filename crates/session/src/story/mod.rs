@@ -1,8 +1,8 @@
 //! Leads the reader through a chapter or an experiment: its parts, its questions and its stops.
 //!
 //! `origin.rs` finds the chapter that a run belongs to, and `place.rs` holds the result. `changed/`
-//! tells the chapter in a changed run. `chapters.rs` and `tour.rs` move through the parts, and
-//! `panel.rs` collects what is shown.
+//! tells the chapter in a changed run, and `what_if/` compares that run with the usual one.
+//! `chapters.rs` and `tour.rs` move through the parts, and `panel.rs` collects what is shown.
 
 pub(crate) mod answers;
 pub(crate) mod changed;
@@ -18,5 +18,7 @@ pub(crate) mod place;
 pub mod predictions;
 mod printed;
 pub(crate) mod scripts;
+pub mod stops;
 pub mod tour;
 pub(crate) mod way_back;
+pub mod what_if;

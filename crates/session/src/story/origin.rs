@@ -70,8 +70,7 @@ impl Origin {
             Origin::Chapter(index, None) => format!("chapter.{}", index + 1),
             Origin::Chapter(index, Some(part)) => format!("chapter.{}.{}", index + 1, part + 1),
             Origin::Experiment(preset) => {
-                let mut phrases = lesson.phrases().experiments.iter();
-                format!("experiment.{}", phrases.find(|it| it.title == preset.title)?.id)
+                format!("experiment.{}", experiments::id_of(lesson, preset)?)
             }
         })
     }

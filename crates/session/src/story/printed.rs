@@ -6,6 +6,7 @@ use crate::lesson::telling::ToldPart;
 
 impl Session {
     /// Returns the link, and then each part with its id, event, text, question and other runs.
+    /// The **What if** card comes last.
     #[doc(hidden)]
     pub fn printed_story(&self) -> String {
         let mut lines = vec![self.link.address().trim_start_matches('/').to_string()];
@@ -27,6 +28,7 @@ impl Session {
                 }
             }
         }
+        lines.extend(self.what_if().map(|card| card.printed()).unwrap_or_default());
         lines.join("\n") + "\n"
     }
 

@@ -7,6 +7,7 @@ use super::cases::grid;
 use super::checks::shown_parts;
 use super::{Subject, assert_none, literals};
 use crate::lesson::SortedSet;
+use crate::lesson::telling::Outcome;
 use crate::link::Link;
 use session::Session;
 use std::sync::OnceLock;
@@ -65,14 +66,21 @@ fn wording(text: &str) -> String {
     kept.join(" ")
 }
 
+fn printed_outcome(Outcome { result, cause, row, .. }: &Outcome) -> String {
+    let row = row.as_ref().map(|row| format!("{} | {}. ", row.subject, row.cell));
+    format!("Outcome: {}{result} {cause}", row.unwrap_or_default())
+}
+
 impl Branches {
     /// Records the parts and outcomes of `session` whose wording is new.
     fn add(&mut self, subject: &Subject, session: &Session) {
         self.labels.extend(labels_of(session));
         let printed = session.printed_story().replace("\n[", "\n\0[");
+        // The card only repeats the outcomes.
+        let printed = printed.split("\nWhat if: ").next().unwrap_or_default();
         let (link, parts) = printed.split_once('\n').expect("a link and its parts");
         let outcomes = subject.lesson().story().expect("a story").outcomes(&session.trace);
-        let outcomes = outcomes.iter().map(|it| format!("Outcome: {} {}", it.result, it.cause));
+        let outcomes = outcomes.iter().map(printed_outcome);
         let mut new = String::new();
         for block in parts.split('\0').map(String::from).chain(outcomes) {
             // Each line counts by itself, or the combinations would multiply.

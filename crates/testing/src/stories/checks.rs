@@ -4,15 +4,15 @@ use super::branches::{GRID_POINTS, QUICK_COMBINATIONS, is_exhaustive, labels_of}
 use super::cases::grid;
 use super::{Asked, Subject, assert_none};
 use crate::draw::Room;
-use crate::lesson::telling::{ADDED_FAULTS, OTHER_SETTINGS, Telling, ToldPart};
+use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart};
 use crate::run::trace::{PropertyStatus, Verdict};
 use session::{Session, first_difference};
 use view::stage;
 
 /// The most words in a part that a pattern writes.
 const WORDS_MAX: usize = 40;
-/// The most words in a part that has sentences of the session too.
-const SHARED_WORDS_MAX: usize = 100;
+/// The most words in a part that has an outcome's result and its cause.
+const OUTCOME_WORDS_MAX: usize = 55;
 /// The percentage of the harmless faults after which a chapter must still fit.
 const HARMLESS_FIT: usize = 85;
 
@@ -65,7 +65,8 @@ impl Subject {
     pub fn assert_true_when_disturbed(&self) {
         let story = self.lesson().story().expect("a story");
         let results = |session: &Session| -> Vec<String> {
-            story.outcomes(&session.trace).into_iter().map(|outcome| outcome.result).collect()
+            let outcomes = story.outcomes(&session.trace).into_iter();
+            outcomes.map(|outcome| outcome.row.map_or(outcome.result, |row| row.value)).collect()
         };
         let (mut faults, mut harmless, mut left) = (Vec::new(), 0, Vec::new());
         for start in self.prepared_runs() {
@@ -73,17 +74,15 @@ impl Subject {
                 let is_same_run = first_difference(&start.trace, &session.trace).is_none();
                 let check = if is_same_run { Subject::branch_faults } else { Subject::faults };
                 faults.extend(check(self, &session));
-                faults.extend(false_reassurance(&start, &session));
             }
             let usual = results(&start);
             assert!(!usual.is_empty(), "{} has no outcomes", start.link);
             for session in self.with_each_fault(&start, 150) {
                 faults.extend(self.faults(&session));
-                faults.extend(false_reassurance(&start, &session));
+                faults.extend(self.card_faults(&start, &session));
                 if results(&session) != usual {
                     continue;
                 }
-                faults.extend(untold_violation(&start, &session));
                 if broken_only_in(&session, &start).is_empty() && !start.is_further_run() {
                     harmless += 1;
                     left.extend((!chapter(&session).fits).then(|| session.link.to_string()));
@@ -153,7 +152,7 @@ impl Subject {
 }
 
 /// Returns the titles of the guarantees that `ours` breaks, and `theirs` does not.
-fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static str> {
+pub(super) fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static str> {
     let is_broken = |verdict: &&Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
     let usual: Vec<&str> =
         theirs.trace.verdicts.iter().filter(is_broken).map(|it| it.name).collect();
@@ -161,33 +160,12 @@ fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static str> {
     broken.filter(|it| !usual.contains(&it.name)).map(|it| it.title).collect()
 }
 
-fn says_any(session: &Session, phrases: &[&str]) -> bool {
-    shown_parts(session).iter().any(|(_, part)| phrases.iter().any(|it| part.text.contains(it)))
-}
-
-/// Reports a chapter that claims the outcome of `start`, although their verdicts differ.
-fn false_reassurance(start: &Session, changed: &Session) -> Option<String> {
-    let differing = [broken_only_in(changed, start), broken_only_in(start, changed)].concat();
-    let is_false =
-        !differing.is_empty() && says_any(changed, &["outcome is the same", "same outcome"]);
-    is_false.then(|| format!("{}\n    the outcome is not the same: {differing:?}", changed.link))
-}
-
-/// Reports a chapter that names none of the guarantees that its change of `start` breaks.
-fn untold_violation(start: &Session, changed: &Session) -> Option<String> {
-    let broken = broken_only_in(changed, start);
-    let is_untold = !broken.is_empty() && !says_any(changed, &broken);
-    is_untold.then(|| format!("{}\n    the chapter does not name {broken:?}", changed.link))
-}
-
 /// Returns the limits of length that `part` exceeds, and its undeclared marked words.
 fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let mut faults = Vec::new();
-    let is_shared = [ADDED_FAULTS, OTHER_SETTINGS, "own-run"].contains(&part.id)
-        || part.id.starts_with("other-course");
     let words = part.text.split(' ').count();
-    // The only part of a further run also tells the reader's other changes.
-    let most = if is_shared || session.is_further_run() { SHARED_WORDS_MAX } else { WORDS_MAX };
+    let is_outcome = part.id.starts_with("other-") || session.is_further_run();
+    let most = if is_outcome { OUTCOME_WORDS_MAX } else { WORDS_MAX };
     if part.text.is_empty() || words > most {
         faults.push(format!("{} has {words} words: {}", part.id, part.text));
     }
@@ -196,7 +174,9 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     // The page numbers the options, so a bare number would read like a key to press.
     let bare = options.clone().filter(|(option, _)| option.parse::<f64>().is_ok());
     faults.extend(bare.map(|(option, _)| format!("{}: “{option}” has no unit", part.id)));
-    let labels = quiz.map(|quiz| (quiz.question, 110)).chain(options).chain([(part.title, 45)]);
+    // The title of a fault names its nodes.
+    let title = (part.title, if part.id.starts_with(ADDED_FAULTS) { 80 } else { 45 });
+    let labels = quiz.map(|quiz| (quiz.question, 110)).chain(options).chain([title]);
     let long = labels.filter(|(text, most)| text.chars().count() > *most);
     faults.extend(long.map(|(text, most)| format!("over {most} characters: {text}")));
     let storyboard = session.storyboard().expect("a storyboard");

@@ -7,6 +7,7 @@
 //! | Complete | Every combination of the settings above the scene has a written branch |
 //! | Reached | `tests/branches.txt` has each distinct wording, and every sentence of the source |
 //! | True | An oracle confirms each answer and each remedy, also under faults |
+//! | What if | A fault at any part keeps the chapter, and its card has every row with a cause |
 //! | Drawn | The scenes of the links in `tests/branches.txt` are laid out, and have their focus |
 //!
 //! `UPDATE=1` rewrites `tests/branches.txt`. No test proves prose, so read its diff.
@@ -16,6 +17,7 @@ mod cases;
 mod checks;
 mod literals;
 mod pinned;
+mod what_if;
 
 use crate::lesson::AnyLesson;
 use crate::link::Link;
@@ -109,6 +111,16 @@ macro_rules! story_tests {
         #[test]
         fn answers_and_remedies_are_true_under_faults_and_other_settings() {
             $subject.assert_true_when_disturbed();
+        }
+
+        #[test]
+        fn a_fault_at_any_part_keeps_the_chapter_and_gets_an_answer() {
+            $subject.assert_faults_answered();
+        }
+
+        #[test]
+        fn a_rule_that_is_off_gets_an_answer() {
+            $subject.assert_rules_answered();
         }
 
         #[test]

@@ -10,19 +10,28 @@
 //!    removed action, and it tells added faults itself. Any setting may have any value.
 //! 4. The part that shows an answer writes the question, which the part before it then asks.
 //! 5. An id names a part's role, whatever the outcome, so that the reader keeps their place.
-//! 6. Offer a further run only if its problem occurred.
+//! 6. Offer a further run as soon as its problem has occurred, and only then.
 //! 7. Keep amounts and durations out of titles, questions, options and focus. See `label`.
+//! 8. Predict nothing. A part stays when the reader adds a fault after it.
 
+mod faults;
 mod label;
+mod outcome;
 mod part;
 mod run;
 mod story;
 
+pub use faults::Disturbance;
+#[doc(hidden)]
+pub use faults::Obstacle;
 pub use label::{label, labels};
+pub use outcome::Outcome;
+#[doc(hidden)]
+pub use outcome::Row;
 #[doc(hidden)]
 pub use part::ToldQuiz;
 pub use part::{Question, ToldPart};
-pub use run::{Outcome, Run};
+pub use run::Run;
 #[doc(hidden)]
 pub use story::AnyStory;
 pub use story::{Further, Plot, Script, Story, Tell};
@@ -34,12 +43,10 @@ use super::storyboard::{Chapter, Storyboard};
 use crate::link::Link;
 use crate::run::trace::{self, NarratedPart};
 
-// The ids of the session's parts about the reader's faults and settings. They may stand between a
-// question and its answer.
+/// The start of the ids of the session's parts about the reader's faults. They may stand between a
+/// question and its answer.
 #[doc(hidden)]
 pub const ADDED_FAULTS: &str = "fault-added";
-#[doc(hidden)]
-pub const OTHER_SETTINGS: &str = "other-settings";
 
 /// A chapter as one run tells it. The fields are those of [`Chapter`].
 #[derive(Clone, Debug, PartialEq)]
@@ -55,6 +62,9 @@ pub struct Telling {
     pub offered: Vec<&'static str>,
     /// Whether the chapter had words for its whole run.
     pub fits: bool,
+    /// Whether the reader has added a fault or a request, or switched off a rule.
+    #[doc(hidden)]
+    pub has_what_if: bool,
 }
 
 impl From<&Chapter> for Telling {
@@ -70,6 +80,7 @@ impl From<&Chapter> for Telling {
             parts: parts.iter().enumerate().map(told).collect(),
             offered: Vec::new(),
             fits: true,
+            has_what_if: false,
         }
     }
 }
@@ -107,8 +118,7 @@ impl Telling {
     /// Returns the index of the part that answers the question of the part with this index.
     #[doc(hidden)]
     pub fn answering(&self, index: usize) -> Option<usize> {
-        (index + 1..self.parts.len())
-            .find(|next| ![ADDED_FAULTS, OTHER_SETTINGS].contains(&self.parts[*next].id))
+        (index + 1..self.parts.len()).find(|next| !self.parts[*next].id.starts_with(ADDED_FAULTS))
     }
 
     /// Returns the part whose text is shown at `event`. If several parts share that event, it is

@@ -1,4 +1,4 @@
-//! The finished run from which a chapter reads its facts, and what its people got.
+//! The finished run from which a chapter reads its facts.
 
 use crate::lesson::{Lesson, Shot};
 use crate::run::Trace;
@@ -56,32 +56,5 @@ impl<'r, L: Lesson> Run<'r, L> {
     /// Returns the time that passes between two events.
     pub fn span(&self, from: u32, to: u32) -> Span {
         self.trace.record(to).time.since(self.trace.record(from).time)
-    }
-}
-
-/// The end of one request, or something else that the people in the scene notice. Its texts are
-/// whole sentences in the present tense, without marked words.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Outcome {
-    /// The event that decides it.
-    pub event: u32,
-    /// The result, such as "Ana gets no page." Runs are compared by this, so it leaves out times
-    /// and nodes that make no difference to anyone.
-    pub result: String,
-    /// The cause that the run records, which the session may join to the result with "because". A
-    /// sentence that starts with "It", "This" or "That" is a remark, and stays apart. May be empty.
-    pub cause: String,
-}
-
-impl Outcome {
-    #[inline(never)]
-    pub fn new(event: u32, result: impl Into<String>) -> Outcome {
-        Outcome { event, result: result.into(), cause: String::new() }
-    }
-
-    #[inline(never)]
-    pub fn because(self, cause: impl Into<String>) -> Outcome {
-        Outcome { cause: cause.into(), ..self }
     }
 }

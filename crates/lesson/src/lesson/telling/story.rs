@@ -1,6 +1,6 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
-use super::{Outcome, Run, Telling, ToldPart, label};
+use super::{Disturbance, Outcome, Run, Telling, ToldPart, label};
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
 use crate::lesson::{Lesson, Values};
@@ -19,6 +19,9 @@ pub type Tell<L> = fn(&Run<'_, L>, &mut Telling) -> Option<()>;
 /// Returns the `do=` and `skip=` with which a run makes its point under these settings, or `None`
 /// if its own do.
 pub type Script<L> = fn(&L) -> Option<String>;
+
+type Meaning<L> = fn(&Run<'_, L>, &Disturbance, u32) -> Option<String>;
+type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
 
 /// A chapter: its prepared run, and the function that tells it or any change of it.
 pub struct Plot<L: Lesson> {
@@ -152,6 +155,9 @@ impl<L: Lesson> Further<L> {
 pub struct Story<L: Lesson> {
     plots: &'static [Plot<L>],
     outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
+    meaning: Meaning<L>,
+    requests: Requests<L>,
+    nouns: Pairs,
     /// The storyboard without its chapters.
     storyboard: Storyboard,
     layout_cues: Texts,
@@ -168,7 +174,39 @@ impl<L: Lesson> Story<L> {
             words: &[],
             suggested: &[],
         };
-        Story { plots, outcomes, storyboard, layout_cues: &[], chapters: OnceLock::new() }
+        Story {
+            plots,
+            outcomes,
+            meaning: |_, _, _| None,
+            requests: |_| Vec::new(),
+            nouns: &[],
+            storyboard,
+            layout_cues: &[],
+            chapters: OnceLock::new(),
+        }
+    }
+
+    /// Sets the function that says what a fault at an event means in this pattern. Its sentence
+    /// predicts nothing. For `None`, the session has a general one.
+    pub const fn meaning(mut self, meaning: Meaning<L>) -> Self {
+        self.meaning = meaning;
+        self
+    }
+
+    /// Sets the function that lists the requests of the default script that wait for a condition.
+    /// It reads the run without the reader's faults. Each request is its line, counted from 1, and
+    /// its text in a link, such as `(5, "read.D")`. If a fault stalls such a request or triggers it
+    /// early, the link makes it at its usual time.
+    pub const fn requests(mut self, requests: Requests<L>) -> Self {
+        self.requests = requests;
+        self
+    }
+
+    /// Sets the nouns for the nodes whose names do not fit into a sentence, such as
+    /// `("Coordinator", "the coordinator")`.
+    pub const fn nouns(mut self, nouns: Pairs) -> Self {
+        self.nouns = nouns;
+        self
     }
 
     /// Sets the [settings above the scene](Storyboard::settings).
@@ -242,6 +280,12 @@ pub trait AnyStory: Sync {
     fn tell(&self, place: Place, trace: &Trace) -> Telling;
     /// Returns what the people got in `trace`.
     fn outcomes(&self, trace: &Trace) -> Vec<Outcome>;
+    /// Returns the [meaning](Story::meaning) of a fault at `event`.
+    fn meaning_of(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String>;
+    /// Returns the [conditional requests](Story::requests) of `trace`.
+    fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)>;
+    /// Returns the [noun](Story::nouns) for the node with this name, if it needs one.
+    fn noun_of(&self, name: &str) -> Option<&'static str>;
     /// Returns the [scripts](Plot::scripts) of `place` under these settings.
     fn scripts(&self, place: Place, values: &Values) -> Vec<Option<String>>;
 }
@@ -259,6 +303,18 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn outcomes(&self, trace: &Trace) -> Vec<Outcome> {
         Run::read(trace, self.outcomes).unwrap_or_default()
+    }
+
+    fn meaning_of(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String> {
+        Run::read(trace, |run| (self.meaning)(run, fault, event))?
+    }
+
+    fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)> {
+        Run::read(trace, self.requests).unwrap_or_default()
+    }
+
+    fn noun_of(&self, name: &str) -> Option<&'static str> {
+        self.nouns.iter().find(|(own, _)| *own == name).map(|(_, noun)| *noun)
     }
 
     fn scripts(&self, (chapter, further): Place, values: &Values) -> Vec<Option<String>> {

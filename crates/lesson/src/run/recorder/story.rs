@@ -83,6 +83,7 @@ impl<L: Lesson> Storyteller<L> {
         let (mut beats, mut narration) = (lesson.beats(), lesson.narration());
         let mut story = Story { phrases: L::phrases(), ..Story::default() };
         story.details.declared = beats.len() as u32;
+        story.details.experiment_stops = L::experiment_stops();
         beats.append(&mut narration.parts);
         for beat in &mut beats {
             // A narration's questions replace all predictions, which the built-in patterns keep

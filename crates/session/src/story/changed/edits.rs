@@ -1,154 +1,158 @@
 //! Finds what the reader has changed in a chapter besides the settings above the scene, and
-//! simulates the runs without those changes.
+//! simulates the run without those changes.
 
+use super::additions::Addition;
+use super::kept_requests::{Kept, Requests};
 use crate::first_difference;
-use crate::kit::words::listed;
-use crate::lesson::storyboard::Storyboard;
-use crate::lesson::{AnyLesson, Kind, Param, Value};
+use crate::inspection::pseudocode::SEPARATOR;
+use crate::lesson::AnyLesson;
+use crate::lesson::algorithm::{Line, Rule};
 use crate::link::Link;
 use crate::link::intervention::{Act, split_time};
 use crate::run::Trace;
-use crate::run::trace::{RecordKind, Source};
-use crate::settings::change::{setting_label, value_name};
+use crate::run::trace::Source;
+use crate::sim::sorted::sort_by_key;
 use crate::sim::time::Time;
 use crate::story::scripts::{Place, script_in, scripted, with_settings_of};
-use export::narrator::AddedFault;
 
-pub(super) struct Edits {
-    /// The changed settings from the drawer, each as in "Read repair set to off".
-    pub settings: Vec<String>,
-    /// Likewise for the settings above the scene.
-    pub shown_settings: Vec<String>,
-    /// The added faults and repairs.
-    pub faults: Vec<AddedFault>,
-    /// Number of added requests.
-    pub requests: usize,
-    /// Whether an action of the script is gone.
-    pub has_removal: bool,
+#[derive(Default)]
+pub(crate) struct Edits {
+    /// The added faults and repairs, in the order in which they take effect.
+    pub faults: Vec<Addition>,
+    /// The added requests.
+    pub requests: Vec<Addition>,
+    /// The rules that the reader has switched off. Beside an addition, they count as settings.
+    pub rules: Vec<&'static Rule>,
     /// The first event at which the run does not follow the script.
     pub departure: Option<u32>,
-    /// The run without the reader's interventions, if there are any.
-    pub scripted: Option<Trace>,
-    /// The run without the settings from the drawer either, if there are any.
-    pub plain: Option<Trace>,
+    /// The run to compare with. It lacks the reader's interventions, or else their switched-off
+    /// rules, or else their settings from the drawer.
+    pub baseline: Option<Trace>,
 }
 
 impl Edits {
     pub fn find(lesson: &dyn AnyLesson, place: Place, link: &Link, trace: &Trace) -> Option<Edits> {
-        let (params, storyboard) = (lesson.params(), lesson.storyboard()?);
-        let values = params.resolve(&link.params).0;
+        let values = lesson.params().resolve(&link.params).0;
         let script = script_in(lesson, place, link);
         let script = script.or_else(|| scripted(lesson, place, &values).into_iter().next())?;
-        let hidden = storyboard.chapters[place.0].hidden_settings;
-        let names = storyboard.settings.iter().map(|(name, _)| *name);
-        let names: Vec<&str> = names.filter(|name| !hidden.contains(name)).collect();
-        let mut plain = with_settings_of(lesson, &names, script.clone(), link);
-        // The script may be that for a setting from the drawer, or one which the chapter hides.
-        let first_script = |values| scripted(lesson, place, values).into_iter().next();
-        let plain_values = params.resolve(&plain.params).0;
-        let own = first_script(&plain_values)?;
-        if hidden.iter().any(|name| link.param(name) != plain.param(name))
-            || own.acts != first_script(&values)?.acts
-        {
-            (plain.acts, plain.skips) = (own.acts, own.skips);
-        }
-        let differing = |other: &Link| -> Vec<&Param> {
-            let theirs = params.resolve(&other.params).0;
-            // A default that follows another setting is not the reader's change.
-            let differs = |param: &&Param| {
-                let name = param.name;
-                theirs.get(name) != values.get(name) && other.param(name) != link.param(name)
-            };
-            params.applying(&values).filter(differs).collect()
-        };
-        let described = |all: &[&Param]| -> Vec<String> {
-            let describe =
-                |param: &&Param| match (plain_values.get(param.name), values.get(param.name)) {
-                    (Value::Several(before), Value::Several(now)) if param.name == "off" => {
-                        describe_rules(param, before, now)
-                    }
-                    (_, value) => vec![describe(storyboard, param, value)],
-                };
-            all.iter().flat_map(describe).collect()
-        };
-        let from_drawer = differing(&plain);
-        let mut shown = differing(&script);
-        shown.retain(|param| names.contains(&param.name));
-        let mut edits = Edits {
-            settings: described(&from_drawer),
-            shown_settings: described(&shown),
-            faults: Vec::new(),
-            requests: 0,
-            has_removal: false,
-            departure: None,
-            scripted: None,
-            plain: (!from_drawer.is_empty()).then(|| lesson.run(&plain)),
-        };
+        let mut edits = Edits::default();
         if (&script.acts, &script.skips) != (&link.acts, &link.skips) {
             let unedited = lesson.run(&Link { params: link.params.clone(), ..script.clone() });
-            edits.compare_links(lesson, [link, &script], trace);
-            edits.compare_skips(trace, &unedited);
-            edits.scripted = Some(unedited);
+            let kept = Requests::read(lesson, &unedited).kept_in(link);
+            edits.compare_links(lesson, [link, &script], trace, &kept);
+            edits.compare_skips(trace, &unedited, &kept);
+            edits.baseline = Some(unedited);
         }
-        // A workload is another script.
-        if from_drawer.iter().any(|param| param.name == "workload") {
-            let ours = edits.scripted.as_ref().unwrap_or(trace);
-            if edits.plain.as_ref().is_some_and(|it| first_difference(it, ours).is_some()) {
-                edits.depart_at(0);
-            }
-        }
+        let plain = without_drawer_settings(lesson, place, link, script)?;
+        edits.compare_settings(lesson, [link, &plain], trace);
         Some(edits)
     }
 
-    pub fn has_any(&self) -> bool {
-        self.scripted.is_some() || self.plain.is_some()
+    /// Whether the edits get a **What if** card.
+    pub fn has_what_if(&self) -> bool {
+        self.additions().next().is_some() || !self.rules.is_empty()
+    }
+
+    pub fn additions(&self) -> impl Iterator<Item = &Addition> {
+        self.faults.iter().chain(&self.requests)
+    }
+
+    /// Returns the event at which the first addition takes effect, or 0 without one.
+    pub fn onset(&self) -> u32 {
+        self.additions().map(|addition| addition.event).min().unwrap_or(0)
+    }
+
+    /// Finds the settings and rules in which `link` differs from `plain`.
+    fn compare_settings(
+        &mut self,
+        lesson: &dyn AnyLesson,
+        [link, plain]: [&Link; 2],
+        trace: &Trace,
+    ) {
+        let params = lesson.params();
+        let [ours, theirs] = [link, plain].map(|it| params.resolve(&it.params).0);
+        // A default that follows another setting is not the reader's change.
+        let differs = |name: &&str| {
+            theirs.get(name) != ours.get(name) && plain.param(name) != link.param(name)
+        };
+        let changed: Vec<&str> = params.applying(&ours).map(|it| it.name).filter(differs).collect();
+        // A workload is another script.
+        if changed.contains(&"workload") {
+            let unedited = self.baseline.as_ref().unwrap_or(trace);
+            if first_difference(&lesson.run(plain), unedited).is_some() {
+                self.depart_at(0);
+            }
+        }
+        if changed.is_empty() || self.additions().next().is_some() {
+            return;
+        }
+        let usual = names_off(plain);
+        let lines = names_off(link).into_iter().filter(|id| !usual.contains(id));
+        let lines = lines.filter_map(|id| trace.algorithm.line(id));
+        self.rules = lines.filter_map(|line: &Line| line.rule).collect();
+        if self.rules.is_empty() {
+            self.baseline.get_or_insert_with(|| lesson.run(plain));
+        } else {
+            self.baseline = Some(lesson.run(&with_rules_on(link, &self.rules)));
+        }
     }
 
     /// Finds the interventions that `link` adds to `script`, and those that it lacks.
-    fn compare_links(&mut self, lesson: &dyn AnyLesson, [link, script]: [&Link; 2], trace: &Trace) {
+    fn compare_links(
+        &mut self,
+        lesson: &dyn AnyLesson,
+        [link, script]: [&Link; 2],
+        trace: &Trace,
+        kept: &[Kept],
+    ) {
+        let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
         let mut missing: Vec<&String> = script.acts.iter().collect();
-        for act in &trace.acts {
-            let Source::Link(index) = act.source else { continue };
-            let text = &link.acts[index as usize];
+        for planned in &trace.acts {
+            let Source::Link(index) = planned.source else { continue };
+            let index = index as usize;
+            let text = &link.acts[index];
             if let Some(position) = missing.iter().position(|other| *other == text) {
                 missing.remove(position);
                 continue;
             }
-            let Some(event) = act.event else { continue };
-            if trace.record(event).kind == RecordKind::Command && !is_fault_command(lesson, text) {
-                self.requests += 1;
-                self.depart_at(event);
-            } else if act.void.is_none() {
-                let message = match Act::parse(&[], &trace.cast, text) {
-                    Ok((_, Act::Message(name, _))) => Some(name),
-                    _ => None,
-                };
-                self.faults.push(AddedFault { event, message });
+            if planned.unread.is_some() || kept.iter().any(|kept| kept.index == index) {
+                continue;
+            }
+            let Ok((_, act)) = Act::parse(&commands, &trace.cast, text) else { continue };
+            let addition = Addition::new(trace, index, act, planned);
+            if is_request(lesson, &addition.act) {
+                self.depart_at(planned.event.unwrap_or(addition.event + 1));
+                self.requests.push(addition);
+            } else if planned.event.is_some() && planned.void.is_none() {
+                self.faults.push(addition);
             }
         }
+        sort_by_key(&mut self.faults, |fault| fault.event);
         for (time, _) in missing.into_iter().filter_map(|text| split_time(text)) {
-            self.remove_at(trace, time);
+            self.depart_at_time(trace, time);
         }
     }
 
     /// Finds the lines of the default script that only one of the runs skips.
-    fn compare_skips(&mut self, trace: &Trace, unedited: &Trace) {
-        for ours in trace.acts.iter().filter(|act| matches!(act.source, Source::Script(_))) {
+    fn compare_skips(&mut self, trace: &Trace, unedited: &Trace, kept: &[Kept]) {
+        for ours in &trace.acts {
+            let Source::Script(line) = ours.source else { continue };
+            if kept.iter().any(|kept| kept.line == line) {
+                continue;
+            }
             let theirs = unedited.acts.iter().find(|act| act.source == ours.source);
             let Some(theirs) = theirs.filter(|theirs| theirs.skipped != ours.skipped) else {
                 continue;
             };
             if let Some(event) = theirs.event.filter(|_| ours.skipped) {
-                self.remove_at(trace, unedited.record(event).time);
+                self.depart_at_time(trace, unedited.record(event).time);
             } else if let Some(event) = ours.event {
-                self.requests += 1;
                 self.depart_at(event);
             }
         }
     }
 
-    fn remove_at(&mut self, trace: &Trace, time: Time) {
-        self.has_removal = true;
+    fn depart_at_time(&mut self, trace: &Trace, time: Time) {
         self.depart_at(trace.records.partition_point(|record| record.time < time) as u32);
     }
 
@@ -157,29 +161,45 @@ impl Edits {
     }
 }
 
-fn is_fault_command(lesson: &dyn AnyLesson, text: &str) -> bool {
-    let verb = split_time(text).and_then(|(_, rest)| rest.split('.').next());
-    lesson.fault_commands().iter().any(|(fault, _)| Some(*fault) == verb)
+/// Returns the chapter's link with only those settings of `link` that are shown above the scene.
+fn without_drawer_settings(
+    lesson: &dyn AnyLesson,
+    place: Place,
+    link: &Link,
+    script: Link,
+) -> Option<Link> {
+    let storyboard = lesson.storyboard()?;
+    let hidden = storyboard.chapters[place.0].hidden_settings;
+    let names = storyboard.settings.iter().map(|(name, _)| *name);
+    let names: Vec<&str> = names.filter(|name| !hidden.contains(name)).collect();
+    let mut plain = with_settings_of(lesson, &names, script, link);
+    // The script may be that for a setting from the drawer, or one which the chapter hides.
+    let first_script = |link: &Link| {
+        scripted(lesson, place, &lesson.params().resolve(&link.params).0).into_iter().next()
+    };
+    let own = first_script(&plain)?;
+    if hidden.iter().any(|name| link.param(name) != plain.param(name))
+        || own.acts != first_script(link)?.acts
+    {
+        (plain.acts, plain.skips) = (own.acts, own.skips);
+    }
+    Some(plain)
 }
 
-/// Returns a noun phrase for a setting with this value.
-fn describe(storyboard: &Storyboard, param: &Param, value: Value) -> String {
-    let name = match value {
-        Value::Span(span) => span.to_string(),
-        _ => value_name(Some(storyboard), param, value),
-    };
-    format!("“{}” set to {name}", setting_label(Some(storyboard), param))
+/// Returns the ids of the rules that `link` switches off by name.
+fn names_off(link: &Link) -> Vec<&str> {
+    link.param("off").map(|all| all.split(SEPARATOR).collect()).unwrap_or_default()
 }
 
-/// Returns noun phrases for the rules that the reader has switched off, and for those that the
-/// chapter had off. `before` and `now` have a bit for each rule that is off.
-fn describe_rules(param: &Param, before: u64, now: u64) -> Vec<String> {
-    let Kind::Several(rules) = param.kind else { return Vec::new() };
-    let phrase = |(bits, state): (u64, &str)| {
-        let chosen = rules.iter().enumerate().filter(|(index, _)| bits >> index & 1 == 1);
-        let names: Vec<String> = chosen.map(|(_, (id, _))| format!("“{id}”")).collect();
-        let noun = if names.len() == 1 { "rule" } else { "rules" };
-        (bits != 0).then(|| format!("the {noun} {} switched {state}", listed(&names)))
-    };
-    [(now & !before, "off"), (before & !now, "on")].into_iter().filter_map(phrase).collect()
+fn with_rules_on(link: &Link, rules: &[&Rule]) -> Link {
+    let mut off = names_off(link);
+    off.retain(|id| rules.iter().all(|rule| rule.line != *id));
+    let text = off.join(&SEPARATOR.to_string());
+    link.clone().with_param("off", Some(text.as_str()).filter(|text| !text.is_empty()))
+}
+
+/// Whether `act` is a command that the pattern does not count as a fault.
+pub(crate) fn is_request(lesson: &dyn AnyLesson, act: &Act) -> bool {
+    let Act::Command(_, verb, _) = act else { return false };
+    lesson.fault_commands().iter().all(|(fault, _)| fault != verb)
 }

@@ -1,40 +1,36 @@
 //! Tells a changed run of a chapter that is a function of its run.
 //!
-//! The pattern writes the parts, for any settings. This folder adds what is the same in every
-//! pattern: a part about the reader's faults, one about a setting from the drawer that changes the
-//! outcome, and the ending of a run that the chapter has no words for.
+//! The pattern writes the parts, for any settings. This folder adds one for each of the reader's
+//! faults, and one for each outcome that those parts leave out. It selects and places whole texts,
+//! and never joins or compares sentences.
 
-mod edits;
-mod ending;
-pub(crate) mod outcomes;
-mod verdicts;
+pub(crate) mod additions;
+pub(crate) mod comparison;
+pub(crate) mod edits;
+pub(crate) mod fault_texts;
+pub(crate) mod kept_requests;
+pub(crate) mod outcome_parts;
 
 use super::scripts::Place;
 use super::tour::ELSEWHERE;
-use crate::kit::words::listed;
 use crate::lesson::AnyLesson;
-use crate::lesson::storyboard::{Part, Storyboard};
-use crate::lesson::telling::{
-    ADDED_FAULTS, AnyStory, OTHER_SETTINGS, Outcome, Telling, ToldPart, labels,
-};
+use crate::lesson::algorithm::Rule;
+use crate::lesson::storyboard::Part;
+use crate::lesson::telling::{ADDED_FAULTS, AnyStory, Telling, ToldPart, label, labels};
 use crate::link::Link;
 use crate::run::Trace;
 use edits::Edits;
-use export::narrator;
+use fault_texts::FaultTexts;
+use outcome_parts::is_about_outcome;
 
-const ORIGINAL_RUN: &str = "Play the original run";
+/// The id of the first part, if the chapter has written none.
+const OWN_RUN: &str = "own-run";
 
 struct Teller<'t> {
-    storyboard: &'static Storyboard,
+    story: &'t dyn AnyStory,
     layout_cues: &'static [&'static str],
     trace: &'t Trace,
     edits: Edits,
-    /// The outcomes of this run.
-    outcomes: Vec<Outcome>,
-    /// The outcomes without the reader's interventions.
-    scripted: Vec<Outcome>,
-    /// The outcomes without the settings from the drawer either.
-    plain: Vec<Outcome>,
 }
 
 /// Tells `trace`, the run of `link`, as the chapter or the further run at `place`. Returns `None`
@@ -50,11 +46,12 @@ pub(crate) fn tell(
     let written = storyboard.chapters[index].parts;
     let mut telling = story.tell((index, further.map(|part| written[part].id)), trace);
     let edits = Edits::find(lesson, place, link, trace)?;
-    if !telling.fits || edits.has_any() {
-        let teller = Teller::new(lesson, story, trace, edits)?;
+    telling.has_what_if = edits.has_what_if();
+    if !telling.fits || edits.baseline.is_some() {
+        let teller = Teller { story, layout_cues: lesson.retellings().layout_cues, trace, edits };
         match further {
             Some(part) => teller.complete_further_run(&mut telling, &written[part]),
-            None => teller.complete_chapter(&mut telling),
+            None => teller.complete_chapter(&mut telling, index),
         }
     }
     for part in &mut telling.parts {
@@ -88,141 +85,127 @@ fn list_other_parts(telling: &mut Telling, written: &[Part], index: usize) {
     telling.parts = all;
 }
 
-impl<'t> Teller<'t> {
-    fn new(
-        lesson: &dyn AnyLesson,
-        story: &dyn AnyStory,
-        trace: &'t Trace,
-        edits: Edits,
-    ) -> Option<Teller<'t>> {
-        let outcomes = story.outcomes(trace);
-        let outcomes_of = |other: &Option<Trace>| other.as_ref().map(|it| story.outcomes(it));
-        let scripted = outcomes_of(&edits.scripted).unwrap_or_else(|| outcomes.clone());
-        let plain = outcomes_of(&edits.plain).unwrap_or_else(|| scripted.clone());
-        let storyboard = lesson.storyboard()?;
-        let layout_cues = lesson.retellings().layout_cues;
-        Some(Teller { storyboard, layout_cues, trace, edits, outcomes, scripted, plain })
-    }
+/// Returns the id of the part with this index among those of its kind: `id`, `id-2` and so on.
+pub(crate) fn numbered(id: &'static str, index: usize) -> &'static str {
+    if index == 0 { id } else { label(format!("{id}-{}", index + 1)) }
+}
 
-    fn complete_chapter(&self, telling: &mut Telling) {
+/// Returns the first event that reaches the line of `rule`.
+pub(crate) fn first_use(trace: &Trace, rule: &Rule) -> Option<u32> {
+    let line = trace.algorithm.line(rule.line)?.line;
+    (0..=trace.last()).find(|event| trace.record(*event).lines.meets(line))
+}
+
+/// Returns the part for a run that the chapter has no words for at all.
+fn own_run(id: &'static str, event: u32) -> ToldPart {
+    let mut part = ToldPart::new(id, event, "Your own run");
+    part.say("With your changes, this run takes another course than the chapter.");
+    part
+}
+
+impl Teller<'_> {
+    fn complete_chapter(&self, telling: &mut Telling, index: usize) {
+        self.restore_earlier_parts(telling, index);
         self.cut(telling);
-        if !telling.fits {
-            telling.offered.clear();
+        if telling.parts.is_empty() {
+            self.insert(telling, 0, own_run(OWN_RUN, 0));
         }
-        if !telling.fits || self.edits.departure.is_some() {
-            self.tell_ending(telling);
-        } else {
-            self.tell_settings(telling);
-        }
+        self.tell_outcomes(telling);
         self.tell_faults(telling);
+        self.tell_rules(telling);
     }
 
-    /// Gives a further run's only part all that a chapter would tell in several.
+    /// Replaces a further run's part if that does not fit. The card tells the rest.
     fn complete_further_run(&self, telling: &mut Telling, written: &Part) {
         self.cut(telling);
-        let faults = self.faults().map(|(_, text)| text).unwrap_or_default();
-        if !telling.fits || self.edits.departure.is_some() {
-            telling.fits = false;
-            telling.parts.clear();
-            let part = telling.part(written.id, self.trace.last(), ending::OTHER_ENDING);
-            part.cues(self.layout_of(written.cues)).say(faults).say(self.ending_text());
-            part.say(self.unnoticed_verdict().unwrap_or_default());
-            part.button(ORIGINAL_RUN, written.runs[0].1);
-        } else if let Some(part) = telling.parts.last_mut() {
-            // The part itself tells the run up to its event.
-            let new = outcomes::missing_from(&self.outcomes, &self.plain);
-            let later = new.into_iter().find(|outcome| outcome.event > part.event);
-            let result = later.map(|it| format!("Later, {}", self.continuing(&it.result)));
-            // A written branch already tells what a setting changes.
-            let verdict = self.changed_verdict().filter(|_| !self.edits.faults.is_empty());
-            part.say(faults).say(result.or(verdict).unwrap_or_default());
+        if !telling.fits {
+            let mut part = self.stand_in(written.id, written.runs[0].1);
+            part.cues(self.layout_of(written.cues));
+            telling.parts = vec![part];
         }
+    }
+
+    /// Puts back the parts before the reader's first addition that the chapter with this index has
+    /// left out because of a later fact. Both runs are the same until then.
+    fn restore_earlier_parts(&self, telling: &mut Telling, index: usize) {
+        let onset = self.edits.onset();
+        let Some(baseline) = self.edits.baseline.as_ref().filter(|_| onset > 0) else { return };
+        let usual = self.story.tell((index, None), baseline).parts;
+        let is_usual = |part: &ToldPart| usual.iter().any(|other| other.id == part.id);
+        for part in &usual {
+            let event = self.counterpart_of(part.event);
+            let replaces =
+                |own: &ToldPart| own.id == part.id || (own.event == event && !is_usual(own));
+            if event >= onset || telling.parts.iter().any(replaces) {
+                continue;
+            }
+            let position = telling.parts.partition_point(|other| other.event <= event);
+            let mut restored = part.clone();
+            restored.event = event;
+            // A question stays directly before its answer.
+            restored.quiz = telling.parts[..position].last_mut().and_then(|it| it.quiz.take());
+            telling.parts.insert(position, restored);
+        }
+    }
+
+    /// Returns the number that an early event of the baseline has in this run, where injecting a
+    /// fault is an event too.
+    fn counterpart_of(&self, usual: u32) -> u32 {
+        let is_shared = |event: &u32| self.edits.faults.iter().all(|it| it.injected != *event);
+        (0..).filter(is_shared).nth(usual as usize).unwrap_or(usual)
     }
 
     /// Drops the parts that assume a script which the run no longer has.
     fn cut(&self, telling: &mut Telling) {
-        if let Some(event) = self.edits.departure {
-            telling.cut_at(telling.parts.partition_point(|part| part.event < event));
+        let Some(event) = self.edits.departure else { return };
+        let kept = telling.parts.partition_point(|part| part.event < event);
+        if kept < telling.parts.len() {
+            telling.offered.clear();
         }
-    }
-
-    /// Adds a part about the settings from the drawer, if they change the outcome.
-    fn tell_settings(&self, telling: &mut Telling) {
-        let (these, title) = match self.edits.settings.len() {
-            1 => ("that change", "What your setting changes"),
-            _ => ("those changes", "What your settings change"),
-        };
-        // With faults too, the difference would be that of a run which the reader does not see.
-        let is_this_run = outcomes::are_alike(&self.outcomes, &self.scripted);
-        let difference = self.difference(&self.outcomes, &self.plain, these);
-        let Some(difference) = difference.filter(|_| is_this_run) else { return };
-        // As the last part, it sums up, and gives no later part away.
-        let new = outcomes::missing_from(&self.outcomes, &self.plain);
-        let event = new.iter().map(|outcome| outcome.event).max().unwrap_or(0);
-        let part = self.append(telling, OTHER_SETTINGS, event, title);
-        part.say(format!("This run has {}.", listed(&self.edits.settings))).say(difference);
-    }
-
-    /// Returns the event of the reader's first fault, and sentences about all of them.
-    fn faults(&self) -> Option<(u32, String)> {
-        narrator::added_faults(self.trace, &self.edits.faults)
+        telling.cut_at(kept);
+        telling.fits = false;
     }
 
     fn tell_faults(&self, telling: &mut Telling) {
-        let Some((event, text)) = self.faults() else { return };
-        let (these, title) = match self.edits.faults.len() {
-            1 => ("this fault", "An added fault"),
-            _ => ("these faults", "Added faults"),
-        };
-        let index = self.insert(telling, ADDED_FAULTS, event, title);
-        telling.parts[index].say(text);
-        // An ending says itself what has changed.
-        if !telling.fits {
-            return;
+        let texts = FaultTexts { story: self.story, trace: self.trace };
+        for (number, fault) in self.edits.faults.iter().enumerate() {
+            let id = numbered(ADDED_FAULTS, number);
+            let part = ToldPart::new(id, fault.event, label(texts.title(fault)));
+            self.insert_cause(telling, part).say(texts.meaning(fault));
         }
-        let verdict = || verdicts::difference(self.trace, self.edits.scripted.as_ref()?, these);
-        let difference = self.difference(&self.outcomes, &self.scripted, these);
-        let Some(difference) = difference.or_else(verdict) else {
-            telling.parts[index].say(format!("The outcome is the same as without {these}."));
-            return;
-        };
-        telling.parts[index].say(difference);
-        // This part may have given their answers away.
-        telling.parts[index..].iter_mut().for_each(|later| later.quiz = None);
     }
 
-    /// Inserts a part after those up to `event`, but before an ending at that event, and returns
-    /// its index. It keeps the layout of the part before it.
-    fn insert(
-        &self,
-        telling: &mut Telling,
-        id: &'static str,
-        event: u32,
-        title: &'static str,
-    ) -> usize {
-        let is_before = |part: &&ToldPart| {
-            part.event < event || (part.event == event && !ending::is_ending(part))
-        };
-        let index = telling.parts.iter().take_while(is_before).count().max(1);
-        let later = telling.parts.split_off(index.min(telling.parts.len()));
-        self.append(telling, id, event, title);
-        let index = telling.parts.len() - 1;
-        telling.parts.extend(later);
-        index
+    fn tell_rules(&self, telling: &mut Telling) {
+        for (number, rule) in self.edits.rules.iter().enumerate() {
+            let event = first_use(self.trace, rule).unwrap_or(0);
+            let part =
+                ToldPart::new(numbered(ADDED_FAULTS, number), event, "A rule is switched off");
+            self.insert_cause(telling, part).say(rule.why);
+        }
     }
 
-    /// Appends a part that keeps the layout of the one before it, and is not earlier.
-    fn append<'p>(
+    /// Inserts a part about a change after the written parts of its event, and before its results.
+    fn insert_cause<'p>(&self, telling: &'p mut Telling, mut part: ToldPart) -> &'p mut ToldPart {
+        part.event = part.event.max(telling.parts[0].event);
+        let is_before = |other: &&ToldPart| {
+            other.event < part.event || (other.event == part.event && !is_about_outcome(other))
+        };
+        let index = telling.parts.iter().take_while(is_before).count();
+        self.insert(telling, index, part)
+    }
+
+    /// Inserts a part that keeps the layout of the one before it, and is not earlier.
+    fn insert<'p>(
         &self,
         telling: &'p mut Telling,
-        id: &'static str,
-        event: u32,
-        title: &'static str,
+        index: usize,
+        mut part: ToldPart,
     ) -> &'p mut ToldPart {
-        let last = telling.parts.last();
-        let event = event.max(last.map_or(self.trace.opening, |last| last.event));
-        let cues = self.layout_of(last.map_or(&[], |last| last.cues));
-        telling.part(id, event, title).cues(cues).lasting()
+        let before = telling.parts[..index].last();
+        part.event = part.event.max(before.map_or(self.trace.opening, |it| it.event));
+        part.cues(self.layout_of(before.map_or(&[], |it| it.cues))).lasting();
+        telling.parts.insert(index, part);
+        &mut telling.parts[index]
     }
 
     fn layout_of(&self, cues: &[&'static str]) -> &'static [&'static str] {

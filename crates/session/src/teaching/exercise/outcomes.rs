@@ -4,7 +4,6 @@ use crate::Session;
 use crate::lesson::telling::Outcome;
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
-use crate::story::changed::outcomes::missing_from;
 
 /// Maximum number of outcomes that are told.
 const TOLD_MAX: usize = 3;
@@ -43,4 +42,18 @@ impl Session {
         let story = self.lesson.and_then(|lesson| lesson.story());
         story.map(|story| story.outcomes(trace)).unwrap_or_default()
     }
+}
+
+/// Returns the outcomes of `ours` that `theirs` lacks. A result that both have counts once for
+/// each time that it occurs.
+fn missing_from<'o>(ours: &'o [Outcome], theirs: &[Outcome]) -> Vec<&'o Outcome> {
+    let mut unmatched: Vec<&str> = theirs.iter().map(|outcome| outcome.result.as_str()).collect();
+    let mut missing = Vec::new();
+    for outcome in ours {
+        match unmatched.iter().position(|result| *result == outcome.result) {
+            Some(position) => _ = unmatched.remove(position),
+            None => missing.push(outcome),
+        }
+    }
+    missing
 }

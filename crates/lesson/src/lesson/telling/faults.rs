@@ -1,0 +1,71 @@
+//! The facts about faults from which a story writes its causes and meanings.
+
+use super::Run;
+use crate::lesson::Lesson;
+use crate::run::trace::{Ending, Message, StretchKind};
+use crate::sim::NodeId;
+use crate::sim::simulation::Loss;
+
+/// A fault or a repair of the reader, whose [meaning](super::Story::meaning) a pattern may tell.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Disturbance {
+    Crash(NodeId),
+    Restart(NodeId),
+    Pause(NodeId),
+    /// A partition in two, with its smaller side.
+    Split(Vec<NodeId>),
+    /// One of the pattern's commands that are faults, with its verb.
+    Command(NodeId, &'static str),
+}
+
+/// The reason why a message is not received. A connection is given as (sender, receiver).
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    Down(NodeId),
+    Paused(NodeId),
+    Cut(NodeId, NodeId),
+    /// The network drops this one message.
+    Lost(NodeId, NodeId),
+    /// The message is still on its way, or held back.
+    Late(NodeId, NodeId),
+}
+
+#[doc(hidden)]
+impl<L: Lesson> Run<'_, L> {
+    /// Returns the crash or the pause that has stopped `node` right after `event`.
+    pub fn stoppage(&self, node: NodeId, event: u32) -> Option<Obstacle> {
+        if self.has_fault(event, &|kind| *kind == StretchKind::Down(node)) {
+            return Some(Obstacle::Down(node));
+        }
+        let is_paused = self.has_fault(event, &|kind| *kind == StretchKind::Paused(node));
+        is_paused.then_some(Obstacle::Paused(node))
+    }
+
+    /// Whether messages from `from` to `to` are cut off right after `event`.
+    pub fn is_cut_off(&self, from: NodeId, to: NodeId, event: u32) -> bool {
+        self.has_fault(event, &|kind| match kind {
+            StretchKind::Cut(pairs) => pairs.contains(&(from, to)),
+            _ => false,
+        })
+    }
+
+    /// Returns why `message` has not been received by `event`, or `None` if it has.
+    pub fn obstacle_of(&self, message: &Message, event: u32) -> Option<Obstacle> {
+        let (from, to) = (message.name.from, message.name.to);
+        match message.ending {
+            Ending::Arrived(at) if at <= event => None,
+            Ending::Lost(at, loss) if at <= event => Some(match loss {
+                Loss::Down => Obstacle::Down(to),
+                Loss::Cut => Obstacle::Cut(from, to),
+                Loss::Dropped | Loss::Weather => Obstacle::Lost(from, to),
+            }),
+            _ => self.stoppage(to, event).or(Some(Obstacle::Late(from, to))),
+        }
+    }
+
+    fn has_fault(&self, event: u32, is_wanted: &dyn Fn(&StretchKind) -> bool) -> bool {
+        let mut begun = self.trace.stretches.iter().filter(|stretch| stretch.from <= event);
+        begun.any(|stretch| stretch.to.is_none_or(|to| to > event) && is_wanted(&stretch.kind))
+    }
+}

@@ -1,0 +1,29 @@
+//! Pairs the outcomes of a changed run with those of the run without the change, by their keys.
+
+use crate::lesson::telling::{AnyStory, Outcome, Row};
+use crate::run::Trace;
+
+pub(crate) struct Comparison {
+    /// The outcomes of the changed run, in the pattern's order.
+    pub now: Vec<Outcome>,
+    /// The outcomes without the change.
+    pub usual: Vec<Outcome>,
+}
+
+impl Comparison {
+    pub fn new(story: &dyn AnyStory, trace: &Trace, baseline: Option<&Trace>) -> Comparison {
+        let now = story.outcomes(trace);
+        let usual = baseline.map_or_else(|| now.clone(), |it| story.outcomes(it));
+        Comparison { now, usual }
+    }
+
+    /// Whether `outcome` differs from the usual one. One without a row cannot be compared.
+    pub fn is_changed(&self, outcome: &Outcome) -> bool {
+        let Some(row) = &outcome.row else { return false };
+        row_in(&self.usual, &row.key).is_none_or(|usual| usual.value != row.value)
+    }
+}
+
+pub(crate) fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {
+    outcomes.iter().filter_map(|outcome| outcome.row.as_ref()).find(|row| row.key == key)
+}

@@ -1,0 +1,101 @@
+//! Gives a part to each outcome that the written parts leave out. Its title is the outcome's
+//! subject, and its text is the result and the cause, as the pattern wrote them.
+
+use super::comparison::Comparison;
+use super::{Teller, numbered};
+use crate::lesson::telling::{Outcome, Telling, ToldPart, label};
+use crate::sim::sorted::sort_by_key;
+
+const OUTCOME: &str = "other-course";
+/// The id in a chapter that has all its parts, and differs only in settings.
+const OTHER_SETTINGS: &str = "other-settings";
+const ORIGINAL_RUN: &str = "Play the original run";
+/// Maximum number of parts about outcomes.
+const PARTS_MAX: usize = 4;
+
+/// Whether the session has added `part` to tell an outcome.
+pub(crate) fn is_about_outcome(part: &ToldPart) -> bool {
+    part.id.starts_with(OUTCOME) || part.id.starts_with(OTHER_SETTINGS)
+}
+
+/// Returns the title of the part about `outcome`.
+pub(crate) fn title_of(outcome: &Outcome) -> &'static str {
+    outcome.row.as_ref().map_or("What happens next", |row| label(row.subject.as_str()))
+}
+
+impl Teller<'_> {
+    pub(super) fn tell_outcomes(&self, telling: &mut Telling) {
+        let comparison = self.comparison();
+        let is_about_settings = telling.fits && !telling.has_what_if;
+        let id = if is_about_settings { OTHER_SETTINGS } else { OUTCOME };
+        for (number, outcome) in self.untold(telling, &comparison).into_iter().enumerate() {
+            let part =
+                ToldPart::new(numbered(id, number), self.event_of(outcome), title_of(outcome));
+            let index = telling.parts.partition_point(|other| other.event <= part.event);
+            self.insert(telling, index, part).say(&outcome.result).say(&outcome.cause);
+        }
+        // The card has its own way back.
+        let needs_way_back = !telling.fits && !telling.has_what_if;
+        if let Some(last) = telling.parts.last_mut().filter(|_| needs_way_back) {
+            last.button(ORIGINAL_RUN, telling.query);
+        }
+    }
+
+    /// Returns the part that stands in for a further run's own: its first changed outcome, or else
+    /// its last outcome. `original` is the link of the unchanged run.
+    pub(super) fn stand_in(&self, id: &'static str, original: &'static str) -> ToldPart {
+        let comparison = self.comparison();
+        let changed = comparison.now.iter().find(|outcome| comparison.is_changed(outcome));
+        let mut part = match changed.or(comparison.now.iter().max_by_key(|it| it.event)) {
+            Some(outcome) => {
+                let mut part = ToldPart::new(id, self.event_of(outcome), title_of(outcome));
+                part.say(&outcome.result).say(&outcome.cause);
+                part
+            }
+            None => super::own_run(id, self.trace.last()),
+        };
+        if !self.edits.has_what_if() {
+            part.button(ORIGINAL_RUN, original);
+        }
+        part
+    }
+
+    fn comparison(&self) -> Comparison {
+        Comparison::new(self.story, self.trace, self.edits.baseline.as_ref())
+    }
+
+    fn event_of(&self, outcome: &Outcome) -> u32 {
+        outcome.event.max(self.edits.onset()).max(self.trace.opening)
+    }
+
+    /// Returns the outcomes that get a part, in order, and at most one for each event. If the
+    /// chapter has stopped early, the unchanged ones after it count too.
+    fn untold<'c>(&self, telling: &Telling, comparison: &'c Comparison) -> Vec<&'c Outcome> {
+        let told = telling.parts.last().map_or(0, |part| part.event);
+        let all = comparison.now.iter();
+        let changed =
+            all.clone().filter(|it| comparison.is_changed(it) && self.has_room(telling, it));
+        let remaining =
+            all.filter(|it| !telling.fits && it.event > told && it.event >= self.edits.onset());
+        let mut chosen: Vec<&Outcome> = Vec::new();
+        for outcome in changed.chain(remaining) {
+            if chosen.iter().all(|other| self.event_of(other) != self.event_of(outcome)) {
+                chosen.push(outcome);
+            }
+        }
+        chosen.truncate(PARTS_MAX);
+        sort_by_key(&mut chosen, |outcome| outcome.event);
+        chosen
+    }
+
+    /// Whether a part about `outcome` would neither repeat a written part, nor stand between a
+    /// question and its answer.
+    fn has_room(&self, telling: &Telling, outcome: &Outcome) -> bool {
+        let event = self.event_of(outcome);
+        let Some(before) = telling.parts.iter().rfind(|part| part.event <= event) else {
+            return true;
+        };
+        let is_lasting = outcome.row.as_ref().is_some_and(|row| row.is_lasting);
+        before.quiz.is_none() && (before.event < event || is_lasting)
+    }
+}

@@ -1,0 +1,76 @@
+//! The stops that an experiment declares in its pattern's `stops.txt`. They replace the adaptive
+//! narration of the unchanged experiment.
+//!
+//! ```text
+//! [majority-holds]
+//! part write
+//! accepted at C #2 | A majority holds gold | A and C now hold gold, but from different ballots.
+//! end | The price | Choosing the color has taken {ballots} ballots.
+//! ```
+//!
+//! A line is a [moment](moment), a title and a text. An adaptive part keeps its own title and text
+//! if the line has none. A name in braces stands for that metric of the run.
+
+mod moment;
+
+use crate::lesson::metric::format_rounded;
+use crate::lesson::telling::label;
+use crate::run::Trace;
+use crate::run::trace::NarratedPart;
+use moment::Moment;
+
+/// Returns the stops that `text` declares for the experiment `id`, if any. `trace` is its run, with
+/// the whole adaptive story. The error names a line that does not fit the run.
+pub fn declared(text: &'static str, trace: &Trace, id: &str) -> Result<Vec<NarratedPart>, String> {
+    let mut stops: Vec<NarratedPart> = Vec::new();
+    for (place, line) in (0..).zip(lines_of(text, id)) {
+        let stop = read(trace, line, place).map_err(|why| format!("{id}: {why}: {line}"))?;
+        if stops.last().is_some_and(|last| last.at >= stop.at) {
+            return Err(format!("{id}: not later than the stop before it: {line}"));
+        }
+        stops.push(stop);
+    }
+    drop_unanswered_questions(&mut stops);
+    Ok(stops)
+}
+
+fn lines_of(text: &'static str, id: &str) -> impl Iterator<Item = &'static str> {
+    let heading = format!("[{id}]");
+    let lines = text.lines().map(str::trim).filter(|it| !it.is_empty() && !it.starts_with('#'));
+    lines.skip_while(move |line| *line != heading).skip(1).take_while(|line| !line.starts_with('['))
+}
+
+fn read(trace: &Trace, line: &'static str, place: u32) -> Result<NarratedPart, &'static str> {
+    let mut fields = line.splitn(3, " | ");
+    let moment = Moment::parse(fields.next().unwrap_or_default()).ok_or("not a moment")?;
+    let event = moment.find(trace).ok_or("the run has no such moment")?;
+    let Some((title, text)) = fields.next().zip(fields.next()) else {
+        let part = moment.part(trace, event).ok_or("a title and a text are missing")?;
+        return Ok(NarratedPart { place, ..part.clone() });
+    };
+    let name = label(format!("stop-{}", place + 1));
+    let text = with_figures(trace, text).ok_or("the run has no such metric")?;
+    Ok(NarratedPart { name, title, text, at: Some(event), place, predict: None })
+}
+
+/// Replaces each `{name}` by that metric, or by the cost with that label.
+fn with_figures(trace: &Trace, text: &str) -> Option<String> {
+    let mut pieces = text.split('{');
+    let mut filled = pieces.next()?.to_string();
+    for piece in pieces {
+        let (name, rest) = piece.split_once('}')?;
+        let metrics = trace.metrics.iter().map(|metric| (metric.name, metric.value));
+        let (_, value) = metrics.chain(trace.costs.figures()).find(|(own, _)| *own == name)?;
+        filled += &format_rounded(value?);
+        filled += rest;
+    }
+    Some(filled)
+}
+
+/// Keeps a question only if the run answers it by the next stop.
+fn drop_unanswered_questions(stops: &mut [NarratedPart]) {
+    for index in 0..stops.len() {
+        let next = stops.get(index + 1).and_then(|next| next.at);
+        stops[index].predict.take_if(|it| it.answer.is_none_or(|(_, event)| Some(event) > next));
+    }
+}

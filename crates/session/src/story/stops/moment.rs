@@ -1,0 +1,106 @@
+//! Names a moment of a run by what happens in it, so that it survives a change of other events.
+//!
+//! ```text
+//! accepted             the first event with a note about this fact
+//! accepted at C #2     the second such event at node C; `#last` is the last
+//! part write           the event of the adaptive story's part with this id
+//! breaks fresh         the event that breaks this guarantee
+//! line on-reply        a step that reaches this line of the pseudocode
+//! message A-B          the arrival or the loss of a message from A to B
+//! event crash          a crash; also `restart`, `pause`, `resume`, `split`, `repair`, `clock`,
+//!                      `disk`, `request`, `loss`, `timer` and `fsync`
+//! start, end           the run's opening, and its last event
+//! ```
+
+use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
+use crate::run::trace::{NarratedPart, RecordKind, StretchKind};
+
+pub(super) struct Moment<'t> {
+    kind: &'t str,
+    name: &'t str,
+    /// The code of the node.
+    node: Option<&'t str>,
+    /// Number of earlier occurrences, or `None` for the last one.
+    skipped: Option<usize>,
+}
+
+impl<'t> Moment<'t> {
+    pub fn parse(text: &'t str) -> Option<Moment<'t>> {
+        let (text, occurrence) = text.split_once(" #").unwrap_or((text, "1"));
+        let skipped = match occurrence {
+            "last" => None,
+            number => Some(number.parse::<usize>().ok()?.checked_sub(1)?),
+        };
+        let (text, node) = text.split_once(" at ").map_or((text, None), |it| (it.0, Some(it.1)));
+        let (kind, name) = text.split_once(' ').unwrap_or(("", text));
+        Some(Moment { kind, name, node, skipped })
+    }
+
+    pub fn find(&self, trace: &Trace) -> Option<u32> {
+        let node = match self.node {
+            Some(code) => Some(trace.node(code)?),
+            None => None,
+        };
+        let at_node = |event: &u32| node.is_none() || trace.record(*event).node == node;
+        let mut events = (0..=trace.last()).filter(at_node).filter(|it| self.is_at(trace, *it));
+        match self.skipped {
+            Some(count) => events.nth(count),
+            None => events.next_back(),
+        }
+    }
+
+    /// Returns the adaptive part at `event` that this moment names.
+    pub fn part<'r>(&self, trace: &'r Trace, event: u32) -> Option<&'r NarratedPart> {
+        let is_named = |part: &&NarratedPart| part.name == self.name && part.at == Some(event);
+        trace.beats.iter().find(is_named).filter(|_| self.kind == "part")
+    }
+
+    fn is_at(&self, trace: &Trace, event: u32) -> bool {
+        let record = trace.record(event);
+        match (self.kind, self.name) {
+            ("", "start") => event == trace.opening,
+            ("", "end") => event == trace.last(),
+            ("", fact) => record.notes.iter().any(|note| note.fact == fact),
+            ("part", _) => self.part(trace, event).is_some(),
+            ("breaks", id) => {
+                record.breaks.iter().any(|it| trace.verdicts[*it as usize].name == id)
+            }
+            ("line", id) => trace.algorithm.line(id).is_some_and(|it| record.lines.meets(it.line)),
+            ("message", ends) => ends_message(trace, event, ends),
+            ("event", kind) => is_of_kind(trace, event, kind),
+            _ => false,
+        }
+    }
+}
+
+fn ends_message(trace: &Trace, event: u32, ends: &str) -> bool {
+    let record = trace.record(event);
+    let Some((id, (from, to))) = record.message.zip(ends.split_once('-')) else { return false };
+    let name = trace.letters[id as usize].name;
+    let is_named = trace.node(from) == Some(name.from) && trace.node(to) == Some(name.to);
+    is_named && record.kind != RecordKind::Fate
+}
+
+fn is_of_kind(trace: &Trace, event: u32, kind: &str) -> bool {
+    if kind == "crash" {
+        // A node can also crash in the middle of a step.
+        let mut begun = trace.stretches.iter().filter(|stretch| stretch.from == event);
+        return begun.any(|stretch| matches!(stretch.kind, StretchKind::Down(_)));
+    }
+    let own = match (trace.record(event).kind, trace.fault_kind(event)) {
+        (RecordKind::Command, _) => "request",
+        (RecordKind::Lost, _) => "loss",
+        (RecordKind::Timer, _) => "timer",
+        (RecordKind::Forced, _) => "fsync",
+        (_, Some(FaultKind::Restart)) => "restart",
+        (_, Some(FaultKind::Pause)) => "pause",
+        (_, Some(FaultKind::Resume)) => "resume",
+        (_, Some(FaultKind::Split | FaultKind::Cut)) => "split",
+        (_, Some(FaultKind::Repair)) => "repair",
+        (_, Some(FaultKind::Clock)) => "clock",
+        (_, Some(FaultKind::Disk)) => "disk",
+        _ => return false,
+    };
+    own == kind
+}

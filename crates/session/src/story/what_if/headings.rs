@@ -1,0 +1,110 @@
+//! The heading lines of the **What if** card: one for each fault, request or switched-off rule.
+
+use crate::Session;
+use crate::link::intervention::Act;
+use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
+use crate::run::trace::{Ending, StretchKind};
+use crate::sim::fault::MessageFault;
+use crate::story::changed::additions::Addition;
+use crate::story::changed::edits::Edits;
+use crate::story::changed::fault_texts::FaultTexts;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Heading {
+    pub mark: Mark,
+    /// The change. For a rule, this is its line of pseudocode.
+    pub text: String,
+    pub repaired: Option<Repaired>,
+}
+
+/// The kind of a change, for its icon.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Mark {
+    Fault(FaultKind),
+    /// One of the pattern's commands that are faults.
+    FaultCommand,
+    Request,
+    Rule,
+}
+
+/// The end of a fault.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Repaired {
+    pub event: u32,
+    pub label: &'static str,
+}
+
+impl Session {
+    pub(super) fn headings(&self, edits: &Edits, texts: FaultTexts) -> Vec<Heading> {
+        let trace = &self.trace;
+        let ends: Vec<u32> = edits.faults.iter().filter_map(|it| end_of(trace, it)).collect();
+        let mut all = Vec::new();
+        for fault in &edits.faults {
+            // The repair of the reader's own fault is a mark on that fault's line.
+            if is_remedy(fault) && ends.contains(&fault.injected) {
+                continue;
+            }
+            let repaired = end_of(trace, fault).and_then(|event| repaired(trace, edits, event));
+            all.push(match trace.fault_kind(fault.injected) {
+                Some(kind) => {
+                    Heading { mark: Mark::Fault(kind), text: texts.title(fault), repaired }
+                }
+                None => plain(Mark::FaultCommand, fault.description.clone()),
+            });
+        }
+        all.extend(edits.requests.iter().map(|it| plain(Mark::Request, it.description.clone())));
+        for line in edits.rules.iter().filter_map(|rule| trace.algorithm.line(rule.line)) {
+            all.push(plain(Mark::Rule, line.text(&self.declared.params, &self.declared.values)));
+        }
+        all
+    }
+}
+
+fn plain(mark: Mark, text: String) -> Heading {
+    Heading { mark, text, repaired: None }
+}
+
+fn is_remedy(fault: &Addition) -> bool {
+    fault.is_repair() || matches!(fault.act, Act::Message(_, MessageFault::Deliver))
+}
+
+/// Says who ends a fault at `event`. Returns `None` if another fault replaces it.
+fn repaired(trace: &Trace, edits: &Edits, event: u32) -> Option<Repaired> {
+    if trace.stretches.iter().any(|stretch| stretch.from == event) {
+        return None;
+    }
+    let label = if edits.faults.iter().any(|fault| fault.injected == event) {
+        "Repaired"
+    } else if trace.fault_kind(event).is_some() {
+        "Repaired by the chapter"
+    } else {
+        "Repaired by the system"
+    };
+    Some(Repaired { event, label })
+}
+
+/// Returns the event that ends a lasting fault.
+pub(super) fn end_of(trace: &Trace, fault: &Addition) -> Option<u32> {
+    let first_after =
+        |is_wanted: &dyn Fn(u32) -> bool| (fault.injected..=trace.last()).find(|it| is_wanted(*it));
+    if let Act::Message(name, MessageFault::Hold) = fault.act {
+        let is_hit = |id: u32| trace.letters[id as usize].name == name;
+        let (Ending::Arrived(end) | Ending::Lost(end, _)) = fault.message(trace)?.ending else {
+            return None;
+        };
+        let delivery = first_after(&|event| {
+            trace.fault_kind(event) == Some(FaultKind::Delivery)
+                && trace.record(event).message.is_some_and(is_hit)
+        });
+        return delivery.filter(|event| *event <= end);
+    }
+    let stretch = fault.stretch(trace)?;
+    if !matches!(stretch.kind, StretchKind::Cut(_)) {
+        return stretch.to;
+    }
+    // A further cut adds to this one, and only healing the network ends them.
+    first_after(&|event| {
+        trace.fault_kind(event) == Some(FaultKind::Repair) && trace.record(event).node.is_none()
+    })
+}

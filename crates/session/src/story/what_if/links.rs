@@ -1,0 +1,186 @@
+//! The links that add a fault to a chapter, repair it, move it or take it back. Each keeps the
+//! chapter's requests, and opens at the part about its change.
+
+use super::WhatIf;
+use super::headings::end_of;
+use crate::lesson::telling::ADDED_FAULTS;
+use crate::link::Link;
+use crate::link::intervention::{Act, split_time};
+use crate::run::trace::RecordKind;
+use crate::sim::fault::MessageFault;
+use crate::sim::time::{TRUE_RATE_PPM, Time};
+use crate::story::changed::additions::Addition;
+use crate::story::changed::edits::is_request;
+use crate::story::changed::kept_requests::Requests;
+use crate::story::changed::numbered;
+use crate::{Action, Session};
+use course::catalog::Catalog;
+
+/// The time from a moved fault to the request that it precedes, in µs.
+const LEAD_US: u64 = 1_000;
+
+impl Session {
+    /// Whether a fault stays in this run's story, and gets a **What if** card.
+    #[doc(hidden)]
+    pub fn keeps_faults(&self) -> bool {
+        let has_story = self.lesson.is_some_and(|lesson| lesson.story().is_some());
+        has_story && self.follows() && self.place.is_in_chapter()
+    }
+
+    /// Whether `action` adds a request, and not a fault or a repair.
+    #[doc(hidden)]
+    pub fn adds_request(&self, action: &Action) -> bool {
+        let (Some(lesson), Action::AddAct(text)) = (self.lesson, action) else { return false };
+        let (_, timed) = self.intervention(text);
+        let parsed = Act::parse(&self.declared.commands, &self.trace.cast, &timed);
+        parsed.is_ok_and(|(_, act)| is_request(lesson, &act))
+    }
+
+    /// Returns the link to open in place of `action`, which edits the chapter's interventions.
+    /// Returns `None` if [`Session::update`] does all that is needed.
+    #[doc(hidden)]
+    pub fn link_with_fault(&self, catalog: &Catalog, action: &Action) -> Option<Link> {
+        let is_at_cursor = match action {
+            Action::AddAct(_) | Action::SetClock(..) => true,
+            Action::Insert(_)
+            | Action::Arrive(..)
+            | Action::EditAct(..)
+            | Action::RemoveAct(_)
+            | Action::Switch(..) => false,
+            _ => return None,
+        };
+        let edited = self.leads_to(action).filter(|_| self.keeps_faults())?;
+        if is_at_cursor {
+            return self.at_addition(catalog, self.keeping_requests(edited, self.act_time())?);
+        }
+        let link = self.keeping_requests(edited.clone(), Time(0))?;
+        if link.same_run_in_any_order(&edited) {
+            return None;
+        }
+        let event = self.lesson?.run(&link).event_at(self.act_time());
+        Some(Link { at: Some(event.to_string()), ..link })
+    }
+
+    /// Returns `edited` with the requests that it must keep from `since` on, and without a moment.
+    fn keeping_requests(&self, edited: Link, since: Time) -> Option<Link> {
+        let (lesson, origin) = (self.lesson?, self.place.origin());
+        let released = Requests::of(lesson, origin, &self.link).release(edited, since);
+        let kept = Requests::of(lesson, origin, &released).keep(lesson, released, since);
+        let Link { embed, clocks, notes, .. } = self.link.clone();
+        Some(self.with_own_origin(Link { embed, clocks, notes, ..kept.experiment() }))
+    }
+
+    /// Returns `link` at the last of its additions that this run does not have.
+    fn at_addition(&self, catalog: &Catalog, link: Link) -> Option<Link> {
+        let next = Session::open(catalog, link)?;
+        let edits = next.edits()?;
+        let is_new = |it: &Addition| !self.link.acts.contains(&next.link.acts[it.index]);
+        let (_, chapter) = next.chapter()?;
+        let id = edits.faults.iter().rposition(is_new).map(|number| numbered(ADDED_FAULTS, number));
+        let at = match chapter.parts.iter().position(|part| Some(part.id) == id) {
+            Some(index) => chapter.moment_of(index),
+            None => {
+                let event = edits.additions().find(|it| is_new(it)).map(|it| it.event);
+                event.unwrap_or_else(|| next.trace.event_at(self.act_time())).to_string()
+            }
+        };
+        Some(Link { at: Some(at), ..next.link })
+    }
+}
+
+impl WhatIf {
+    /// Returns the action that takes back the latest change. The repairs of one click count as one.
+    pub fn undo(&self, session: &Session) -> Option<Action> {
+        if let Some(rule) = self.edits.rules.last() {
+            return Some(Action::Switch(rule.line, true));
+        }
+        let time_of = |it: &Addition| session.trace.record(it.injected).time;
+        let latest = self.edits.additions().max_by_key(|addition| addition.index)?;
+        let is_undone = |it: &&Addition| {
+            let are_repairs = it.is_repair() && latest.is_repair();
+            it.index == latest.index || (are_repairs && time_of(it) == time_of(latest))
+        };
+        let undone: Vec<&Addition> = self.edits.additions().filter(is_undone).collect();
+        let acts = session.link.acts.iter().enumerate();
+        let acts = acts.filter(|(index, _)| undone.iter().all(|it| it.index != *index));
+        let edited =
+            Link { acts: acts.map(|(_, act)| act.clone()).collect(), ..session.link.clone() };
+        let is_last = undone.len() == self.edits.additions().count();
+        let since = if is_last { Time(0) } else { time_of(latest) };
+        let link = session.keeping_requests(edited, since)?;
+        let before = undone.iter().map(|it| it.injected).min()?.saturating_sub(1);
+        // The run without the change may end before the time of that change.
+        let event = before.min(session.lesson?.run(&link).last()).max(session.trace.opening);
+        Some(Action::Open(Box::new(Link { at: Some(event.to_string()), ..link })))
+    }
+
+    /// Whether one of the reader's faults is in effect at the cursor, and can be repaired.
+    pub fn can_repair(&self, session: &Session) -> bool {
+        !self.repairs(session).is_empty()
+    }
+
+    /// Returns the link that repairs the reader's faults at the cursor.
+    pub fn repaired(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
+        let now = session.act_time();
+        let repairs = self.repairs(session);
+        let mut edited = session.link.clone();
+        // A repair that the reader made at a later moment moves here.
+        let superseded = self
+            .edits
+            .faults
+            .iter()
+            .filter(|it| it.injected > session.cursor && repairs.contains(&it.act));
+        for later in superseded {
+            edited.acts.retain(|act| *act != session.link.acts[later.index]);
+        }
+        edited.acts.extend(repairs.iter().map(|act| act.text_at(now, &session.trace.cast)));
+        session.at_addition(catalog, session.keeping_requests(edited, now)?)
+    }
+
+    fn repairs(&self, session: &Session) -> Vec<Act> {
+        let mut all = Vec::new();
+        for fault in self.edits.faults.iter().filter(|fault| fault.event <= session.cursor) {
+            let is_over = end_of(&session.trace, fault).is_some_and(|end| end <= session.cursor);
+            let repair = match &fault.act {
+                _ if is_over || fault.is_repair() => continue,
+                Act::Message(name, MessageFault::Hold) => {
+                    Act::Message(*name, MessageFault::Deliver)
+                }
+                _ if fault.stretch(&session.trace).is_none() => continue,
+                Act::Crash(node) | Act::CrashAfter(node, _) => Act::Restart(node.clone()),
+                Act::Pause(node) => Act::Resume(node.clone()),
+                Act::Clock(node, ..) => Act::Clock(node.clone(), 0, TRUE_RATE_PPM),
+                Act::Disk(node, _) => Act::Disk(node.clone(), None),
+                _ => Act::Heal,
+            };
+            if !all.contains(&repair) {
+                all.push(repair);
+            }
+        }
+        all
+    }
+
+    /// Whether the first fault is late, and can move to just before the last request.
+    pub fn can_move_earlier(&self, session: &Session) -> bool {
+        self.earlier_time(session).is_some()
+    }
+
+    /// Returns the link in which the first fault comes just before the last request.
+    pub fn moved_earlier(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
+        let time = self.earlier_time(session)?;
+        let index = self.edits.faults.first()?.index;
+        let (_, fault) = split_time(&session.link.acts[index])?;
+        let edited = session.with_intervention((index, format!("{}.{fault}", time.exact())));
+        session.at_addition(catalog, session.keeping_requests(edited, time)?)
+    }
+
+    fn earlier_time(&self, session: &Session) -> Option<Time> {
+        let first = self.edits.faults.first().filter(|_| self.is_late)?;
+        if first.is_repair() || matches!(first.act, Act::Message(..)) {
+            return None;
+        }
+        let earlier = &session.trace.records[..first.injected as usize];
+        let request = earlier.iter().rfind(|record| record.kind == RecordKind::Command)?;
+        Some(Time(request.time.0.checked_sub(LEAD_US)?))
+    }
+}

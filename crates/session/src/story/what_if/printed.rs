@@ -1,0 +1,32 @@
+//! Prints the **What if** card as text, for `--story`.
+
+use super::{Heading, Mark, WhatIf};
+
+impl WhatIf {
+    pub(crate) fn printed(&self) -> Vec<String> {
+        let mut lines: Vec<String> = self.headings.iter().map(printed_heading).collect();
+        if self.is_late {
+            lines.push(format!("  {}", WhatIf::LATE));
+        }
+        if let Some(luck) = &self.luck {
+            lines.push(format!("  {}", luck.text));
+        }
+        if let Some(broken) = &self.broken {
+            lines.push(format!("  Now broken: {}", broken.title));
+        }
+        for row in &self.rows {
+            let cells = format!("{}: {}. Now: {}.", self.usual_column, row.usual, row.now);
+            let change = if row.is_changed { "changed" } else { "unchanged" };
+            let line =
+                format!("  {} (event {}, {change}). {cells} {}", row.subject, row.event, row.cause);
+            lines.push(line.trim_end().to_string());
+        }
+        lines
+    }
+}
+
+fn printed_heading(Heading { mark, text, repaired }: &Heading) -> String {
+    let off = if *mark == Mark::Rule { "Off: " } else { "" };
+    let repaired = repaired.map(|it| format!(" ({})", it.label)).unwrap_or_default();
+    format!("What if: {off}{text}{repaired}")
+}

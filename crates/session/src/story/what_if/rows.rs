@@ -1,0 +1,93 @@
+//! Selects the rows of the **What if** card, and the one whose cause is shown.
+
+use super::WhatIf;
+use crate::Session;
+use crate::lesson::telling::Outcome;
+use crate::story::changed::comparison::{Comparison, row_in};
+
+const ROWS_MAX: usize = 4;
+/// The cell of a request that only the other run has.
+const NOT_MADE: &str = "Not made";
+
+/// The results of one request or person in the two runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub key: String,
+    pub subject: String,
+    pub usual: String,
+    pub now: String,
+    pub is_changed: bool,
+    /// The event that reveals the row.
+    pub event: u32,
+    /// The cause of the result in the changed run. May be empty.
+    pub cause: String,
+}
+
+/// Returns the rows for a change that takes effect at `onset`, in a run that ends at `last`.
+pub(super) fn table(comparison: &Comparison, onset: u32, last: u32) -> Vec<Row> {
+    let shows_unchanged = !is_late(comparison, onset);
+    let mut rows = Vec::new();
+    for outcome in &comparison.now {
+        let Some(row) = &outcome.row else { continue };
+        let is_changed = comparison.is_changed(outcome);
+        if is_changed || (shows_unchanged && outcome.event >= onset) {
+            rows.push(Row {
+                key: row.key.clone(),
+                subject: row.subject.clone(),
+                usual: row_in(&comparison.usual, &row.key).map_or(NOT_MADE, |it| &it.cell).into(),
+                now: row.cell.clone(),
+                is_changed,
+                event: outcome.event.max(onset),
+                cause: outcome.cause.clone(),
+            });
+        }
+    }
+    let usual = comparison.usual.iter().filter_map(|outcome| outcome.row.as_ref());
+    for row in usual.filter(|row| !row.is_lasting && row_in(&comparison.now, &row.key).is_none()) {
+        rows.push(Row {
+            key: row.key.clone(),
+            subject: row.subject.clone(),
+            usual: row.cell.clone(),
+            now: NOT_MADE.to_string(),
+            is_changed: true,
+            event: last,
+            cause: String::new(),
+        });
+    }
+    while rows.len() > ROWS_MAX {
+        rows.remove(least_important(comparison, &rows));
+    }
+    rows
+}
+
+/// Returns the index of the last unchanged row. If all have changed, lasting harm outranks the
+/// last request.
+fn least_important(comparison: &Comparison, rows: &[Row]) -> usize {
+    let is_request = |row: &Row| row_in(&comparison.now, &row.key).is_none_or(|it| !it.is_lasting);
+    let unchanged = rows.iter().rposition(|row| !row.is_changed);
+    unchanged.or_else(|| rows.iter().rposition(is_request)).unwrap_or(rows.len() - 1)
+}
+
+/// Whether the run has requests, and all of them end as usual before `onset`.
+pub(super) fn is_late(comparison: &Comparison, onset: u32) -> bool {
+    let is_request = |it: &&Outcome| it.row.as_ref().is_some_and(|row| !row.is_lasting);
+    let has_ended = |it: &&Outcome| it.event < onset && !comparison.is_changed(it);
+    let requests = comparison.now.iter().filter(is_request);
+    let ended = requests.clone().filter(has_ended).count();
+    let usual = comparison.usual.iter().filter(is_request).count();
+    ended > 0 && ended == requests.count() && ended == usual
+}
+
+impl WhatIf {
+    /// Returns the row whose cause the card shows: the latest revealed one whose cause the story
+    /// does not tell. A changed row outranks the others.
+    pub fn explained_row(&self, session: &Session) -> Option<&Row> {
+        let parts = session.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
+        let has_own_part = |row: &Row| {
+            parts.iter().any(|part| part.title == row.subject && part.event == row.event)
+        };
+        let revealed = self.rows.iter().filter(|row| session.reveals(row.event));
+        let untold = revealed.filter(|row| !row.cause.is_empty() && !has_own_part(row));
+        untold.rev().max_by_key(|row| (row.is_changed, row.event))
+    }
+}

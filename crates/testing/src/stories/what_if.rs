@@ -1,0 +1,178 @@
+//! Checks the **What if** card of faults that are made as in the page, and of switched-off rules.
+
+use super::checks::{broken_only_in, shown_parts};
+use super::{Subject, assert_none};
+use crate::lesson::telling::{ADDED_FAULTS, Row};
+use crate::link::Link;
+use crate::run::trace::Source;
+use session::{Action, Session};
+
+/// The most characters in a cell.
+const CELL_MAX: usize = 20;
+/// The most characters in a row's subject.
+const SUBJECT_MAX: usize = 26;
+
+impl Subject {
+    pub fn assert_faults_answered(&self) {
+        let catalog = self.catalog();
+        let mut faults = Vec::new();
+        for start in self.prepared_runs() {
+            let quick = if start.is_further_run() { 2 } else { 8 };
+            for (event, fault) in effort::thin(quick, faults_at_parts(&start)) {
+                let before = start.update(&catalog, Action::Go(event));
+                let link = before.link_with_fault(&catalog, &Action::AddAct(fault));
+                let changed = self.open(link.expect("a link in the chapter"));
+                if has_void_addition(&before, &changed) {
+                    continue;
+                }
+                faults.extend(self.faults(&changed));
+                faults.extend(self.card_faults(&before, &changed));
+                faults.extend(about(&changed, self.losses(&before, &changed)));
+                faults.extend(self.repair_faults(&before, &changed));
+            }
+        }
+        assert_none(faults);
+    }
+
+    pub fn assert_rules_answered(&self) {
+        let mut faults = Vec::new();
+        for start in self.prepared_runs().iter().filter(|it| !it.is_further_run()) {
+            let algorithm = &start.trace.algorithm;
+            let rules =
+                algorithm.lines().filter(|it| !algorithm.is_off(it)).filter_map(|it| it.rule);
+            // Switching off an optional rule only restores the default of its setting.
+            for rule in effort::thin(3, rules.filter(|rule| rule.on.is_none())) {
+                let changed = start.update(&self.catalog(), Action::Switch(rule.line, false));
+                let card = changed.what_if().unwrap_or_else(|| panic!("{}", changed.link));
+                assert_ne!(card.broken.is_some(), card.luck.is_some(), "{}", changed.link);
+                faults.extend(self.faults(&changed));
+                faults.extend(self.card_faults(start, &changed));
+                faults.extend(about(&changed, self.losses(start, &changed)));
+            }
+        }
+        assert_none(faults);
+    }
+
+    /// Returns what is wrong with the card of `changed`, which adds faults to `start`.
+    pub(super) fn card_faults(&self, start: &Session, changed: &Session) -> Vec<String> {
+        let mut faults = Vec::new();
+        let card = changed.what_if();
+        let broken = broken_only_in(changed, start);
+        let named = card.as_ref().and_then(|card| card.broken.as_ref()).map(|it| it.title);
+        if named.map_or(!broken.is_empty(), |title| !broken.contains(&title)) {
+            faults.push(format!("the card names {named:?} as broken, and not one of {broken:?}"));
+        }
+        let rows = self.rows(changed);
+        for (index, Row { key, subject, cell, .. }) in rows.iter().enumerate() {
+            if cell.is_empty()
+                || cell.chars().count() > CELL_MAX
+                || subject.chars().count() > SUBJECT_MAX
+            {
+                faults.push(format!("the row does not fit: {subject} | {cell}"));
+            }
+            if rows[..index].iter().any(|earlier| earlier.key == *key) {
+                faults.push(format!("two rows have the key {key}"));
+            }
+        }
+        for row in card.iter().flat_map(|card| &card.rows).filter(|row| row.is_changed) {
+            if row.cause.is_empty() && rows.iter().any(|own| own.key == row.key) {
+                faults.push(format!("no cause for {}: {}", row.subject, row.now));
+            }
+            if row.now == row.usual {
+                faults.push(format!("the cells hide the change of {}", row.subject));
+            }
+        }
+        about(changed, faults)
+    }
+
+    /// Returns what `changed` has lost of `before`: rows, earlier parts, or the way back.
+    fn losses(&self, before: &Session, changed: &Session) -> Vec<String> {
+        let Some(card) = changed.what_if() else { return vec!["no card".to_string()] };
+        let mut faults = Vec::new();
+        let [usual, now] = [before, changed].map(|session| self.keys(session));
+        if usual != now || now.is_empty() {
+            faults.push(format!("the keys are {now:?}, and usually {usual:?}"));
+        }
+        if card.rows.is_empty() && !card.is_late {
+            faults.push("the card is empty".to_string());
+        }
+        let undone = changed.update(&self.catalog(), card.undo(changed).expect("a change"));
+        if !undone.link.same_experiment(&before.link) || undone.is_changed() {
+            faults.push(format!("Undo leads to {}", undone.link));
+        }
+        if changed.complaints().chain(undone.complaints()).count() > 0 {
+            faults.push("a link has complaints".to_string());
+        }
+        let parts = shown_parts(changed);
+        let fault = parts.iter().find(|(_, part)| part.id == ADDED_FAULTS);
+        let Some((onset, _)) = fault.filter(|_| changed.link.acts != before.link.acts) else {
+            return faults;
+        };
+        for (event, part) in shown_parts(before).iter().filter(|(event, _)| event < onset) {
+            if parts.iter().all(|(_, own)| own.id != part.id) {
+                faults.push(format!("the earlier part {} at {event} is lost", part.id));
+            }
+        }
+        faults
+    }
+
+    /// Repairs the fault of `changed` at its last part, and returns what is wrong afterwards.
+    fn repair_faults(&self, before: &Session, changed: &Session) -> Vec<String> {
+        let last = shown_parts(changed).last().map_or(0, |(event, _)| *event);
+        let end = changed.update(&self.catalog(), Action::Go(last));
+        let Some(card) = end.what_if().filter(|card| card.can_repair(&end)) else {
+            return Vec::new();
+        };
+        let repaired = self.open(card.repaired(&self.catalog(), &end).expect("a repair"));
+        let mut faults = Vec::new();
+        if self.keys(&repaired) != self.keys(before) {
+            faults.push(format!("the keys are {:?}", self.keys(&repaired)));
+        }
+        if repaired.what_if().is_none_or(|card| card.headings[0].repaired.is_none()) {
+            faults.push("the fault is not marked as repaired".to_string());
+        }
+        [about(&repaired, faults), self.faults(&repaired), self.card_faults(before, &repaired)]
+            .concat()
+    }
+
+    fn rows(&self, session: &Session) -> Vec<Row> {
+        let outcomes = self.lesson().story().expect("a story").outcomes(&session.trace);
+        outcomes.into_iter().filter_map(|outcome| outcome.row).collect()
+    }
+
+    fn keys(&self, session: &Session) -> Vec<String> {
+        let mut keys: Vec<String> = self.rows(session).into_iter().map(|row| row.key).collect();
+        keys.sort();
+        keys
+    }
+}
+
+/// Returns the crash, the pause and the cut-off of each node, at the event of each part.
+fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
+    let mut events: Vec<u32> = shown_parts(start).iter().map(|(event, _)| *event).collect();
+    events.dedup();
+    let mut all = Vec::new();
+    for event in events {
+        for actor in &start.trace.cast {
+            all.extend(
+                ["crash", "split", "pause"].map(|verb| (event, format!("{verb}.{}", actor.code))),
+            );
+        }
+    }
+    all
+}
+
+/// Whether the added fault has no effect, as when its node is down already.
+fn has_void_addition(before: &Session, changed: &Session) -> bool {
+    let added = Source::Link(before.link.acts.len() as u32);
+    changed
+        .trace
+        .acts
+        .iter()
+        .any(|act| act.source == added && (act.void.is_some() || act.unread.is_some()))
+}
+
+fn about(session: &Session, faults: Vec<String>) -> Vec<String> {
+    let link: &Link = &session.link;
+    faults.iter().map(|fault| format!("{link}\n    {fault}")).collect()
+}

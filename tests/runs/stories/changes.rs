@@ -20,95 +20,96 @@ fn text<'s>(session: &'s Session, id: &str) -> &'s str {
     &part.unwrap_or_else(|| panic!("no {id} in {}", session.printed_story())).text
 }
 
-/// Returns the texts of the ending, which must be the chapter's last parts.
-fn ending(session: &Session) -> String {
-    let all = ids(session);
-    let first = all.iter().position(|id| *id == "other-course").expect("an ending");
-    let ending: Vec<&str> = all[first..].iter().map(|id| text(session, id)).collect();
-    assert!(ending.len() <= 3 && all[first..].iter().all(|id| id.starts_with("other-course")));
-    ending.join(" ")
+/// Returns the texts of the parts about outcomes.
+fn outcomes(session: &Session) -> String {
+    let all = ids(session).into_iter().filter(|id| id.starts_with("other-"));
+    all.map(|id| text(session, id)).collect::<Vec<_>>().join(" ")
+}
+
+fn fault_title(session: &Session) -> &'static str {
+    session.trace.beats.iter().find(|part| part.name == "fault-added").unwrap().title
 }
 
 #[test]
 fn a_harmless_fault_gets_one_part_and_changes_no_other() {
-    let crashed = at("caching?do=9s.crash.B&note=chapter.2");
-    let others = crashed.trace.beats.iter().filter(|part| part.name != "fault-added");
+    let slowed = at("caching?do=9s.disk.B.5ms&note=chapter.2");
+    let others = slowed.trace.beats.iter().filter(|part| part.name != "fault-added");
     let own = at("caching");
     assert!(others.map(|it| &it.text).eq(own.trace.beats.iter().map(|it| &it.text)));
-    let expected =
-        "Server B crashes and stays down. The outcome is the same as without this fault.";
-    assert_eq!(text(&crashed, "fault-added"), expected);
+    let crashed = at("caching?do=9s.crash.B&note=chapter.2");
+    assert!(ids(&own).iter().all(|id| text(&own, id) == text(&crashed, id)));
+    assert_eq!(fault_title(&crashed), "Server B crashes");
+    assert!(crashed.what_if().unwrap().is_late);
 }
 
 #[test]
 fn a_fault_that_only_breaks_a_guarantee_is_not_called_harmless() {
     for message in ["D-E.2", "D-E.1", "E-D.1"] {
-        let story = at(&format!("quorum?do=0.drop.{message}&note=chapter.2")).printed_story();
-        assert!(story.contains("the run breaks the guarantee “All live copies"), "{story}");
-        assert!(!story.contains("outcome"), "{story}");
+        let card = at(&format!("quorum?do=0.drop.{message}&note=chapter.2")).what_if().unwrap();
+        assert!(card.broken.unwrap().title.starts_with("All live copies"));
+        assert!(card.rows.iter().any(|row| row.is_changed && row.now == "4 of 5"), "{message}");
     }
 }
 
 #[test]
 fn a_harmful_fault_is_named_once_with_what_the_people_got() {
     let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
-    let ending = ending(&crashed);
-    assert_eq!(text(&crashed, "fault-added"), "Server A crashes and stays down.");
-    assert_eq!(ending.matches("With the added fault, this run takes another course").count(), 1);
-    assert!(ending.contains("Ana gets no page") && ending.contains("Without your change, Ana"));
-    let last = crashed.chapter().unwrap().1.parts.last().unwrap();
-    assert_eq!(last.runs, [("Play the original run", "")]);
+    assert_eq!(ids(&crashed).iter().filter(|id| id.starts_with("fault-")).count(), 1);
+    assert_eq!(fault_title(&crashed), "Server A crashes");
+    assert!(outcomes(&crashed).contains("Ana gets no page"), "{}", crashed.printed_story());
 }
 
 #[test]
-fn an_ending_joins_a_result_to_its_cause_and_names_roles_with_an_article() {
+fn an_outcome_is_told_as_its_pattern_wrote_it() {
     let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
-    assert!(ending(&crashed).contains("Ana gets no page, because Server A is down."));
+    let written = catalog().get("caching").unwrap().story().unwrap().outcomes(&crashed.trace);
+    let failure = written.iter().find(|it| it.result.starts_with("Ana gets no page")).unwrap();
+    assert!(failure.cause.contains("Server A"));
+    assert!(outcomes(&crashed).contains(&format!("{} {}", failure.result, failure.cause)));
+}
+
+#[test]
+fn the_card_keeps_what_has_changed_apart_from_what_has_not() {
     let crashed = at("caching?do=520001us.crash.C&note=chapter.2");
-    assert_eq!(text(&crashed, "fault-added"), "The cache crashes and stays down.");
+    assert_eq!(fault_title(&crashed), "The cache crashes");
+    assert!(crashed.what_if().unwrap().rows.iter().any(|row| row.is_changed));
+    let rows = at("quorum?do=20.411ms.crash.B&note=chapter.2").what_if().unwrap().rows;
+    assert_eq!((&*rows[0].now, rows[0].is_changed), ("Sees the allergy", false));
 }
 
 #[test]
-fn an_ending_keeps_what_has_changed_apart_from_what_has_not() {
-    let ending = ending(&at("caching?do=520001us.crash.C&note=chapter.2")).replace('\u{a0}', " ");
-    let order = ["after 420 ms", "Without your change", "140 ms", "In both runs, the price"];
-    let positions = order.map(|words| ending.find(words));
-    assert!(positions[0].is_some() && positions.is_sorted(), "{ending}");
-}
-
-#[test]
-fn a_longer_form_of_the_same_result_is_no_contrast() {
+fn another_wording_of_the_same_result_is_no_change() {
     let script = "10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2~11ms.crash.S2";
     let settings = "merge=last-writer-wins&gossip=off&skip=all";
     let crashed = at(&format!("vector-clock?{settings}&do={script}&note=chapter.1"));
-    assert!(!ending(&crashed).contains("Without your change"), "{}", ending(&crashed));
+    let rows = crashed.what_if().unwrap().rows;
+    assert!(!rows.is_empty() && rows.iter().all(|row| row.is_changed == (row.now != row.usual)));
 }
 
 #[test]
-fn the_part_about_a_setting_comes_last_and_prefers_a_difference_in_kind() {
+fn a_setting_from_the_drawer_gets_parts_for_its_outcomes_and_no_card() {
     let script = "100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8";
     let uncached = at(&format!("caching?cache=off&skip=all&do={script}&note=chapter.3"));
-    assert_eq!(ids(&uncached).last(), Some(&"other-settings"));
-    assert!(text(&uncached, "other-settings").contains("Ben gets the stale price"));
+    assert!(ids(&uncached).contains(&"other-settings"), "{}", uncached.printed_story());
+    assert!(!uncached.has_what_if());
 }
 
 #[test]
 fn an_added_request_or_a_removed_action_ends_the_chapter_there() {
     let added = at("quorum?do=18ms.write.B.latex&note=chapter.2");
     assert_eq!(ids(&added)[..2], ["three-of-five", "to-every-clinic"]);
-    assert!(ending(&added).contains("the added request"));
     assert!(!ids(&added).contains(&"quorums-overlap"));
-    assert!(!ending(&added).contains("your change"), "other requests are not comparable");
+    assert_eq!(added.what_if().unwrap().rows.iter().filter(|it| it.usual == "Not made").count(), 1);
     let removed = at("quorum?skip=2&note=chapter.2");
-    assert!(ending(&removed).contains("your change to its script"));
     assert!(!ids(&removed).contains(&"to-every-clinic"));
+    let last = removed.chapter().unwrap().1.parts.last().unwrap();
+    assert_eq!(last.runs, [("Play the original run", "")]);
 }
 
 #[test]
-fn a_setting_from_the_drawer_is_named_if_it_changes_the_outcome() {
+fn another_workload_is_the_readers_own_run() {
     let busy = at("quorum?workload=busy&note=chapter.2");
-    assert!(text(&busy, "own-run").contains("set to busy"), "{}", busy.printed_story());
-    assert!(!ending(&busy).contains("another course"));
+    assert_eq!(ids(&busy)[..2], ["own-run", "other-course"]);
     assert_eq!(ids(&at("quorum?seed=1&loss=0&note=chapter.2")), ids(&at("quorum")));
 }
 
@@ -144,7 +145,11 @@ fn with_faults(pattern: &str, number: usize, faults: &[&str]) -> Session {
 fn an_adapted_line_of_the_script_does_not_become_the_readers() {
     let likes = set(&with_faults("vector-clock", 1, &["0.dup.S1-S2.1"]), "users", "2");
     assert_eq!(likes.link.acts.iter().filter(|act| act.contains(".like.")).count(), 1);
-    assert!(!likes.printed_story().contains("added request"), "{}", likes.printed_story());
+    assert!(
+        likes.what_if().is_none_or(|card| card.headings.len() == 1),
+        "{}",
+        likes.printed_story()
+    );
 
     let pause = ["1s.pause.S1", "1100ms.resume.S1"];
     let adapted = vec!["1s.pause.M1".to_string(), "1.1s.resume.M1".to_string()];
@@ -171,6 +176,10 @@ fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
                 let expected = plain.leads_to(&action).unwrap();
                 let mut link = faulty.leads_to(&action).unwrap();
                 link.acts.retain(|act| !act.starts_with("777ms."));
+                // The fault may stall requests, which the link then makes last.
+                let kept = link.skips.len() - expected.skips.len();
+                link.skips.truncate(expected.skips.len());
+                link.acts.truncate(link.acts.len() - kept);
                 assert!(link.same_experiment(&expected), "{link} is not {expected}");
             }
         }
@@ -186,11 +195,12 @@ fn a_stored_link_keeps_its_script_until_a_setting_changes() {
 }
 
 #[test]
-fn a_rule_that_the_chapter_had_off_is_named_when_it_is_switched_on() {
+fn a_rule_that_the_chapter_had_off_counts_as_a_setting_when_it_is_switched_on() {
     let own = open(at("sharding").storyboard().unwrap().chapters[0].link("sharding"));
-    let story = set(&own, "off", "wait-for-cart").printed_story();
-    let both = "the rule “wait-for-cart” switched off and the rule “hand-off” switched on";
-    assert!(story.contains(both), "{story}");
+    let changed = set(&own, "off", "wait-for-cart");
+    let card = changed.what_if().unwrap();
+    assert_eq!((card.headings.len(), card.usual_column), (1, "With the rule"));
+    assert_eq!(card.undo(&changed), Some(Action::Switch("wait-for-cart", true)));
 }
 
 #[test]
@@ -200,6 +210,6 @@ fn a_fault_gives_a_role_an_article_and_a_person_none() {
         [(&cast[0], "Ana's phone crashes"), (&cast[5], "The failover manager crashes")]
     {
         let crashed = at(&format!("leader-follower?do=1ms.crash.{}&note=chapter.2", actor.code));
-        assert!(text(&crashed, "fault-added").starts_with(start), "{}", crashed.printed_story());
+        assert!(fault_title(&crashed) == start, "{}", crashed.printed_story());
     }
 }

@@ -20,6 +20,7 @@ mod two_phase_commit;
 mod vector_clock;
 mod version_vector;
 mod walk;
+mod what_if;
 
 use super::sentences::false_sentences;
 use crate::scenes::Problems;

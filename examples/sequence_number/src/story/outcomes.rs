@@ -10,10 +10,11 @@ pub fn outcomes(run: &Run<'_, SequenceNumber>) -> Vec<Outcome> {
 
 fn outcome(run: &Run<'_, SequenceNumber>, screen: NodeId) -> Outcome {
     let name = run.trace.name(screen);
-    let result = match (run.end.status(screen), run.end.world.node(screen).number) {
-        (Status::Down, _) => format!("{name} is dark."),
-        (_, 0) => format!("{name} shows no update."),
-        (_, number) => format!("{name} shows update {number}."),
+    let (cell, cause) = match (run.end.status(screen), run.end.world.node(screen).number) {
+        (Status::Down, _) => ("nothing".to_string(), "The screen is down."),
+        (_, 0) => ("no update".to_string(), "The screen has received none since it started."),
+        (_, number) => (format!("update {number}"), "The screen applied that update last."),
     };
-    Outcome::new(run.trace.last(), result)
+    let outcome = Outcome::new(run.trace.last(), format!("{name} shows {cell}."));
+    outcome.because(cause).row(name, name, &cell).lasting()
 }

@@ -1,0 +1,125 @@
+//! Checks the links behind the **What if** card, and when it reveals its rows. Each pattern's
+//! `story` tests check the rows themselves.
+
+use super::open;
+use super::walk::set;
+use patternscope::link::Link;
+use patternscope::session::{Action, Session, first_difference};
+use test_catalog::catalog;
+
+const READ: &str = "Doctor 2’s read";
+
+fn at(link: &str) -> Session {
+    open(Link::parse(link))
+}
+
+/// Adds a fault as the page does.
+fn with(session: &Session, fault: &str) -> Session {
+    let link = session.link_with_fault(&catalog(), &Action::AddAct(fault.to_string()));
+    session.update(&catalog(), Action::Open(Box::new(link.unwrap())))
+}
+
+fn undone(session: &Session) -> Session {
+    session.update(&catalog(), session.what_if().unwrap().undo(session).unwrap())
+}
+
+fn repaired_at_the_end(session: &Session) -> Session {
+    let end = session.update(&catalog(), Action::End);
+    open(end.what_if().unwrap().repaired(&catalog(), &end).unwrap())
+}
+
+fn cells(session: &Session, subject: &str) -> [String; 2] {
+    let row = session.what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);
+    let row = row.unwrap_or_else(|| panic!("{}", session.printed_story()));
+    [row.usual, row.now]
+}
+
+#[test]
+fn a_fault_opens_at_its_part_and_gives_no_result_away() {
+    let crashed = with(&at("quorum?at=10"), "crash.B");
+    assert_eq!(crashed.part().unwrap().title, "Clinic B crashes");
+    let card = crashed.what_if().unwrap();
+    assert!(card.rows.iter().all(|row| !crashed.reveals(row.event)));
+    assert_eq!(card.explained_row(&crashed), None);
+    let read = crashed.update(&catalog(), Action::Go(card.rows[0].event));
+    assert!(card.explained_row(&read).unwrap().cause.contains("Clinics A, C, and D"));
+    assert_eq!(undone(&read).link, at("quorum?at=10").link);
+}
+
+#[test]
+fn a_stalled_request_is_kept_but_not_in_a_stored_link_or_by_update() {
+    let crashed = with(&at("quorum"), "crash.A");
+    assert!(crashed.link.acts.contains(&"26.411ms.read.D".to_string()), "{}", crashed.link);
+    assert_eq!(crashed.what_if().unwrap().headings.len(), 1);
+    assert_eq!(cells(&crashed, READ), ["Sees the allergy", "Misses the allergy"]);
+    let updated = at("quorum").update(&catalog(), Action::AddAct("crash.A".to_string()));
+    assert!(updated.link.same_experiment(&Link::parse("quorum?do=0.crash.A")));
+    assert_eq!(cells(&updated, READ)[1], "Not made");
+}
+
+#[test]
+fn kept_requests_and_both_columns_follow_a_setting() {
+    let crashed = with(&at("quorum"), "crash.A");
+    for (name, value) in [("r", "2"), ("n", "3"), ("w", "1"), ("delay", "50ms")] {
+        let (changed, plain) = (set(&crashed, name, value), set(&at("quorum"), name, value));
+        assert!(changed.link.same_run_in_any_order(&with(&plain, "crash.A").link), "{name}");
+        assert!(undone(&changed).link.same_experiment(&plain.link), "{name}");
+    }
+    assert_eq!(cells(&set(&crashed, "r", "2"), READ)[0], "Misses the allergy");
+}
+
+#[test]
+fn several_faults_share_one_comparison_and_undo_removes_the_latest() {
+    let one = with(&at("quorum?at=10"), "crash.B");
+    let two = with(&one, "pause.C");
+    let card = two.what_if().unwrap();
+    assert_eq!((card.headings.len(), card.usual_column), (2, "Without them"));
+    assert_eq!(two.part().unwrap().title, "Clinic C pauses");
+    assert_eq!(undone(&two).link, one.link);
+    let repaired = repaired_at_the_end(&two);
+    let marks = repaired.what_if().unwrap().headings.into_iter().map(|it| it.repaired.unwrap());
+    assert!(marks.map(|mark| mark.label).eq(["Repaired"; 2]));
+    assert!(undone(&repaired).link.same_experiment(&two.link));
+}
+
+#[test]
+fn a_repair_leaves_the_past_as_it_was() {
+    let paused = with(&at("quorum"), "pause.A");
+    let repaired = repaired_at_the_end(&paused);
+    assert_eq!(first_difference(&paused.trace, &repaired.trace), Some(paused.trace.last() + 1));
+}
+
+#[test]
+fn the_blocked_bank_recovers_after_a_repair() {
+    let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
+    assert_eq!(cells(&blocked, "The transfer"), ["Goes through", "Never ends"]);
+    assert!(blocked.what_if().unwrap().broken.unwrap().title.contains("termination"));
+    let repaired = repaired_at_the_end(&blocked);
+    assert_eq!(cells(&repaired, "The transfer")[1], "Canceled");
+    let card = repaired.what_if().unwrap();
+    assert!(card.broken.is_none() && !card.can_repair(&repaired));
+}
+
+#[test]
+fn a_fault_that_the_script_ends_is_marked_so() {
+    let card = with(&at("quorum"), "crash.E").what_if().unwrap();
+    assert_eq!(card.headings[0].repaired.unwrap().label, "Repaired by the chapter");
+}
+
+#[test]
+fn a_late_fault_moves_before_the_last_request() {
+    let late = with(&at("quorum?at=20"), "split.D,E");
+    let card = late.what_if().unwrap();
+    assert!(card.is_late && card.rows.iter().all(|row| row.is_changed));
+    let moved = open(card.moved_earlier(&catalog(), &late).unwrap());
+    assert_eq!(moved.part().unwrap().id, "fault-added");
+    assert_eq!(cells(&moved, READ), ["Sees the allergy", "No chart"]);
+}
+
+#[test]
+fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
+    let card = at("lease?off=reject-lower&note=chapter.2").what_if().unwrap();
+    let example = open(card.luck.unwrap().counterexample);
+    assert_eq!(example.link.param("off"), Some("reject-lower"));
+    assert!(example.trace.records.iter().any(|record| !record.breaks.is_empty()));
+}

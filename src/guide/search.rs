@@ -228,7 +228,11 @@ fn experiments(lesson: &dyn AnyLesson) -> impl Iterator<Item = Entry> {
             place: about.title.to_string(),
             keywords: topic.iter().map(|topic| topic.title.to_string()).collect(),
             passages: vec![preset.watch.to_string(), topic.map_or("", |it| it.text).to_string()],
-            ..Entry::new("experiment", preset.title, &preset.opening(about.name).address())
+            ..Entry::new(
+                "experiment",
+                preset.title,
+                &crate::session::experiment_link(lesson, preset).address(),
+            )
         }
     })
 }

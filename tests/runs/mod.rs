@@ -15,6 +15,7 @@ mod controls;
 mod cuts;
 mod endings;
 mod event_clock;
+mod experiments;
 mod exports;
 mod logs;
 mod fault_search;

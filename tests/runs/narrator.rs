@@ -232,11 +232,14 @@ fn a_pattern_without_parts_is_told_by_its_flagged_notes_and_its_verdicts() {
 }
 
 #[test]
-fn without_an_adaptive_story_an_experiment_stops_where_a_guarantee_breaks() {
+fn without_an_adaptive_story_a_changed_experiment_stops_where_a_guarantee_breaks() {
     let mut violations = 0;
     for lesson in catalog().iter().filter(|it| !is_complete(it.about().name)) {
         for preset in lesson.presets() {
-            let session = Session::open(&catalog(), preset.opening(lesson.about().name)).unwrap();
+            // A repair without a fault changes only the link, which then has no declared stops.
+            let mut link = preset.opening(lesson.about().name);
+            link.acts.insert(0, "0.heal".to_string());
+            let session = Session::open(&catalog(), link).unwrap();
             for verdict in session.trace.verdicts.iter().filter(|it| it.when == "always") {
                 let PropertyStatus::Broken(event, why) = &verdict.standing else { continue };
                 let told = told_at(&session, *event).to_lowercase();

@@ -75,7 +75,7 @@ pub use playback::SPEEDS;
 pub use reducer::action::{Action, Guess, Kind};
 pub use reducer::rerun::first_difference;
 #[doc(hidden)]
-pub use story::{passages::Passage, stops, what_if};
+pub use story::{experiments::link_to as experiment_link, passages::Passage, stops, what_if};
 
 #[doc(hidden)]
 pub use crate::compat::{renamed::session::*, rounds};
@@ -188,6 +188,8 @@ pub struct Session {
     has_left_changes: bool,
     /// The link to the chapter and part that the reader saw last, while another run is open.
     left_part: Option<Rc<Link>>,
+    /// The link to the part whose button opened this run.
+    detour: Option<Rc<Link>>,
     /// The link and the speed at which the learner left free play.
     left_play: Option<Rc<(Link, u16)>>,
     /// The link at which the learner left a story with settings of their own for free play.

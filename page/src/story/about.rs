@@ -1,7 +1,6 @@
 //! A pattern's "About" section: its idea, advantages and limits, what the model leaves out, and the
 //! sources. The texts are in each pattern's own `about.rs`.
 
-use crate::browser::href;
 use crate::panel::Panel;
 use patternscope::lesson::{Preset, Shows, TradeOff};
 use yew::prelude::*;
@@ -26,7 +25,7 @@ pub fn description(panel: &Panel) -> Html {
     };
     let trade_off = |is_advantage: bool, trade: &TradeOff| {
         let see = claim(trade.claim).map(|preset| {
-            let href = href(&preset.opening(about.name));
+            let href = super::experiments::href_of(panel, preset);
             html! { <>{ " " }<a {href} aria-label={format!("See it: {}", preset.title)}>
             { "See it" }</a></> }
         });

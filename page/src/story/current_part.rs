@@ -6,7 +6,6 @@ use super::{announcement, notes, question};
 use crate::browser::href;
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
-use patternscope::guide::offered_links;
 use patternscope::lesson::narration::ENDING;
 use patternscope::lesson::telling::ToldPart;
 use patternscope::run::trace::NarratedPart;
@@ -80,7 +79,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
 /// The extras below `part`: its "More detail" text and its links to other runs.
 fn extras(panel: &Panel, part: &ToldPart) -> Html {
     let run = |(label, query): &(&'static str, &'static str)| {
-        let link = offered_links::run(&panel.session.link.pattern, query);
+        let link = panel.session.offered_link(query);
         html! { <a class="button" data-test="offered-run" href={href(&link)}>{ *label }</a> }
     };
     let runs = panel.session.offered_runs(part);

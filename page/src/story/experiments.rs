@@ -11,6 +11,7 @@ use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::{Preset, Shows};
 use patternscope::patterns::catalog;
+use patternscope::session::experiment_link;
 use std::cell::Cell;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -53,6 +54,12 @@ pub fn ExperimentsFold(&FoldProps { count, is_open }: &FoldProps) -> Html {
     }
 }
 
+/// Returns the address that opens an experiment.
+pub fn href_of(panel: &Panel, preset: &Preset) -> String {
+    let lesson = catalog().get(panel.session.declared.about.name);
+    lesson.map(|lesson| href(&experiment_link(lesson, preset))).unwrap_or_default()
+}
+
 fn is_current(panel: &Panel, preset: &Preset) -> bool {
     panel.session.original_experiment().is_some_and(|own| std::ptr::eq(own, preset))
 }
@@ -84,10 +91,15 @@ pub fn current_experiment(panel: &Panel) -> Html {
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
             <p class="kind">{ "Experiment" }
-                <a href={free_play} data-test="to-free-play">{ "Play freely" }</a></p>
+                if let Some(part) = panel.session.detour_origin() {
+                    <a href={href(part)} data-test="end-detour">{ "Back to the story" }</a>
+                } else {
+                    <a href={free_play} data-test="to-free-play">{ "Play freely" }</a>
+                }
+            </p>
             if is_changed {
                 <p data-test="changed-experiment">{ "You have changed “" }
-                    <a href={href(&preset.opening(panel.session.declared.about.name))}>
+                    <a href={href_of(panel, preset)}>
                         { preset.title }</a>{ "”." }</p>
             } else {
                 <h2>{ preset.title }</h2>
@@ -101,7 +113,7 @@ pub fn current_experiment(panel: &Panel) -> Html {
 }
 
 fn link(panel: &Panel, preset: &Preset) -> Html {
-    let href = href(&preset.opening(panel.session.declared.about.name));
+    let href = href_of(panel, preset);
     html! { <ExperimentLink {href} title={preset.title} is_current={is_current(panel, preset)} /> }
 }
 

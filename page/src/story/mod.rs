@@ -56,6 +56,7 @@ fn Story(panel: &Panel) -> Html {
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     let is_experiment = session.original_experiment().is_some() && session.exercise.is_none();
+    let is_over = session.has_told_run() && session.chapter().is_none();
     html! {
         <>
             <div class={classes!("column", is_experiment.then_some("with-fold"))} data-test="story"
@@ -83,7 +84,7 @@ fn Story(panel: &Panel) -> Html {
                     { current_part(panel, &page) }
                     { risk_line(panel) }
                     { ways_on(session) }
-                    if session.cursor == session.trace.last() && session.chapter().is_none() {
+                    if is_over && session.detour_origin().is_none() {
                         { lazy(LazyView::End, panel) }
                     }
                 }

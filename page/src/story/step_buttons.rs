@@ -22,7 +22,8 @@ pub struct Props {
 pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     let (session, drawer) = (&panel.session, use_drawer());
     // A worksheet's item is one chapter.
-    let previous = session.before_chapter().filter(|_| tab().is_last_item().is_none());
+    let may_leave = tab().is_last_item().is_none() || session.detour_origin().is_some();
+    let previous = session.before_chapter().filter(|_| may_leave);
     let is_first = session.is_at_start() && previous.is_none();
     let back = match previous {
         Some(link) => Callback::from(move |_: MouseEvent| navigate(&link)),
@@ -49,7 +50,7 @@ pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
 pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
-    let (question, is_at_end) = (session.question(), session.cursor == last);
+    let (question, is_at_end) = (session.question(), session.has_told_run());
     let is_over = session.ends_chapter() && question.is_none() && !session.playing;
     let onward = is_over.then(|| crate::worksheet::next_button("button next primary", test));
     if let Some(button) = onward.flatten() {
@@ -61,6 +62,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let label = match question {
         Some(_) => "Skip question",
         None if session.playing => "Skip the wait",
+        None if session.after_detour().is_some() => "Back to the story",
         None if session.next_chapter().is_some() => "Next chapter",
         None if session.ends_chapter() => "What you have seen",
         None if session.has_another_part_here() => "Next part",

@@ -11,6 +11,7 @@ use crate::run::cut::Cut;
 use crate::run::limits::ACTS_MAX;
 use crate::story::chapters::split_part;
 use crate::story::coming_part::event_under_way;
+use crate::story::experiments::INTRO;
 
 /// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
 /// as the user entered them.
@@ -53,7 +54,7 @@ pub(crate) fn canonical_view(trace: &Trace, mut link: Link) -> Link {
     };
     let is_moment = |text: &str| {
         let is_part = split_part(text).is_some() || event_under_way(text).is_some();
-        [END, SETUP].contains(&text) || text.parse::<u32>().is_ok() || is_part
+        [END, SETUP, INTRO].contains(&text) || text.parse::<u32>().is_ok() || is_part
     };
     if trace.live().is_none() {
         repair(&mut link.at, &is_moment, &event);

@@ -49,6 +49,7 @@ impl Session {
             awaited_part: None,
             has_left_changes: false,
             left_part: None,
+            detour: None,
             left_play: None,
             left_story: None,
             choices: Choices::default(),

@@ -125,6 +125,7 @@ impl Session {
             awaited_part: None,
             has_left_changes: false,
             left_part: None,
+            detour: None,
             left_play: None,
             left_story: None,
             choices: Choices::default(),
@@ -161,10 +162,12 @@ fn tell(
             let stops =
                 crate::stops::declared(trace.experiment_stops(), trace, id).unwrap_or_default();
             tell_experiment(lesson, trace);
-            if !stops.is_empty() {
-                trace.beats = stops;
+            if stops.is_empty() {
+                return Some(StoryPlace::Experiment(preset));
             }
-            Some(StoryPlace::Experiment(preset))
+            let first_told = experiments::first_told_event(trace);
+            trace.beats = stops;
+            Some(StoryPlace::WithStops { preset, first_told })
         }
         None => {
             add_narrator(trace);
@@ -233,7 +236,7 @@ pub(crate) fn add_narrator(trace: &mut Trace) {
 }
 
 /// Like [`add_narrator`], but leaves out what an experiment does not need.
-fn tell_experiment(lesson: &dyn AnyLesson, trace: &mut Trace) {
+pub(crate) fn tell_experiment(lesson: &dyn AnyLesson, trace: &mut Trace) {
     let outcomes = narrator::outcomes(trace);
     narrator::insert(&mut trace.beats, outcomes);
     if lesson.storyboard().is_some() {

@@ -12,6 +12,7 @@ use crate::link::{Complaint, Link};
 use crate::reducer::on_demand;
 use crate::run::cut::Cut;
 use crate::story::coming_part::event_under_way;
+use crate::story::experiments::INTRO;
 use crate::story::origin::Origin;
 use crate::teaching::notes;
 use crate::{END, Session};
@@ -40,10 +41,10 @@ impl Session {
             let why = "this run has no such chapter or experiment, so the note is ignored";
             self.complaints.push(Complaint::new(&format!("note={note}"), why));
         }
-        if self.link.at.as_deref() == Some(SETUP) {
-            // Replace `at=setup` with the event number that it stands for, so that a link shared
+        if let Some(word @ (SETUP | INTRO)) = self.link.at.as_deref() {
+            // Replace the word with the event number that it stands for, so that a link shared
             // from here always opens at that event. Omit `at` if the run opens there anyway.
-            let setup = self.setup();
+            let setup = if word == SETUP { self.setup() } else { self.intro() };
             self.link.at = (setup != self.cursor).then(|| setup.to_string());
         }
         self = self.with_opening_clock();

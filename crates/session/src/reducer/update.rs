@@ -16,7 +16,7 @@ impl Session {
         if self.is_stale(&action) {
             return self.clone();
         }
-        let next = self.reduce(catalog, action.clone());
+        let next = self.reduce(catalog, action.clone()).with_detour_from(self);
         next.with_ways_back(self).with_playback_after(self, &action).with_stop_after(self, &action)
     }
 
@@ -55,7 +55,7 @@ impl Session {
             Action::End => self.clone().seek(self.trace.last()),
             Action::TogglePlay => self.clone().toggle_play(),
             Action::Onward if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
-            Action::Onward if self.cursor == self.trace.last() => self.clone().closed(),
+            Action::Onward if self.has_told_run() => self.clone().closed(),
             Action::Onward => self.clone().toggle_play(),
             Action::Tick => self.clone().tick(),
             Action::Speed(speed) => Session { speed, ..self.clone() },

@@ -162,7 +162,11 @@ impl Session {
 
     /// Returns the link that follows the last part of a chapter. It leads to the next chapter or,
     /// after the last chapter, to the story's closing page. An embedded page has no closing page.
+    /// The end of a detour leads back to its chapter.
     pub(crate) fn link_after_chapter(&self) -> Option<Link> {
+        if let Some(link) = self.after_detour() {
+            return Some(link.clone());
+        }
         if !self.ends_chapter() || self.is_closed() {
             return None;
         }

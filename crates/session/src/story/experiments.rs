@@ -1,6 +1,6 @@
-//! Presents an experiment, one of a pattern's prepared runs. It opens just before its first command
-//! or fault (`at=setup`), omits the story parts that repeat the default run, and ends with a result
-//! such as "No guarantee was broken in this run."
+//! Presents an experiment, one of a pattern's prepared runs. Most declare their own stops. The
+//! others open just before their first command or fault, omit the story parts that repeat the
+//! default run, and end with a result such as "No guarantee was broken in this run."
 
 use super::place::StoryPlace;
 use crate::Session;
@@ -10,6 +10,18 @@ use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
 use export::narrator::is_about_faults;
+
+/// The `at` value that opens an experiment just before its first stop.
+pub(crate) const INTRO: &str = "intro";
+
+/// Returns the link with which the page opens an experiment.
+pub fn link_to(lesson: &dyn AnyLesson, preset: &Preset) -> Link {
+    let link = Link { at: Some(INTRO.to_string()), ..preset.opening(lesson.about().name) };
+    // A chapter with the same run would outrank the experiment.
+    let is_chapter = lesson.storyboard().is_some_and(|it| it.chapter_of(&link).is_some());
+    let id = id_of(lesson, preset).filter(|_| is_chapter);
+    link.with_origin(id.map(|id| format!("experiment.{id}")))
+}
 
 /// Returns the experiment that has the same run as `link`, if any.
 pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
@@ -71,7 +83,7 @@ impl Session {
     /// Returns the experiment that this run belongs to. A chapter is not an experiment.
     pub fn experiment(&self) -> Option<&'static Preset> {
         match self.place {
-            StoryPlace::Experiment(preset) => Some(preset),
+            StoryPlace::Experiment(preset) | StoryPlace::WithStops { preset, .. } => Some(preset),
             _ => None,
         }
     }
@@ -95,10 +107,10 @@ impl Session {
     }
 
     /// Like [`Session::experiment_result`], but with the story's ending, which tells each broken
-    /// guarantee and each failed request.
+    /// guarantee and each failed request. Declared stops end with their own result.
     #[doc(hidden)]
     pub fn experiment_ending(&self) -> Option<String> {
-        let result = self.experiment_result()?;
+        let result = self.experiment_result().filter(|_| self.declared_stops().is_empty())?;
         let Some(ending) = self.trace.beats.iter().find(|part| part.name == ENDING) else {
             return Some(result);
         };
@@ -114,7 +126,29 @@ impl Session {
     /// command or fault. If the link has neither, the experiment opens just before the first story
     /// part. It never opens past a violation.
     pub(crate) fn setup(&self) -> u32 {
-        first_told_event(&self.trace).saturating_sub(1).max(self.opening())
+        let first = match self.place {
+            StoryPlace::WithStops { first_told, .. } => first_told,
+            _ => first_told_event(&self.trace),
+        };
+        first.saturating_sub(1).max(self.opening())
+    }
+
+    /// Returns the event just before the first declared stop, or else the [setup](Self::setup).
+    pub(crate) fn intro(&self) -> u32 {
+        let first = self.declared_stops().first().and_then(|stop| stop.at);
+        first.map_or_else(|| self.setup(), |event| event.saturating_sub(1))
+    }
+
+    /// Whether the cursor is at the last event, or has reached an experiment's last declared stop.
+    #[doc(hidden)]
+    pub fn has_told_run(&self) -> bool {
+        let is_told = self.follows() && self.next_note().is_none();
+        let last_stop = self.declared_stops().last().and_then(|stop| stop.at).filter(|_| is_told);
+        self.cursor >= last_stop.unwrap_or(self.trace.last())
+    }
+
+    fn declared_stops(&self) -> &[NarratedPart] {
+        if matches!(self.place, StoryPlace::WithStops { .. }) { &self.trace.beats } else { &[] }
     }
 }
 
@@ -126,6 +160,13 @@ mod tests {
 
     fn open(link: Link) -> Session {
         Session::open(&catalog(), link).expect("a known pattern")
+    }
+
+    /// Returns `experiment` as it is told if it declares no stops.
+    fn without_stops(lesson: &dyn AnyLesson, experiment: Session) -> Session {
+        let mut trace = lesson.run(&experiment.link);
+        crate::opening::open::tell_experiment(lesson, &mut trace);
+        Session { trace: trace.into(), ..experiment }
     }
 
     /// Checks that `experiment` keeps the story parts that are new and omits those that repeat the
@@ -160,19 +201,21 @@ mod tests {
             let (name, story) = (lesson.about().name, lesson.run(&Link::of(lesson.about().name)));
             for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
                 let preset = lesson.experiment(id).expect("an experiment");
-                let session = open(preset.opening(name));
+                let session = open(link_to(lesson, preset));
                 assert_eq!(session.experiment().map(|it| it.link), Some(preset.link));
                 assert_eq!(session.complaints().count(), 0, "{id}");
                 let past = &session.trace.records[..=session.cursor as usize];
                 assert!(past.iter().all(|record| record.breaks.is_empty()), "{id}");
                 assert_eq!(session.experiment_result(), None, "{id}");
                 assert!(session.update(&catalog(), Action::End).experiment_result().is_some());
-                assert_ne!(session.share().at.as_deref(), Some(crate::lesson::SETUP), "{id}");
+                assert_ne!(session.share().at.as_deref(), Some(INTRO), "{id}");
                 skipped += session.cursor;
 
-                let stored = open(Link { at: None, ..preset.opening(name) });
+                let stored = open(Link { at: None, ..link_to(lesson, preset) });
                 assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
-                dropped += assert_keeps_only_new_parts(&stored, &lesson.run(&stored.link), &story);
+                let adaptive = without_stops(lesson, stored);
+                dropped +=
+                    assert_keeps_only_new_parts(&adaptive, &lesson.run(&adaptive.link), &story);
             }
         }
         assert!(dropped > 24, "{dropped} parts");

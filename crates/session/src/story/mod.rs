@@ -8,6 +8,7 @@ pub(crate) mod answers;
 pub(crate) mod changed;
 pub(crate) mod chapters;
 pub(crate) mod coming_part;
+mod detour;
 pub(crate) mod experiments;
 pub(crate) mod further_run;
 pub(crate) mod origin;

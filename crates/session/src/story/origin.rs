@@ -82,7 +82,9 @@ impl Session {
     pub(crate) fn with_own_origin(&self, link: Link) -> Link {
         let (Some(lesson), Some(origin)) = (self.lesson, self.place.origin()) else { return link };
         let is_story = self.exercise.is_none() && !self.hides_story() && !is_live(&link);
-        let is_needed = is_story && origin.is_changed_in(lesson, &link);
+        let is_chapter = || self.storyboard.is_some_and(|it| it.chapter_of(&link).is_some());
+        let is_outranked = matches!(origin, Origin::Experiment(_)) && is_chapter();
+        let is_needed = is_story && (is_outranked || origin.is_changed_in(lesson, &link));
         link.with_origin(origin.note(lesson).filter(|_| is_needed))
     }
 

@@ -13,6 +13,11 @@ pub(crate) enum StoryPlace {
     /// A run of no chapter or experiment.
     Outside,
     Experiment(&'static Preset),
+    /// An experiment that declares its stops. Its adaptive story would begin at `first_told`.
+    WithStops {
+        preset: &'static Preset,
+        first_told: u32,
+    },
     ChangedExperiment(&'static Preset),
     /// A chapter's main run, changed or not.
     Chapter(ToldChapter),
@@ -40,9 +45,9 @@ impl StoryPlace {
     pub fn origin(&self) -> Option<Origin> {
         match self {
             Self::Outside => None,
-            Self::Experiment(preset) | Self::ChangedExperiment(preset) => {
-                Some(Origin::Experiment(preset))
-            }
+            Self::Experiment(preset)
+            | Self::WithStops { preset, .. }
+            | Self::ChangedExperiment(preset) => Some(Origin::Experiment(preset)),
             Self::Chapter(chapter) => Some(Origin::Chapter(chapter.index, None)),
             Self::Further(ToldChapter { index, .. }, run)
             | Self::ChangedFurther { index, run, .. } => {
@@ -54,7 +59,9 @@ impl StoryPlace {
     /// Whether the run differs from that of its origin.
     pub fn is_changed(&self) -> bool {
         match self {
-            Self::Outside | Self::Experiment(_) | Self::Further(..) => false,
+            Self::Outside | Self::Experiment(_) | Self::WithStops { .. } | Self::Further(..) => {
+                false
+            }
             Self::ChangedExperiment(_) | Self::ChangedFurther { .. } => true,
             Self::Chapter(chapter) => chapter.changed_run.is_some(),
         }
@@ -63,7 +70,10 @@ impl StoryPlace {
     /// Returns the chapter's index and parts.
     pub fn chapter(&self) -> Option<(usize, &Telling)> {
         match self {
-            Self::Outside | Self::Experiment(_) | Self::ChangedExperiment(_) => None,
+            Self::Outside
+            | Self::Experiment(_)
+            | Self::WithStops { .. }
+            | Self::ChangedExperiment(_) => None,
             Self::Chapter(it) | Self::Further(it, _) => Some((it.index, &it.telling)),
             Self::ChangedFurther { index, telling, .. } => Some((*index, telling)),
         }

@@ -104,7 +104,7 @@ impl Session {
             Kind::Run(link) if self.live.is_some() => {
                 is_at_end || self.link.acts.iter().any(|act| !link.acts.contains(act))
             }
-            _ => is_at_end || self.ends_chapter(),
+            _ => self.has_told_run() || self.ends_chapter(),
         }
     }
 

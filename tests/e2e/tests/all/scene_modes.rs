@@ -22,11 +22,31 @@ fn three_experiments_are_suggested_and_one_opens_at_its_setup_and_states_its_res
     let title = page.text("[data-test=suggested] a");
     page.click("[data-test=suggested] a");
     page.wait_text("[data-test=what-if] h2", &title);
-    assert_eq!(page.count("[data-test=experiment-result]"), 0);
+    assert_eq!(page.text("[data-test=beat-next]"), "Next part");
     page.press('f');
     page.wait_text("[data-test=talk-title]", &title);
     page.press(Key::End);
+    page.wait_text("[data-test=next-stop]", "What you have seen");
+    page.visit("#/NOSTOPS");
+    page.wait_text("[data-test=next-stop]", "Next part");
+    assert_eq!(page.count("[data-test=experiment-result]"), 0);
+    page.press(Key::End);
     page.wait_for("[data-test=experiment-result]");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_clicker_returns_from_both_ends_of_an_experiment_that_a_part_opened() {
+    let page = Page::open("#/quorum?at=20");
+    page.wait_for("[data-test=stage] .node");
+    page.press('f');
+    for (to_end, beyond) in [(Key::Home, Key::PageUp), (Key::End, Key::PageDown)] {
+        page.click("[data-test=lecture] [data-test=offered-run]");
+        page.wait_count("[data-test=offered-run]", 0);
+        page.press(to_end);
+        page.press(beyond);
+        page.wait_text(".telling h2", "The quorums overlap");
+    }
     page.assert_no_console_errors();
 }
 

@@ -1,0 +1,56 @@
+//! Leads back from a run that a part has opened with one of its buttons, to that part.
+
+use super::experiments;
+use crate::Session;
+use crate::link::Link;
+use std::rc::Rc;
+
+impl Session {
+    /// Returns the link behind a part's button. `query` is that link without the pattern's name.
+    #[doc(hidden)]
+    pub fn offered_link(&self, query: &str) -> Link {
+        let link = Link::parse(&format!("{}?{query}", self.link.pattern));
+        let is_chapter = self.storyboard.is_some_and(|it| it.chapter_of(&link).is_some());
+        let lesson = self.lesson.filter(|_| !is_chapter && link.origin().is_none());
+        let opening =
+            lesson.and_then(|it| Some(experiments::link_to(it, experiments::find(it, &link)?)));
+        opening.unwrap_or(link)
+    }
+
+    /// Returns the link to the part that opened this run.
+    #[doc(hidden)]
+    pub fn detour_origin(&self) -> Option<&Link> {
+        self.detour.as_deref().filter(|_| self.follows())
+    }
+
+    /// Returns the [part that opened this run](Self::detour_origin), once the run has been told.
+    #[doc(hidden)]
+    pub fn after_detour(&self) -> Option<&Link> {
+        self.detour_origin().filter(|_| self.has_told_run() && !self.playing)
+    }
+
+    /// Returns the [part that opened this run](Self::detour_origin), if no part is left to go back
+    /// to.
+    pub(crate) fn before_detour(&self) -> Option<&Link> {
+        let mut events = self.trace.beats.iter().filter_map(|part| part.at);
+        self.detour_origin().filter(|_| events.all(|event| event >= self.cursor))
+    }
+
+    /// Returns this session, which follows `before`, with the way back to the part that opened it.
+    pub(crate) fn with_detour_from(mut self, before: &Session) -> Session {
+        self.detour = if self.place.is_in_chapter() || !self.follows() {
+            None
+        } else if before.has_button_for(&self.link) {
+            Some(Rc::new(before.story_link()))
+        } else {
+            let title = |it: &Session| it.original_experiment().map(|preset| preset.title);
+            before.detour.clone().filter(|_| title(before) == title(&self))
+        };
+        self
+    }
+
+    fn has_button_for(&self, link: &Link) -> bool {
+        let mut runs = self.part().into_iter().flat_map(|part| &part.runs);
+        runs.any(|(_, query)| self.offered_link(query).same_experiment(link))
+    }
+}

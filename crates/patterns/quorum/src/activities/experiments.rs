@@ -30,8 +30,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         3,
         "busy",
         "If R + W > N, reads stay up to date under load",
-        "Four doctors write and read in turn. Try other seeds: the first guarantee holds in every \
-         run.",
+        "Writes and reads keep overlapping. Watch the read at 31 ms: it returns nothing \
+         older than the last confirmed write. Then try other seeds.",
         "workload=busy&clients=4&latency=exponential&timeout=2s",
     ),
     Experiment::claim(
@@ -39,7 +39,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "stale",
         "With R = 1 and W = 1, a read can miss a confirmed write",
         "The read begins the moment the write is confirmed. Try other seeds: with three clinics, \
-         about a third of these reads return the old record.",
+         about a quarter of these reads return the old record.",
         "n=3&r=1&w=1&workload=probe&latency=exponential&read_repair=off&seed=5",
     ),
     Experiment::claim(
@@ -71,16 +71,16 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         7,
         "wait-for-all",
         "Waiting for all five means waiting for the slowest",
-        "Look at the write latency. The next experiment has the same seed and waits for one clinic \
-         only.",
+        "Watch the time between the first acknowledgement and the fifth. The next experiment has \
+         the same seed and waits for one clinic only.",
         "r=5&w=5&workload=probe&latency=exponential",
     ),
     Experiment::claim(
         7,
         "wait-for-one",
         "Waiting for one means waiting for the fastest",
-        "The messages take as long as with W = 5, because the seed is the same. Compare the write \
-         latencies.",
+        "Watch the first acknowledgement confirm the write. The slowest one takes as long as with \
+         W = 5, but the doctor does not wait for it.",
         "r=1&w=1&workload=probe&latency=exponential",
     ),
     Experiment::claim(
@@ -122,7 +122,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         10,
         "new-then-old",
-        "One doctor sees a new allergy, and the next one does not",
+        "One read sees a new allergy, and the next one does not",
         "Only Clinic A has the write so far. The read at 20 ms hears from A, the read at 40 ms \
          from B and C. R + W > N does not prevent this.",
         "n=3&read_repair=off&latency=constant&skip=all&do=0.hold.A-B.1~0.hold.A-C.1~0.hold.A-C.3~\
@@ -132,7 +132,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         10,
         "write-back",
-        "With write-back, the next doctor sees the allergy, too",
+        "With write-back, the next read sees the allergy, too",
         "Before the first read answers, it makes sure that W clinics have the new version. So the \
          second read cannot miss it.",
         "n=3&read_repair=off&write_back=on&latency=constant&skip=all&do=0.hold.A-B.2~0.hold.A-C.2~\
@@ -161,12 +161,12 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "Clinic A's acknowledgement arrives twice and counts twice. Watch the first guarantee that \
          breaks: the write is confirmed with too few copies.",
         "mistake=count-duplicates&skip=all&\
-         do=0.dup.A-A.2~0.dup.A-A.1~1ms.crash.C~2ms.crash.D~3ms.crash.E~6ms.write.A.penicillin",
+         do=0.dup.A-A.2~1ms.crash.C~2ms.crash.D~3ms.crash.E~6ms.write.A.penicillin",
     ),
     Experiment::mistake(
         "newest-copy",
         "Broken rule: a read returns the first answer",
-        "Clinic A has the new version, but its disk is slow, so an old copy answers first. Watch \
+        "Clinic A's disk is slow, so it still has its old copy when it answers first. Watch \
          what the doctor at Clinic C sees.",
         "mistake=first-reply&n=3&latency=constant&skip=all&\
          do=0.hold.A-A.1~5ms.write.A.penicillin~20ms.read.C~60ms.deliver.A-A.1",
@@ -174,18 +174,18 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "keep-newest",
         "Broken rule: a clinic keeps what arrives last",
-        "The first write is slow and arrives after the second one. Watch the copies at 65 ms: the \
+        "The first write reaches Clinic B after the second one. Watch its copy at 65 ms: the \
          old version replaces the new one.",
-        "mistake=arrival-order&n=3&read_repair=off&skip=all&do=0.delay.A-A.1.60ms~\
-         0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.penicillin~30ms.write.B.latex~\
-         120ms.read.C",
+        "mistake=arrival-order&n=3&read_repair=off&latency=constant&skip=all&\
+         do=0.delay.A-B.1.60ms~0.drop.B-A.1~5ms.write.A.penicillin~30ms.write.B.latex~120ms.read.C",
     ),
     Experiment::mistake(
         "save-first",
         "Broken rule: a clinic acknowledges before it saves",
         "Three clinics crash after the write is confirmed. Their copies were only in memory, so \
          the read at 60 ms finds nothing.",
-        "mistake=forgetful&skip=all&do=6ms.write.A.penicillin~40ms.crash.A~41ms.crash.B~\
+        "mistake=forgetful&latency=constant&skip=all&\
+         do=6ms.write.A.penicillin~40ms.crash.A~41ms.crash.B~\
          42ms.crash.C~50ms.restart.A~51ms.restart.B~52ms.restart.C~60ms.read.A",
     ),
     Experiment::claim(

@@ -26,5 +26,5 @@ pub(crate) static STORY: Story<Quorum> = Story::new(&[PROBLEM, PATTERN, LIMIT], 
         Word::node("Clinic D", Color::Ink, "D"),
         Word::node("Clinic E", Color::Ink, "E"),
     ])
-    .suggested(&["add-at-once", "sloppy", "hint"])
+    .suggested(&["add-at-once", "three-down", "new-then-old"])
     .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

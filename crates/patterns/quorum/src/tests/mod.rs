@@ -262,6 +262,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("newest-copy", NEWEST),
         ("keep-newest", FRESH),
         ("save-first", DURABLE),
+        ("save-first", FRESH),
     ] {
         let trace = run_experiment(id);
         assert_violated(&trace, guarantee);

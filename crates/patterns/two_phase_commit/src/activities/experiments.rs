@@ -312,7 +312,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "Another coordinator finds COMMIT and completes it",
         "The coordinator crashes while its decision is on the way to Node 3 and Node 4. Watch \
          Node 3 find COMMIT, and both nodes commit.",
-        "coordinators=3&latency=constant&do=50ms.crash.C",
+        "coordinators=3&latency=constant&do=40ms.crash.C",
     ),
     Experiment::claim(
         15,
@@ -328,7 +328,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "Node 1 has committed when the coordinator crashes. Node 3 takes over, knows nothing of \
          it, and lets Node 2 abort.",
         "coordinators=3&off=ask-majority&latency=constant&\
-         do=0.drop.C-N3.1~0.drop.C-N2.2~70ms.crash.C",
+         do=0.drop.C-N3.1~0.drop.C-N2.2~80ms.crash.C",
     ),
 ];
 

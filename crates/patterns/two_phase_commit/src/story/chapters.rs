@@ -14,7 +14,7 @@ pub(crate) static STORY: Story<TwoPhaseCommit> = Story::new(&[PROBLEM, PATTERN, 
     .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
     .value_names(PROTOCOLS)
     .words(WORDS)
-    .suggested(&["one-told", "three-phase-split", "saga-turns-back"]);
+    .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);
 
 pub(super) const PROTOCOLS: &[(&str, &str)] = &[
     ("none", "None"),

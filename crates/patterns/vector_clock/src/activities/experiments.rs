@@ -120,7 +120,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         7,
         "bad-network",
         "With losses and repeats, six servers still agree",
-        "3 of 10 messages arrive twice, 1 of 10 is lost, and they overtake each other. Try other \
+        "A message has a 30% chance of arriving twice, and a 10% chance of being lost. Try other \
          seeds: at the end every server shows 7 likes.",
         "servers=6&users=8&topology=ring&gossip=200ms&latency=exponential&delay=50ms&loss=10%&\
          dup=30%",
@@ -147,15 +147,15 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         9,
         "six-servers",
-        "With six servers, every message carries longer vectors",
-        "State shows the bytes of vectors in a message: 12 for every entry. Set the number of \
+        "With six servers, messages carry longer vectors",
+        "Watch the clocks fill up: an entry above 0 adds 12 bytes to a message. Set the number of \
          servers to 2 and compare.",
         "servers=6&users=8",
     ),
     Experiment::mistake(
         "by-entry",
         "Broken rule: versions are compared by their sums",
-        "[1, 0] and [0, 1] have the same sum, so each server takes the other copy for its own. \
+        "[1, 0] and [0, 1] have the same sum, so each server treats the copies as equal. \
          Nothing is merged, and both go on showing 1 like.",
         "mistake=compare-by-sum",
     ),

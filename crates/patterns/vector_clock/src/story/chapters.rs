@@ -20,7 +20,7 @@ pub(crate) static STORY: Story<VectorClocks> = Story::new(&[PROBLEM, PATTERN, LI
         ("add", "Add totals"),
     ])
     .words(WORDS)
-    .suggested(&["wrong-clock", "split", "reply-waits"]);
+    .suggested(&["add", "split", "reply-waits"]);
 
 const PROBLEM: Plot<VectorClocks> = Plot::new(
     "The problem",

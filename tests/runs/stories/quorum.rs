@@ -179,6 +179,21 @@ fn a_read_of_a_failed_write_is_not_the_latest_confirmed_write() {
 }
 
 #[test]
+fn a_read_of_a_recent_write_is_not_credited_to_the_overlap() {
+    let catalog = catalog();
+    let lesson = catalog.get("quorum").unwrap();
+    let run = |id| lesson.run(&lesson.experiment(id).unwrap().opening("quorum"));
+    let tells = |trace: &Trace, read: usize, words: &str| {
+        let at = events(trace, "answered").nth(read);
+        trace.beats.iter().any(|part| part.at == at && part.text.contains(words))
+    };
+    assert!(tells(&run("write-back"), 0, "wrote it back"));
+    assert!(tells(&run("new-then-old"), 0, "as soon as it has it"));
+    // The second read returns v3, which is confirmed while the read is running.
+    assert!(!tells(&run("busy"), 1, "in both groups"));
+}
+
+#[test]
 fn a_read_without_a_confirmed_write_is_not_the_latest_confirmed_write() {
     assert_eq!(read_answer("quorum?skip=all&do=5ms.read.B"), None);
     let missed = "quorum?r=1&latency=constant&skip=all&do=0.split.A~5ms.write.A.latex~200ms.read.B";

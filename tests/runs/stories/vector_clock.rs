@@ -110,6 +110,9 @@ fn the_ending_compares_the_counts_with_the_right_one() {
         ("merge=last-writer-wins", "Both servers show 1 like, but the right count is 2."),
         ("merge=add", "The servers show 3 and 2 likes, but the right count is 2."),
         ("skip=all&do=1ms.crash.S1~1ms.crash.S2", "No server is running."),
+        ("skip=all&do=10ms.double.S1.B", "counting users would give 1."),
+        ("skip=all&do=10ms.like.S1.C~20ms.unlike.S1.B", "counting users would give 1."),
+        ("merge=set-of-users&skip=all&do=10ms.double.S1.B", "1 like, which is the right count."),
     ] {
         assert!(ending(query).contains(words), "{query}: {}", ending(query));
     }

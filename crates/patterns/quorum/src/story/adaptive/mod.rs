@@ -199,6 +199,7 @@ impl ReadResult<'_> {
             ReadResult::WentBack(_) => "went back",
             ReadResult::Unconfirmed(Unconfirmed::Failed) => "failed write",
             ReadResult::Unconfirmed(Unconfirmed::Pending) => "pending write",
+            ReadResult::Unconfirmed(Unconfirmed::WrittenBack) => "written back",
             ReadResult::Unconfirmed(Unconfirmed::Recent) => "recent write",
             ReadResult::Unconfirmed(Unconfirmed::Initial) => "initial",
             ReadResult::Fresh => "fresh",
@@ -213,6 +214,8 @@ fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
     // A wrong clock can give a confirmed write a higher version than the write that replaced it.
     let was_unconfirmed =
         |seen: &&Copy| history.saved_before(read.began).all(|saved| saved != seen.newest());
+    let follows_write_back = matches!(now.arrived(), Some((.., Message::Ack { .. })));
+    let is_returned = |version| copy.items().iter().any(|item| item.version == version);
     Some(if let Some(version) = missed(now) {
         ReadResult::Stale(version)
     } else if let Some(add) = history.missing(copy, read.began, now.protocol.conflict).first() {
@@ -223,9 +226,11 @@ fn read_result<'m>(now: &Now<'m>) -> Option<ReadResult<'m>> {
         ReadResult::Unconfirmed(Unconfirmed::Failed)
     } else if outcomes.is_empty() {
         ReadResult::Unconfirmed(Unconfirmed::Initial)
+    } else if outcomes.contains(&None) && follows_write_back {
+        ReadResult::Unconfirmed(Unconfirmed::WrittenBack)
     } else if outcomes.contains(&None) {
         ReadResult::Unconfirmed(Unconfirmed::Pending)
-    } else if history.saved_before(read.began).next().is_none() {
+    } else if !history.saved_before(read.began).any(is_returned) {
         ReadResult::Unconfirmed(Unconfirmed::Recent)
     } else if has_chart(copy) && copy.items().len() > 1 {
         ReadResult::Siblings

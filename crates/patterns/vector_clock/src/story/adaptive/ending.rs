@@ -2,11 +2,11 @@
 //! `wording/ending.rs`.
 
 use super::wording::ending as text;
-use crate::VectorClocks;
 use crate::checks::guarantees::{COMPLETE, EXACT, NO_MORE};
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::lesson::narration::{Epilogue, Finished};
+use crate::{Merge, VectorClocks};
 
 pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
     let (lesson, history) = (run.protocol, run.world.history());
@@ -22,7 +22,8 @@ pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
     let posts: Vec<_> = running.map(|id| &run.world.node(id).feed.post).collect();
     let shown: Vec<i128> = posts.iter().map(|post| post.likes.count()).collect();
     let expected = expected_likes(lesson, run.world);
-    let state = text::count(&shown, lesson.servers, expected);
+    let users = if lesson.merge == Merge::SetOfUsers { expected } else { users_who_like(run) };
+    let state = text::count(&shown, lesson.servers, expected, users);
     // The final counts stand for a broken guarantee only if they still show its harm.
     let mut informed = lesson.ids().filter(|id| run.world.is_up(*id) && history.has_heard_all(*id));
     if informed.any(|id| run.world.node(id).feed.post.likes.count() != expected) {
@@ -34,4 +35,17 @@ pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
     ending.harm(&[EXACT], &state);
     ending.state(state);
     ending
+}
+
+/// Returns the number of users whose last counted click was a like.
+fn users_who_like(run: &Finished<'_, VectorClocks>) -> i128 {
+    let mut users = Vec::new();
+    for (_, _, note) in run.notes.iter() {
+        match note {
+            Note::Liked(click) if !users.contains(&&click.user) => users.push(&click.user),
+            Note::Unliked(click) => users.retain(|user| **user != click.user),
+            _ => {}
+        }
+    }
+    users.len() as i128
 }

@@ -227,6 +227,8 @@ pub(crate) enum Unconfirmed {
     Failed,
     /// A write that has neither been confirmed nor timed out.
     Pending,
+    /// A pending write that the read has written back.
+    WrittenBack,
     /// A write that was confirmed during the read.
     Recent,
     /// The initial record.
@@ -242,6 +244,9 @@ pub(crate) fn unconfirmed_answer(copy: &Copy, kind: Unconfirmed) -> String {
         ),
         Unconfirmed::Pending => format!(
             "{write} has not been confirmed, but a clinic shows a write as soon as it has it."
+        ),
+        Unconfirmed::WrittenBack => format!(
+            "{write} has not been confirmed, but the read wrote it back before it answered."
         ),
         Unconfirmed::Recent => format!(
             "{write} was confirmed only after the read began, so the read was not sure to find it."

@@ -13,8 +13,9 @@ pub fn ignored_unlikes(all: &[(NodeId, &str)]) -> Option<String> {
     })
 }
 
-/// Compares the counts of the running servers with the right one.
-pub fn count(shown: &[i128], servers: u16, expected: i128) -> String {
+/// Compares the counts of the running servers with the right one. `users` is the number of users
+/// who like the post, from which even a correct counter can differ.
+pub fn count(shown: &[i128], servers: u16, expected: i128, users: i128) -> String {
     let Some((&least, &most)) = shown.iter().min().zip(shown.iter().max()) else {
         return "No server is running.".to_string();
     };
@@ -25,9 +26,11 @@ pub fn count(shown: &[i128], servers: u16, expected: i128) -> String {
         _ => format!("{} show", all_servers(servers)),
     };
     let counts = range_of_likes(shown);
-    if (least, most) == (expected, expected) {
+    if (least, most) != (expected, expected) {
+        format!("{who} {counts}, but the right count is {expected}.")
+    } else if users == expected {
         format!("{who} {counts}, which is the right count.")
     } else {
-        format!("{who} {counts}, but the right count is {expected}.")
+        format!("{who} {counts}. That counts clicks, while counting users would give {users}.")
     }
 }

@@ -145,7 +145,7 @@ pub fn merge(who: NodeId, comparison: &Comparison) -> String {
         MergeAction::Replaces => "It takes the other copy instead of its own",
         MergeAction::By(Merge::PerSlotMax) => "For every server it keeps the larger count",
         MergeAction::By(Merge::SetOfUsers) => "It keeps the users of both copies",
-        MergeAction::By(Merge::LastWriterWins) => "It keeps the number written last",
+        MergeAction::By(Merge::LastWriterWins) => "It keeps the number with the later timestamp",
         MergeAction::By(Merge::Add) => "It adds the two totals",
     };
     let shows = if had == count { "still shows" } else { "now shows" };
@@ -182,7 +182,9 @@ pub fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason) -> String
     };
     let then = match merges {
         MergeAction::By(Merge::Add) => format!("adds that copy's number to its own {had}"),
-        MergeAction::By(Merge::LastWriterWins) => "keeps the number written last".to_string(),
+        MergeAction::By(Merge::LastWriterWins) => {
+            "keeps the number with the later timestamp".to_string()
+        }
         _ => "takes it".to_string(),
     };
     format!("{theirs} from {from} {why}. {who} {then} and shows {}.", likes(*count))
@@ -202,7 +204,7 @@ pub fn all_converged(version: &PostClock, shown: &[i128], expected: i128, merge:
         );
     }
     format!(
-        "{everybody} have the clock {version}, so each has heard of every like. But they show {} \
+        "{everybody} have the clock {version}, so they seem to lack no change. But they show {} \
          instead of {expected}.",
         range_of_likes(shown)
     )
@@ -270,7 +272,7 @@ pub const LIKE_GONE: &str =
 
 pub fn like_lost(who: NodeId, version: &PostClock, shown: i128, expected: i128) -> String {
     format!(
-        "{} has heard of everything, {version}, but it shows {} instead of {expected}.",
+        "By its clock, {version}, {} lacks no change, but it shows {} instead of {expected}.",
         server(who),
         likes(shown)
     )

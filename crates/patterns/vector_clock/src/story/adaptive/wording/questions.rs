@@ -58,7 +58,7 @@ pub fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
         MergeAction::Replaces => "takes the other copy instead of its own",
         MergeAction::By(Merge::PerSlotMax) => "keeps the larger count for each server",
         MergeAction::By(Merge::SetOfUsers) => "keeps the users of both copies",
-        MergeAction::By(Merge::LastWriterWins) => "keeps only the number that was written last",
+        MergeAction::By(Merge::LastWriterWins) => "keeps only the number with the later timestamp",
         MergeAction::By(Merge::Add) => "adds the number that arrived to its own",
     };
     let joint = if it.count == expected { "and" } else { "but" };

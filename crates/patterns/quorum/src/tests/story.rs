@@ -356,9 +356,12 @@ impl Oracle {
     ) -> Vec<String> {
         let writes = self.writes_in(copy);
         let is_recent = |it: &Write| it.confirmed.is_some_and(|at| at >= self.invoked_at[&read]);
+        let is_pending = writes.iter().any(|(_, write)| write.confirmed.is_none());
+        let wrote_back = self.writes.contains_key(&read);
         let kinds = [
             (writes.iter().any(|(op, _)| self.timed_out.contains(op)), Unconfirmed::Failed),
-            (writes.iter().any(|(_, write)| write.confirmed.is_none()), Unconfirmed::Pending),
+            (is_pending && !wrote_back, Unconfirmed::Pending),
+            (is_pending && wrote_back, Unconfirmed::WrittenBack),
             (writes.iter().any(|(_, write)| is_recent(write)), Unconfirmed::Recent),
             (*copy == Copy::default(), Unconfirmed::Initial),
         ];

@@ -74,7 +74,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "no-fencing",
         "Without fencing, a follower serves two leaders",
         "Node A misses the new epoch, and Node C still acknowledges its write. Both users hear \
-         “Saved”, but the new leader never gets Elm St.",
+         “Saved”, but the new leader never stores Elm St.",
         "replication=semi&latency=constant&off=fence&skip=all&\
          do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm~200ms.save.Ben.pine",
     ),

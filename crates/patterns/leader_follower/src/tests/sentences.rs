@@ -49,3 +49,10 @@ fn a_second_split_lists_the_groups_that_exist() {
         );
     }
 }
+
+#[test]
+fn a_copy_from_a_replaced_leader_is_not_called_lag() {
+    let unfenced = run("50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm&off=fence");
+    assert!(narration(&unfenced, "copy").contains("although it knows epoch 2"));
+    assert!(narration(&run("100ms.save.Ana.elm&off=fence"), "copy").contains("replication lag"));
+}

@@ -20,7 +20,7 @@ pub(crate) static STORY: Story<Lease> = Story::new(&[PROBLEM, PATTERN, LIMIT], o
     ])
     .value_names(&[("on", "On"), ("off", "Off")])
     .words(WORDS)
-    .suggested(&["two-writers", "never-told", "slow-clock"])
+    .suggested(&["two-writers", "paused", "slow-clock"])
     .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
 
 const WORDS: &[Word] = &[

@@ -78,9 +78,10 @@ fn claim_12_a_lease_admits_one_writer() {
 
 #[test]
 fn only_fencing_protects_the_history_from_a_paused_holder() {
-    let unfenced = observe(&format!("fencing=off&{PAUSED}"));
+    let unfenced = observe(&format!("fencing=off&{PAUSED}~9s.read.T1.B"));
     assert_eq!(stored(&unfenced), [(96, false), (95, true)]);
     assert_eq!(metric(&unfenced, "out_of_order"), Some(1.0));
+    assert!(narration(&unfenced, "stale-trade").contains("the outdated price $95"));
     assert!(narration(&unfenced, "ending").contains("$95 comes after the newer $96"));
     assert_eq!(shown(&unfenced, Room::Narrow), [(price(96), false), (price(95), true)]);
     let fenced = observe(PAUSED);

@@ -164,8 +164,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         12,
         "cost-nine",
         "With nine nodes, a commit takes as long",
-        "Every message takes 8 ms here, so five answers are there as soon as three. Compare the \
-         number of messages with the experiment before: that is what grows.",
+        "Every message takes 8 ms here, so a larger majority is no slower to answer. Watch the \
+         leader at 474 ms: it writes to 8 followers instead of 4.",
         "nodes=9&latency=constant&skip=all&do=450ms.reading.S1.temperature.71~\
          550ms.reading.S1.temperature.72~650ms.reading.S1.temperature.73",
     ),

@@ -400,3 +400,15 @@ fn claim_19_an_alert_that_reaches_no_node_changes_nothing() {
     assert_eq!(told(&healed, "unheard").1, Some("It is shut down"));
     assert!(!told(&healed, "ending").0.contains("no node can act"));
 }
+
+#[test]
+fn two_removals_in_one_step_are_both_told() {
+    let played = experiment("two-removed");
+    assert!(told(&played.trace, "removed").0.contains("removes Node B and Node C"));
+}
+
+#[test]
+fn a_vote_that_is_never_saved_is_not_called_safe() {
+    let played = experiment("vote-on-disk");
+    assert!(told(&played.trace, "crash").0.contains("but not its vote"));
+}

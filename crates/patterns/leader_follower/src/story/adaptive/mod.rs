@@ -11,7 +11,7 @@ use crate::engine::algorithm::{Line, switched_off};
 use crate::engine::cast::{ANA, USERS, name};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
-use crate::engine::protocol::{newest_leader, user};
+use crate::engine::protocol::{newest_leader, replicas, user};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::text::timer_fired;
@@ -111,6 +111,10 @@ fn saved(now: &Now<'_>) -> Option<String> {
 fn copy(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| match note {
         Note::Applied { address, position } if position.epoch == 1 => {
+            let (_, follower) = replicas(now.world).find(|(id, _)| *id == node)?;
+            if follower.epoch > position.epoch {
+                return Some(wording::unfenced_copy(node, address, follower.epoch));
+            }
             Some(wording::copy(node, address, now.protocol.lag))
         }
         _ => None,

@@ -1,6 +1,7 @@
 //! Gathers the facts for the story's last part: the requests that failed, the harm that was done,
 //! and the final price and holder. The wording is in `wording/ending.rs`.
 
+use super::has_paid_newer;
 use super::wording::ending::{self as text, Failure};
 use super::writers::is_untold;
 use crate::Lease;
@@ -18,9 +19,7 @@ pub(crate) fn ending(run: &Finished<'_, Lease>) -> Epilogue {
         many => ending.failed(text::failures(many)),
     }
     if let Some(first) = history.trades.first {
-        let inversion = history.ledger().first_out_of_order.filter(|_| run.protocol.is_leased());
-        let paid_newer =
-            inversion.is_some_and(|it| it.price == first.is && it.newer == Some(first.paid));
+        let paid_newer = has_paid_newer(run.protocol, run.world);
         let describe = if paid_newer { text::trades_after_overwrite } else { text::stale_trades };
         ending.harm(&[FRESH], &describe(first, history.trades.stale, history.trades.off));
     }

@@ -18,7 +18,7 @@ use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
 use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{DeliveryStatus, Envelope, Fault, NodeId, Outcome};
+use crate::sim::{DeliveryStatus, Envelope, Fault, NodeId, Outcome, World};
 use crate::text;
 use crate::text::cards::harmful_write;
 use crate::{Lease, Line};
@@ -329,12 +329,23 @@ pub(crate) fn late_write(now: &Now) -> Option<String> {
     })
 }
 
+/// Whether the first stale trade was at a newer price, which a late write had replaced.
+fn has_paid_newer(lease: &Lease, world: &World<Lease>) -> bool {
+    let history = world.history();
+    let Some(trade) = history.trades.first else { return false };
+    let inversion = history.ledger().first_out_of_order.filter(|_| lease.is_leased());
+    inversion.is_some_and(|it| it.price == trade.is && it.newer == Some(trade.paid))
+}
+
 fn stale_trade(now: &Now) -> Option<String> {
     now.notes().find(|(_, note)| matches!(note, Note::Traded { .. }))?;
     let trades = &now.world.history().trades;
     let first = trades.first.filter(|_| trades.stale == 1)?;
     let is_unfenced = !now.protocol.fencing && harmful_write(now.protocol, now.world).is_some();
-    Some(wording::stale_trade(first, trades.off) + if is_unfenced { wording::UNFENCED } else { "" })
+    let paid_newer = has_paid_newer(now.protocol, now.world);
+    let lead = if paid_newer { wording::OVERWRITTEN_PRICE } else { wording::CURRENT_PRICE };
+    let text = wording::stale_trade(lead, first, trades.off);
+    Some(text + if is_unfenced { wording::UNFENCED } else { "" })
 }
 
 /// Returns a custom caption for two kinds of step. One is a user's command. In the other, a trader

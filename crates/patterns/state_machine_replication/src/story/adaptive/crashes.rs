@@ -68,7 +68,7 @@ fn working_voters(now: &Now<'_>) -> usize {
 }
 
 /// Returns how much of a server's state is on its disk when it crashes.
-fn on_disk(server: &Server) -> OnDisk {
+fn on_disk(raft: &Raft, server: &Server) -> OnDisk {
     let disk = &server.disk;
     // Find the last index at which the disk matches the log in memory. The length of the log on
     // disk is not enough, because the disk may still hold entries that were replaced in memory.
@@ -78,7 +78,7 @@ fn on_disk(server: &Server) -> OnDisk {
     let saved = (0..=last.min(disk.log.last().index)).rev().find(is_saved).unwrap_or(0);
     OnDisk {
         old_term: Some(disk.term).filter(|term| *term != server.term),
-        has_vote: disk.vote == server.vote,
+        has_vote: raft.is_enabled(Line::VoteOnDisk) && disk.vote == server.vote,
         log: match disk.health {
             Health::Damaged => LogOnDisk::Damaged,
             Health::Sound if saved == last => LogOnDisk::Whole,
@@ -123,8 +123,9 @@ fn crash_of(now: &Now<'_>, wanted: CrashKind) -> Option<String> {
         Survivors::Majority(_) | Survivors::Separated(_) if led.is_some() => CrashKind::Failover,
         _ => CrashKind::Other,
     };
-    (kind == wanted)
-        .then(|| text::crash((who, led), on_disk(server), is_replicated, (others, cluster)))
+    (kind == wanted).then(|| {
+        text::crash((who, led), on_disk(now.protocol, server), is_replicated, (others, cluster))
+    })
 }
 
 fn crash(now: &Now<'_>) -> Option<String> {

@@ -30,32 +30,33 @@ fn catch_up(now: &Now<'_>) -> Option<String> {
 }
 
 /// If a leader has just appended a configuration, returns the leader, the configuration, its index
-/// and the removed node, if any.
-fn config_change(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Option<NodeId>)> {
+/// and the nodes that this step has removed.
+fn config_change(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Vec<NodeId>)> {
+    let changes = now.notes().filter(|(_, note)| matches!(note, Note::Counts { .. })).count();
     now.notes().find_map(|(who, note)| match note {
         Note::Counts { voters } => {
             let server = now.world.node(who).server()?;
             server.lead()?;
             let (index, _) = server.log.voters().filter(|(_, last)| last == voters)?;
             let earlier = server.log.entries().iter().take((index - server.log.first()) as usize);
-            let before = earlier.rev().find_map(|entry| match entry.what {
+            let mut earlier_sets = earlier.rev().filter_map(|entry| match entry.what {
                 Payload::Voters(voters) => Some(voters),
                 _ => None,
             });
-            let before = before.or(server.snapshot.machine.voters.0);
+            let before = earlier_sets.nth(changes - 1).or(server.snapshot.machine.voters.0);
             let before = before.unwrap_or_else(|| now.protocol.initial_voters());
-            Some((who, *voters, index, before.iter().find(|id| !voters.has(*id))))
+            Some((who, *voters, index, before.iter().filter(|id| !voters.has(*id)).collect()))
         }
         _ => None,
     })
 }
 
 fn voters(now: &Now<'_>) -> Option<String> {
-    let (leader, voters, index, removed_node) = config_change(now)?;
-    removed_node.is_none().then(|| text::voters(leader, voters, index))
+    let (leader, voters, index, removed) = config_change(now)?;
+    removed.is_empty().then(|| text::voters(leader, voters, index))
 }
 
 fn removed(now: &Now<'_>) -> Option<String> {
-    let (leader, voters, index, removed_node) = config_change(now)?;
-    Some(text::removed(leader, removed_node?, voters, index))
+    let (leader, voters, index, removed) = config_change(now)?;
+    (!removed.is_empty()).then(|| text::removed(leader, &removed, voters, index))
 }

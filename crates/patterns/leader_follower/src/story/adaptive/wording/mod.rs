@@ -88,6 +88,15 @@ pub(crate) fn copy(node: NodeId, address: &Address, lag: Span) -> String {
     )
 }
 
+/// Narrates a copy from the first leader at a follower that knows the later `epoch`.
+pub(crate) fn unfenced_copy(node: NodeId, address: &Address, epoch: u32) -> String {
+    format!(
+        "{} accepts {address} from the leader of epoch 1, although it knows epoch {epoch}. With \
+         fencing, it would reject that log.",
+        name(node)
+    )
+}
+
 pub(crate) fn read_waits(user: NodeId, needs: Position, node: NodeId, has: Position) -> String {
     let (user, node) = (name(user), name(node));
     format!("{user}’s session is at {needs}. {node} is at {has}, so it holds the read.")

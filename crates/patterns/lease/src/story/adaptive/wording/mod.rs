@@ -509,9 +509,17 @@ pub(crate) fn late_write_again((who, token, to): Write) -> String {
     )
 }
 
-pub(crate) fn stale_trade(StaleTrade { paid, at, is }: StaleTrade, error: i64) -> String {
+pub(crate) const CURRENT_PRICE: &str = "The current price is";
+pub(crate) const OVERWRITTEN_PRICE: &str = "The store has the outdated price";
+
+/// `lead` is [`CURRENT_PRICE`] or [`OVERWRITTEN_PRICE`].
+pub(crate) fn stale_trade(
+    lead: &str,
+    StaleTrade { paid, at, is }: StaleTrade,
+    error: i64,
+) -> String {
     format!(
-        "The current price is {}, but {} showed {}, so a trade of {SHARES} shares is off by {}.",
+        "{lead} {}, but {} showed {}, so a trade of {SHARES} shares is off by {}.",
         price(is),
         node(at),
         price(paid),

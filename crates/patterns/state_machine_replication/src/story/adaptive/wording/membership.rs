@@ -31,17 +31,15 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
     )
 }
 
-/// Narrates that the leader has appended a configuration at `index` that removes the node
-/// `removed_node`.
-pub fn removed(leader: NodeId, removed_node: NodeId, voters: Voters, index: u32) -> String {
-    let (whom, then) = if leader == removed_node {
-        (
-            "itself".to_string(),
-            "It no longer counts its own disk, and has to step down once this entry is committed."
-                .to_string(),
-        )
+/// Narrates that the leader has appended a configuration at `index` that lacks the `removed` nodes.
+pub fn removed(leader: NodeId, removed: &[NodeId], voters: Voters, index: u32) -> String {
+    let name = |id: &NodeId| if *id == leader { "itself".to_string() } else { node(*id) };
+    let whom = removed.iter().map(name).collect::<Vec<_>>().join(" and ");
+    let then = if removed.contains(&leader) {
+        "It no longer counts its own disk, and has to step down once this entry is committed."
+            .to_string()
     } else {
-        (node(removed_node), format!("The leader stops sending its log to {}.", node(removed_node)))
+        format!("The leader stops sending its log to {whom}.")
     };
     let vote = if voters.count() == 1 { "votes" } else { "vote" };
     format!(

@@ -79,8 +79,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         5,
         "alike-connections",
         "If all connections are alike, a timeout is as good",
-        "One number fits every connection all day, so there is nothing to learn. Over many runs φ \
-         raises more false alarms here than an equally fast timeout.",
+        "One number fits every connection all day, so there is nothing to learn. Watch φ raise \
+         false alarms that an equally fast timeout avoids in this run.",
         "action=alert&workload=probe&services=2&latency=exponential&delay=250ms&phi=4",
     ),
     Experiment::claim(
@@ -153,8 +153,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         11,
         "nobody-asked",
         "If no other member is asked, a live one is declared dead",
-        "The same broken connection, with k = 0. The first of the two that pings the other one \
-         takes the broken connection for a crash, and tells all members.",
+        "Members 1 and 2 cannot talk to each other, and ask k = 0 others for help. The first to \
+         ping the other takes the broken connection for a crash, and the news spreads.",
         "detector=swim&suspicion=0&k=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal",
     ),
     Experiment::claim(
@@ -169,8 +169,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         12,
         "no-time",
         "Without time to refute, a paused member is declared dead",
-        "The same pause. Member 3 is declared dead before it can answer. It hears of that at 5 s, \
-         and starts as a new instance.",
+        "Member 3 is paused, and is declared dead before it can answer. It resumes at 5\u{a0}s, \
+         hears of that a second later, and starts as a new instance.",
         "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
     Experiment::claim(
@@ -185,8 +185,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         13,
         "with-failover",
         "With failover, clients wait for seconds",
-        "The restart takes 30 s, but the standby answers as soon as the monitor suspects the \
-         crash. Over a year with 30 crashes clients wait for about 2 minutes: 99.9996% \
+        "The restart takes 30\u{a0}s, but the standby takes over once the monitor suspects the \
+         crash. Clients wait 1.15\u{a0}s. With 30 such crashes a year, that is 35\u{a0}s: 99.9999% \
          availability.",
         "services=1&workload=empty&start=30s&do=20s.stop.S1",
     ),
@@ -194,15 +194,15 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         13,
         "restart-alone",
         "Without failover, clients wait for the restart",
-        "The same crash, but no standby answers until the new instance runs. Over the same year \
-         clients wait for about 45 minutes: 99.99% availability.",
+        "Service 1 crashes, and no standby answers until the new instance runs. Clients wait \
+         31\u{a0}s. With 30 such crashes a year, that is about 16 minutes: 99.997% availability.",
         "services=1&workload=empty&start=30s&action=restart&do=20s.stop.S1",
     ),
     Experiment::mistake(
         "skip-outage",
         "Broken rule: an outage joins the statistics",
-        "The monitor learns one gap of 20 s. Watch the second crash at 50 s: it takes many times \
-         as long to find as the first.",
+        "The monitor learns one gap of 21.7\u{a0}s. Watch the second crash at 50\u{a0}s: it takes \
+         many times as long to find as the first.",
         "mistake=learns-outage&services=1&latency=constant&workload=empty&action=alert&\
          do=15s.stop.S1~35s.restore.S1~50s.stop.S1~90s.restore.S1",
     ),
@@ -217,14 +217,14 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "true-tail",
         "Broken rule: the tail is computed as 1 − cdf",
         "The two numbers are nearly equal, so from φ = 16 on nothing is left of their difference, \
-         and φ is infinite. Watch the moment of the suspicion: it is not the right one.",
+         and φ is infinite. The suspicion comes 7\u{a0}ms late, which is too little to see.",
         "mistake=naive-tail&phi=16&services=1&latency=constant&workload=empty&do=20s.crash.S1",
     ),
     Experiment::mistake(
         "newer-only",
         "Broken rule: a repeated heartbeat counts again",
-        "4 of 10 heartbeats arrive twice, and each copy makes a gap of almost nothing. The mean \
-         falls and σ grows, so the statistics describe no real network.",
+        "Some heartbeats arrive twice, and each copy makes a gap of almost nothing. The mean falls \
+         and σ grows, so the statistics describe no real network.",
         "mistake=counts-duplicates&dup=40%&workload=empty&services=2&do=9s.stop.S2",
     ),
     Experiment::mistake(
@@ -251,15 +251,15 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "later-wins",
         "Broken rule: old news clears a suspicion",
-        "Only a higher incarnation may clear Member 3. Here old news does it as well, so what a \
-         member knows goes back and forth.",
+        "Only a higher incarnation may clear the suspicion of Member 3. Watch Member 8 just after \
+         5\u{a0}s: here an old ack clears it as well.",
         "detector=swim&mistake=alive-again&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
     Experiment::mistake(
         "new-instance",
         "Broken rule: a member returns under its old number",
         "Member 8 was declared dead, and that is final for an instance. It comes back as the same \
-         one, so no member lets it in again.",
+         one, so the others keep telling it that it is dead.",
         "detector=swim&mistake=same-life&skip=all&do=2s.crash.M8~40s.restart.M8",
     ),
     Experiment::claim(

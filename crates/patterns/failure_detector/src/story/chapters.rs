@@ -38,7 +38,7 @@ pub(crate) static STORY: Story<FailureDetector> = Story::new(&[PROBLEM, PATTERN,
         Word::new("crashed", Color::Bad),
         Word::new("paused", Color::Warn),
     ])
-    .suggested(&["calm-crash", "own-pause", "slow-refutes"])
+    .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
     .layout_cues(&[CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
 
 const PROBLEM: Plot<FailureDetector> = Plot::new(

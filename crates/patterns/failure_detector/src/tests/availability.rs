@@ -85,6 +85,9 @@ fn the_experiments_have_the_stated_downtimes() {
     };
     let (failover, restarts) = (downtime("failover"), downtime("restart"));
     assert!(failover < 1_500.0 && restarts > 31_000.0, "{failover} {restarts}");
+    let thirty_crashes_s = |ms: f64| 30.0 * ms / 1_000.0;
+    assert_eq!(thirty_crashes_s(failover).round(), 35.0);
+    assert_eq!((thirty_crashes_s(restarts) / 60.0).round(), 16.0);
     // Five nines leave 5.26 minutes a year.
     assert!((nines(1.0 - 315.36 / YEAR_S) - 5.0).abs() < 1e-9);
 }

@@ -56,16 +56,15 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         3,
         "at-once",
         "Queried at once, four sources take as long as the slowest",
-        "Look at the time of a result under Measure, with other seeds. On average the slowest of \
-         four sources takes about twice their mean time, not four times.",
+        "Watch the four sub-queries leave together. The result is ready as soon as the slowest \
+         source has answered.",
         "join=hash&latency=constant&service=exponential&rows=40&workload=probe",
     ),
     Experiment::claim(
         3,
         "in-turn",
         "Queried in turn, four sources take the sum of their times",
-        "These are the sub-queries of the experiment before, but each waits until the one before \
-         it is done. Compare the times of a result.",
+        "Watch the four sub-queries leave one by one. Each waits until the one before it is done.",
         "join=hash&execution=sequential&latency=constant&service=exponential&rows=40&\
          workload=probe",
     ),
@@ -73,16 +72,15 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         4,
         "pushdown",
         "Sources that add up first send far fewer bytes",
-        "Sources filter, drop columns and group their rows. Watch how few rows come \
-         back.",
+        "The database groups its rows and sends only the top 5. Watch how few rows come back.",
         "query=crowded&rows=2000&latency=constant&skip=all&do=2s.ask.M",
     ),
     Experiment::claim(
         4,
         "whole-tables",
         "Without pushdown, whole tables travel to the engine",
-        "The result is the same, but the engine gets every row and has to filter and add up \
-         itself.",
+        "The result is the same as with pushdown, but the engine gets every row and has to group \
+         and sort them itself.",
         "query=crowded&rows=2000&pushdown=off&latency=constant&skip=all&do=2s.ask.M",
     ),
     Experiment::claim(
@@ -177,16 +175,16 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         10,
         "few-rows",
         "With few rows, both sides of a join are fetched at once",
-        "Look at the remarks under the plan. Another round trip would cost more than the rows that \
-         it saves.",
+        "Watch all sub-queries leave together. Another round trip would cost more than the rows \
+         that it saves.",
         "query=limits&rows=50&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
     ),
     Experiment::claim(
         10,
         "many-rows",
         "With many rows, the keys of one side are sent first",
-        "Look at the remarks under the plan. Sending all positions would take longer than another \
-         round trip.",
+        "Watch the engine ask Portfolio DB only after Analytics has answered. Sending all \
+         positions would take longer than another round trip.",
         "query=limits&rows=10000&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
     ),
     Experiment::claim(

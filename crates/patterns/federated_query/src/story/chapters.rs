@@ -21,7 +21,7 @@ pub(crate) static STORY: Story<Federation> = Story::new(&[PROBLEM, PATTERN, LIMI
     ])
     .value_names(&[("parallel", "In parallel"), ("sequential", "One by one")])
     .words(WORDS)
-    .suggested(&["fail-over", "changed-unit", "say-missing"])
+    .suggested(&["fail-over", "changed-unit", "pushdown"])
     .layout_cues(&[CLOSE_UP, FEED, RESULT]);
 
 const WORDS: &[Word] = &[

@@ -8,8 +8,8 @@ pub const EXPERIMENTS: Experiments = experiments![
         1,
         "read-skew",
         "Read skew counts two tickets twice",
-        "Ben turns 2 adult tickets into kids' tickets between Ana's reads. Watch her boat at \
-         520\u{a0}ms: she counts 6 and turns 2 dogs away. At snapshot, she counts 4 and sells.",
+        "Ben turns 2 adult tickets into kids' tickets between Ana's reads. Watch her second read: \
+         she counts 6 and turns 2 dogs away. At snapshot, she counts 4 and sells.",
         "level=read-committed&skip=all&do=100ms.read.A.adults~200ms.add.B.adults.-2\
          ~300ms.add.B.kids.2~400ms.commit.B~500ms.sell.A.dogs.2~600ms.commit.A",
     ),
@@ -17,8 +17,8 @@ pub const EXPERIMENTS: Experiments = experiments![
         2,
         "phantom",
         "A phantom row escapes the locks",
-        "Ben waits for every row that exists, but Ana inserts a new one. Watch his boat at \
-         520\u{a0}ms: it lacks her dogs, so he overbooks by 2. Serializable aborts him instead.",
+        "Ben waits for every row that exists, but Ana inserts a new one. Watch the result of his \
+         read: it lacks her dogs, so he overbooks by 2. Serializable aborts him instead.",
         "for_update=on&skip=all&do=100ms.read.A.all~200ms.read.B.all\
          ~300ms.sell.A.dogs.2~400ms.sell.B.cats.2~500ms.commit.A~600ms.commit.B",
     ),
@@ -26,7 +26,7 @@ pub const EXPERIMENTS: Experiments = experiments![
         3,
         "atomic-update",
         "Atomic updates lose nothing",
-        "Both clerks let the database add 1. Watch the adults at 310\u{a0}ms: Ben's Add uses \
+        "Both clerks let the database add 1. Watch the adults at 310\u{a0}ms: Ben's UPDATE uses \
          Ana's 4, which makes 5. Snapshot aborts him instead, and without a retry it stays at 4.",
         "level=read-committed&skip=all\
          &do=100ms.add.A.adults.1~200ms.add.B.adults.1~300ms.commit.A~400ms.commit.B",

@@ -15,7 +15,7 @@ pub(crate) static STORY: Story<Sharding> = Story::new(&[PROBLEM, PATTERN, LIMIT]
     .settings(&[("placement", "Placement"), ("nodes", "Nodes"), ("vnodes", "Virtual nodes")])
     .value_names(&[("ring", "Ring"), ("mod", "Mod N"), ("story", "hand-picked")])
     .words(WORDS)
-    .suggested(&["one-point", "crash-in-move", "stale-map"])
+    .suggested(&["one-point", "crash-in-move", "hot-key"])
     .layout_cues(&[NO_MOVE, SHOW_ANSWER]);
 
 const WORDS: &[Word] = &[

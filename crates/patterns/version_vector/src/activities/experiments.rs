@@ -30,8 +30,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "parker",
         "Two network partitions lead to one conflict",
         "The example of Parker and others (1983). Warehouse C takes A's record without a conflict, \
-         because it had written nothing. Watch 140 ms, when all have written: [3, 0, 0, 0] and \
-         [2, 0, 1, 0] are in conflict.",
+         because it had written nothing. Watch the sync at 140\u{a0}ms, when A and C have both \
+         written: [3, 0, 0, 0] and [2, 0, 1, 0] are in conflict.",
         "warehouses=4&sync=off&skip=all&do=2ms.split.A,B.C,D~10ms.receive.A.20~20ms.receive.A.10~\
          30ms.sync.A~60ms.heal~61ms.split.A.B,C.D~70ms.sync.B~100ms.ship.C.40~110ms.receive.A.5~\
          130ms.heal~140ms.sync.A",
@@ -41,7 +41,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "newer",
         "A record that includes the other one replaces it",
         "Warehouse C has [2, 0, 0] when [2, 1, 0] arrives. It is larger in one entry and smaller \
-         in none, so there is no conflict between the two. Warehouse C then writes at [2, 1, 1].",
+         in none, so there is no conflict between the two.",
         "sync=off&skip=all&do=10ms.receive.A.20~14ms.ship.B.40~18ms.receive.A.10~40ms.sync.A~\
          70ms.sync.B~100ms.ship.C.25",
     ),
@@ -83,8 +83,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         4,
         "priority",
         "If Warehouse A has priority, a shipment is ignored",
-        "All warehouses show 130, the version of Warehouse A. The 40 items that Warehouse B has \
-         shipped are still counted, even after Warehouse C writes on top of 130.",
+        "All warehouses show 130, the version of Warehouse A. The stock still includes the 40 \
+         items that Warehouse B has shipped, even after Warehouse C writes on top of 130.",
         "resolve=priority",
     ),
     Experiment::claim(

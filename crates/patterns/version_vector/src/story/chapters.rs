@@ -42,5 +42,5 @@ pub(crate) static STORY: Story<VersionVectors> = Story::new(&[PROBLEM, PATTERN, 
         Word::new("90", Color::Answer),
         Word::new("−1", Color::Bad),
     ])
-    .suggested(&["clock-ahead", "clerks", "pruned"])
+    .suggested(&["clocks-right", "clerks", "last-piece"])
     .layout_cues(&[ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED]);

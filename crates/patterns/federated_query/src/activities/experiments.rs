@@ -242,7 +242,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "sum-and-count",
         "Broken rule: averages are averaged",
-        "One database may have many positions in a share and another only a few, but both averages \
+        "One database may have many holdings of a share and another only a few, but both averages \
          have the same weight in the result.",
         "mistake=averages&query=crowded&sources=5&latency=constant&skip=all&do=2s.ask.M",
     ),

@@ -108,9 +108,12 @@ fn a_single_service_has_a_story() {
 /// The story explains each threshold that is reached, using the configured value.
 #[test]
 fn the_story_says_what_phi_is() {
+    let paused = "mistake=no-pause-guard&workload=empty&do=5200ms.freeze.M.5000";
     for (query, part, expected) in [
         ("", "alert", "φ reaches 3.0: only about 1 gap in 1,000 "),
         ("alert=2.5", "alert", "in 316 "),
+        (paused, "alert", "φ jumps past 3.0."),
+        (paused, "suspected", "φ jumps past 8.0."),
         ("", "suspected", "φ reaches 8.0: only about 1 gap in 100,000,000 "),
     ] {
         let text = part_text(&run(query), part).expect("it came");

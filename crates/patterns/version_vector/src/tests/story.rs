@@ -233,6 +233,13 @@ fn a_crashed_node_shows_only_durable_state() {
     assert_eq!((share(""), share("~40ms.crash.K1")), (true, false));
 }
 
+#[test]
+fn waiting_for_a_person_is_not_reported_as_a_wrong_stock() {
+    let trace = run("resolve=keep-siblings&skip=6~7~8&do=100ms.merge.C~120ms.sync.C");
+    let ending = narration(&trace, "ending");
+    assert!(ending.contains("did not show their total") && !ending.contains("wrong"), "{ending}");
+}
+
 /// Agreement does not imply correctness, so the narration must point out a wrong stock.
 #[test]
 fn agreement_on_a_wrong_stock_is_not_reported_as_a_success() {

@@ -12,6 +12,7 @@ pub(crate) mod wording;
 
 use crate::checks::history::{ServiceHistory, Truth};
 use crate::engine::algorithm::Line;
+use crate::engine::gaps::Gaps;
 use crate::engine::message::{GapHandling, Level, LinkQuality, MONITOR, Message, Note, Site};
 use crate::engine::monitor::Recovered;
 use crate::engine::service::Process;
@@ -162,8 +163,17 @@ fn slows(now: &Now) -> Option<String> {
 pub(crate) fn alert(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Alerted { service, silence, since } => {
-            Some(wording::alert(now.protocol, *service, *silence, *since))
+            let gaps = gaps_of_suspicion(now, *service);
+            Some(wording::alert(now.protocol, *service, *silence, *since, gaps.as_ref()))
         }
+        _ => None,
+    })
+}
+
+/// Returns the gaps on which this step bases a suspicion of `suspect`, if it raises one.
+fn gaps_of_suspicion(now: &Now, suspect: NodeId) -> Option<Gaps> {
+    now.notes().find_map(|(_, note)| match note {
+        Note::Suspected { service, gaps, .. } if *service == suspect => Some(gaps.clone()),
         _ => None,
     })
 }

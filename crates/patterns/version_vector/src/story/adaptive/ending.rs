@@ -2,7 +2,6 @@
 //! is in `wording/ending.rs`.
 
 use super::wording::ending as text;
-use crate::VersionVectors;
 use crate::checks::guarantees::{
     CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, STOCK, groups, has_seen_all, shown_at,
 };
@@ -10,6 +9,7 @@ use crate::engine::message::{Comparison, Message, Note, ShownStock, StoredWrite}
 use crate::lesson::narration::{Epilogue, Finished};
 use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{NodeId, OpId, SortedSet};
+use crate::{Resolve, VersionVectors};
 
 type Run<'r> = Finished<'r, VersionVectors>;
 
@@ -34,6 +34,8 @@ pub(crate) fn ending(run: &Run) -> Epilogue {
     };
     if lesson.ids().any(is_wrong) {
         ending.harm(&[COUNTED], &state);
+    } else if lesson.resolve == Resolve::KeepSiblings {
+        ending.harm(&[COUNTED], text::UNSETTLED);
     }
     ending.harm(&[STOCK], &state);
     if let Some(sentence) = hidden_difference(run, &shown) {

@@ -67,7 +67,11 @@ pub const PARTS: &[Phrase] = &[
 pub const SENDING_PARTS: &[&str] = &["probe", "ask-others", "refutes"];
 
 /// Formats a phrase such as "φ reaches 3.0: only about 1 gap in 1,000 should last this long".
-fn reaches(phi: f64) -> String {
+/// The actual `level` can be far above the threshold `phi`, as after a pause of the monitor.
+fn reaches(phi: f64, level: f64) -> String {
+    if level > phi + 0.1 {
+        return format!("φ jumps past {}", format_level(phi));
+    }
     format!(
         "φ reaches {}: only about 1 gap in {} should last this long",
         format_level(phi),
@@ -176,11 +180,14 @@ pub fn alert(
     service: NodeId,
     silence: Span,
     since: SilenceStart,
+    gaps: Option<&Gaps>,
 ) -> String {
+    let threshold = detector.alert_threshold().unwrap_or_default();
+    let level = gaps.map_or(threshold, |gaps| detector.level(gaps, silence));
     format!(
         "{}, and {}. The monitor alerts the on-call team{}",
         silent(service, silence, since),
-        reaches(detector.alert_threshold().unwrap_or_default()),
+        reaches(threshold, level),
         failover_clause(detector)
     )
 }
@@ -286,7 +293,7 @@ pub fn suspected(
     let why = match detector.model {
         Model::Timeout => format!(". The timeout is {limit}, so the"),
         Model::Adaptive => format!(". The timeout {timeout_origin} is {limit}, so the"),
-        _ => format!(", and {}. The", reaches(detector.threshold())),
+        _ => format!(", and {}. The", reaches(detector.threshold(), detector.level(gaps, silence))),
     };
     let wrong = if is_wrong { " This is a false alarm." } else { "" };
     format!("{}{why} monitor suspects a crash.{wrong}", silent(service, silence, since))

@@ -7,6 +7,10 @@ use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
 use crate::sim::{Dot, NodeId};
 use crate::text::names::{describe_correct_stock, shipment};
 
+/// For runs in which a warehouse may show several stocks until a person decides.
+pub const UNSETTLED: &str =
+    "For a time, a warehouse knew every movement but did not show their total.";
+
 /// Describes the rejected shipments, each given with its number of items.
 pub fn rejected(all: &[(Writer, i64)]) -> Option<String> {
     Some(match all {

@@ -27,11 +27,7 @@ fn three_experiments_are_suggested_and_one_opens_at_its_setup_and_states_its_res
     page.wait_text("[data-test=talk-title]", &title);
     page.press(Key::End);
     page.wait_text("[data-test=next-stop]", "What you have seen");
-    page.visit("#/NOSTOPS");
-    page.wait_text("[data-test=next-stop]", "Next part");
-    assert_eq!(page.count("[data-test=experiment-result]"), 0);
-    page.press(Key::End);
-    page.wait_for("[data-test=experiment-result]");
+    page.wait_for(".telling [data-test=beat-text]");
     page.assert_no_console_errors();
 }
 

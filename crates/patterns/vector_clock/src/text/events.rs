@@ -121,7 +121,8 @@ fn merged(Comparison { merges, clock, had, count, .. }: &Comparison) -> String {
         // Of the two concurrent like counts, only the later one is kept. Its writer had not seen
         // the other copy's changes, so those changes are lost.
         MergeAction::By(Merge::LastWriterWins) => format!(
-            ". It keeps only the number written later, {shown}, so at least one change is lost."
+            ". It keeps only the number with the later timestamp, {shown}, so at least one change \
+             is lost."
         ),
         MergeAction::By(_) if had == count => {
             format!(", so it merges them and still shows {shown}, at {clock}.")

@@ -46,8 +46,9 @@ impl Question {
         self.section.items.iter().map(point).collect()
     }
 
-    fn is_design(&self) -> bool {
-        self.topic == designs::TOPIC
+    /// Whether it asks for a whole design, and is not one of its follow-ups.
+    pub fn is_design(&self) -> bool {
+        self.topic == designs::TOPIC && self.section.kind == "ask"
     }
 
     /// Returns a design question's diagram at the sentence with index `point`, or the finished one.
@@ -56,8 +57,11 @@ impl Question {
     }
 
     /// Returns the senior questions of the patterns in the answer. An answer that combines patterns
-    /// gets only the last one of each.
+    /// gets only the last one of each. A design has its own.
     pub fn follow_ups(&self) -> Vec<Question> {
+        if self.topic == designs::TOPIC {
+            return self.follow_ups_of_design();
+        }
         let patterns = designs::patterns(&self.section);
         let seniors = patterns.iter().map(|pattern| questions_of(pattern, "senior"));
         if patterns.len() > 1 {
@@ -65,6 +69,16 @@ impl Question {
         } else {
             seniors.flatten().filter(|other| other != self).collect()
         }
+    }
+
+    fn follow_ups_of_design(&self) -> Vec<Question> {
+        let mut ids = designs::questions().into_iter().map(|design| design.id);
+        let Some(design) = ids.find(|id| self.section.id.starts_with(id)) else {
+            return Vec::new();
+        };
+        let mut all = questions_of(designs::TOPIC, "senior");
+        all.retain(|other| other.section.id.starts_with(design) && other != self);
+        all
     }
 }
 
@@ -86,7 +100,7 @@ pub fn title(catalog: &Catalog, topic: &str) -> &'static str {
 pub fn questions_of(topic: &'static str, kind: &str) -> Vec<Question> {
     let all = match text_lessons::named(topic) {
         Some(lesson) => lesson.questions(),
-        None if topic == designs::TOPIC => designs::questions(),
+        None if topic == designs::TOPIC => designs::with_follow_ups(),
         None => closing(topic),
     };
     let all = all.into_iter().filter(|section| section.kind == kind);
@@ -150,19 +164,22 @@ impl Place {
         let topic = link.param("topic").filter(|topic| topics().contains(topic));
         let question = link.param("question").and_then(Question::named);
         let after = link.param("after").and_then(Question::named);
-        let shown = link.param("point").and_then(|text| read_point(text, question.as_ref()?));
+        let point = link.param("point").and_then(|text| read_point(text, question.as_ref()?));
+        let sentence =
+            link.param("sentence").and_then(|text| read_sentence(text, question.as_ref()?));
         let found = [
             ("topic", topic.is_some()),
             ("question", question.is_some()),
             ("after", after.is_some()),
-            ("point", shown.is_some()),
+            ("point", point.is_some()),
+            ("sentence", sentence.is_some()),
         ];
         let unknown = found.into_iter().filter_map(|(name, is_found)| {
             let value = link.param(name).filter(|value| !is_found && !value.is_empty())?;
             Some(format!("{name}={value}"))
         });
         let topic = topic.unwrap_or_default().to_string();
-        (Place { topic, question, after, shown }, unknown.collect())
+        (Place { topic, question, after, shown: sentence.or(point) }, unknown.collect())
     }
 
     pub fn link(&self) -> Link {
@@ -171,11 +188,15 @@ impl Place {
             Shown::Run(point, 0) => (point + 1).to_string(),
             Shown::Run(point, run) => format!("{}.{}", point + 1, run + 1),
         });
+        // In a design, `point` counts the sentences of 0.7.0.
+        let is_design = self.question.as_ref().is_some_and(Question::is_design);
+        let name =
+            if is_design && self.shown != Some(Shown::Design) { "sentence" } else { "point" };
         Link::of(Page::Interview.name())
             .with_param("topic", Some(&*self.topic).filter(|topic| !topic.is_empty()))
             .with_param("question", self.question.as_ref().map(Question::id).as_deref())
             .with_param("after", self.after.as_ref().map(Question::id).as_deref())
-            .with_param("point", point.as_deref())
+            .with_param(name, point.as_deref())
     }
 
     /// Returns the place that asks `question`, with the same topic to practice.
@@ -198,14 +219,30 @@ impl Place {
     }
 }
 
-/// Parses [`ALL_POINTS`], or `POINT` or `POINT.RUN`, which count from 1.
+/// Parses the value of `point`. For a design, that is [`ALL_POINTS`] or a number of 0.7.0.
 fn read_point(text: &str, question: &Question) -> Option<Shown> {
-    if text == ALL_POINTS {
-        return question.is_design().then_some(Shown::Design);
+    if !question.is_design() {
+        return read_sentence(text, question);
     }
-    let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
-    let (point, run) = text.split_once('.').unwrap_or((text, "1"));
-    let (point, run) = (index(point)?, index(run)?);
+    if text == ALL_POINTS {
+        return Some(Shown::Design);
+    }
+    let (old, run) = indexes(text)?;
+    let point = designs::successor(question.section.id, old)?;
+    // The new sentence may have fewer runs.
+    let last_run = question.section.items[point].shown.len().checked_sub(1)?;
+    Some(Shown::Run(point, run.min(last_run)))
+}
+
+fn read_sentence(text: &str, question: &Question) -> Option<Shown> {
+    let (point, run) = indexes(text)?;
     question.section.items.get(point)?.shown.get(run)?;
     Some(Shown::Run(point, run))
+}
+
+/// Parses `SENTENCE` or `SENTENCE.RUN`, which count from 1.
+fn indexes(text: &str) -> Option<(usize, usize)> {
+    let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
+    let (point, run) = text.split_once('.').unwrap_or((text, "1"));
+    Some((index(point)?, index(run)?))
 }

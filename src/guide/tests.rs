@@ -93,7 +93,8 @@ fn answers_take_a_minute() {
             let spoken = section.items.iter().filter(|it| designs::diagram_line(it).is_none());
             let words = spoken.map(|item| item.parts[0].split_whitespace().count());
             let words: usize = words.sum();
-            assert!((25..=170).contains(&words), "{name}: {} takes {words} words", section.id);
+            let most = if name == designs::TOPIC { 200 } else { 170 };
+            assert!((25..=most).contains(&words), "{name}: {} takes {words} words", section.id);
         }
     }
 }

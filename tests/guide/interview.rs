@@ -45,7 +45,33 @@ fn follow_ups_are_the_senior_questions_of_the_answers_patterns() {
     };
     assert_eq!(follow_ups("quorum.choose"), ["quorum.unknown"]);
     assert_eq!(follow_ups("quorum.unknown"), [""; 0]);
-    assert!(follow_ups("designs.checkout").contains(&"idempotency.storm".to_string()));
+    let own = ["timeout", "region", "flash-sale"].map(|id| format!("designs.checkout-{id}"));
+    assert_eq!(follow_ups("designs.checkout"), own);
+    assert_eq!(follow_ups("designs.checkout-timeout"), own[1..]);
+    for follow_up in questions("designs").iter().flat_map(Question::follow_ups) {
+        let place = Place::default().asking(&follow_up).comparing();
+        assert_eq!(Place::read(&place.link()), (place, vec![]));
+    }
+}
+
+#[test]
+fn a_stored_point_of_a_design_opens_the_sentence_that_has_its_tick() {
+    let reworded = sections(patternscope::guide::interview::REWORDED);
+    let mut count = 0;
+    for question in questions("designs") {
+        // The file lists the originals in their order.
+        let originals = reworded.iter().find(|it| it.id == question.id()).expect("a section");
+        for (number, original) in (1..).zip(&originals.items) {
+            let link = Link::parse(&format!("interview?question={}&point={number}", question.id()));
+            let (place, _) = Place::read(&link);
+            let Some(Shown::Run(index, 0)) = place.shown else { panic!("{link}") };
+            assert!(question.section.items[index].part(0).starts_with(original.part(0)), "{link}");
+            assert_eq!(place.link().param("sentence"), Some(&*(index + 1).to_string()));
+            assert_eq!(Place::read(&place.link()), (place, vec![]));
+            count += 1;
+        }
+    }
+    assert_eq!(count, 30);
 }
 
 #[test]
@@ -58,12 +84,14 @@ fn a_follow_up_that_went_badly_is_asked_again_with_its_topics() {
     for id in ["idempotency.storm", "quorum.choose", "gone.question"] {
         progress.answered(id, false);
     }
-    for topic in ["", "idempotency", "designs"] {
+    for topic in ["", "idempotency"] {
         assert_eq!(added(topic, &progress), ["idempotency.storm"], "{topic}");
     }
     assert_eq!(added("quorum", &progress), [""; 0]);
     progress.answered("idempotency.storm", true);
     assert_eq!(added("", &progress), [""; 0]);
+    progress.answered("designs.checkout-timeout", false);
+    assert_eq!(added("designs", &progress), ["designs.checkout-timeout"]);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use crate::browser::Watcher;
 use crate::owner::tab;
 use crate::storage_warning::STORAGE_WARNING;
+use patternscope::guide::interview::Question;
 use patternscope::lesson::with_thousands_separators;
 use patternscope::session::ownership::{OpenReply, Unsaved};
 use patternscope::session::progress::Reply;
@@ -52,7 +53,8 @@ impl ReplyHandle {
         self.redraw.force_update();
     }
 
-    pub(super) fn field(&self) -> Html {
+    pub(super) fn field(&self, question: &Question) -> Html {
+        let time = if question.is_design() { "five minutes" } else { "a minute" };
         let (text, handle) = (self.get().text, self.clone());
         let oninput = move |event: InputEvent| {
             let field: HtmlTextAreaElement = event.target_unchecked_into();
@@ -72,7 +74,7 @@ impl ReplyHandle {
                         { status }</span>
                 </p>
                 <textarea id="own-answer" aria-describedby="answer-status" data-test="own-answer"
-                    placeholder="Write it down, or say it aloud. Take about a minute."
+                    placeholder={format!("Write it down, or say it aloud. Take about {time}.")}
                     value={text.clone()} {oninput} />
                 <div role="alert">
                     if let Some(why) = unsaved {

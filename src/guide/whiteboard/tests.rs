@@ -6,7 +6,8 @@ use crate::draw::{Rect, Shape};
 /// Returns each design at each sentence and when finished, with a name for failure messages.
 fn all_boards() -> Vec<(String, Whiteboard)> {
     let mut all = Vec::new();
-    for (answer, question) in sections(designs::TEXT).iter().zip(designs::questions()) {
+    let answers = sections(designs::TEXT).into_iter().filter(|section| section.kind == "ask");
+    for (answer, question) in answers.zip(designs::questions()) {
         for point in (0..question.items.len()).map(Some).chain([None]) {
             let board = Whiteboard::read(&answer.items, point).expect("a valid line");
             all.push((format!("{} at {point:?}", answer.id), board));
@@ -31,14 +32,17 @@ fn every_sentence_marks_something_and_a_finished_diagram_nothing() {
 
 #[test]
 fn the_diagram_grows_and_a_problem_lasts_one_sentence() {
-    let counts = [0, 1, 2, 3, 4].map(|point| {
+    let counts = [0, 1, 2, 3, 4, 5, 6].map(|point| {
         let board = checkout(Some(point));
         let problems = board.nodes.iter().filter(|it| it.problem.is_some()).count();
         (board.nodes.len(), board.arrows.len(), problems)
     });
-    assert_eq!(counts, [(4, 3, 1), (4, 3, 0), (6, 5, 1), (10, 10, 2), (10, 11, 0)]);
-    let aliases = [("Coordinator", "Checkout"), ("Node 1", "Payment"), ("Node 2", "Stock")];
-    assert_eq!(checkout(Some(2)).aliases(), aliases);
+    assert_eq!(
+        counts,
+        [(3, 2, 1), (3, 2, 0), (3, 2, 0), (4, 3, 1), (5, 4, 0), (7, 8, 2), (7, 9, 0)]
+    );
+    let aliases = [("Coordinator", "Checkout"), ("Node 1", "Shop DB"), ("Node 2", "Payment")];
+    assert_eq!(checkout(Some(3)).aliases(), aliases);
 }
 
 #[test]
@@ -59,12 +63,12 @@ fn an_invalid_line_is_named() {
 
 #[test]
 fn the_description_starts_with_the_current_sentence() {
-    let text = description::markup(&checkout(Some(3))).into_string();
+    let text = description::markup(&checkout(Some(5))).into_string();
     let (marked, rest) = text.split_once("</ul>").expect("two lists");
-    assert!(marked.contains("Stock copy (store). Problem: sells it too."), "{marked}");
-    assert!(marked.contains("Crossed-out arrow from Stock DB to Stock copy: partition."));
-    assert!(rest.contains("Arrow from Payment to Charges: one commit."), "{rest}");
-    assert!(rest.contains("Region 1 contains App, Checkout, Stock, Stock DB."), "{rest}");
+    assert!(marked.contains("Replica (store). Problem: sells it too."), "{marked}");
+    assert!(marked.contains("Crossed-out arrow from Shop DB to Replica: partition."));
+    assert!(rest.contains("Arrow from Checkout to Payment: 2. charge + key."), "{rest}");
+    assert!(rest.contains("Region 1 contains Checkout, Shop DB."), "{rest}");
 }
 
 fn layout_problems(board: &Whiteboard, grid: &Grid) -> Vec<String> {

@@ -127,3 +127,14 @@ fn the_pictures_are_laid_out_cleanly_at_every_event_and_size() {
     }
     assert!(problems.is_empty(), "{problems:#?}");
 }
+
+#[test]
+fn the_two_saves_of_the_healthy_network_are_drawn_to_one_scale() {
+    let all = pictured();
+    let [quick, slow] = ["12a", "12b"].map(|name| {
+        let (_, side, pictures) = all.iter().find(|it| it.0 == name).expect(name);
+        let strip = pictures.strip(side.outcome.event, &pictures.layout(SIZES[0]));
+        strip.item("bar-1").expect("the save").bounds.width
+    });
+    assert!((slow / quick - 230.0 / 20.0).abs() < 0.01, "{quick} and {slow}");
+}

@@ -82,7 +82,7 @@ pub fn Practice(Props { context, link }: &Props) -> Html {
                     if let Some(after) = &place.after { { way_back(after) } }
                     <h1 tabindex="-1" data-test="asked">
                         { format!("“{}”", question.section.title) }</h1>
-                    { reply.field(&question) }
+                    { reply.field(question) }
                     if let Some(answer) = &answer {
                         { answer.points(is_narrow().then(|| answer.picture())) }
                         if is_narrow() { { answer.follow_ups() } }

@@ -13,6 +13,7 @@ pub mod worksheet;
 use super::read::{ExampleRun, Item, Section, sections};
 use crate::link::Link;
 use crate::session::trade_offs::Excerpt;
+use crate::sim::time::{Span, parse_us};
 use std::sync::LazyLock;
 
 /// Declares the names apart from the texts, so that the page's router does not load the texts.
@@ -184,6 +185,12 @@ impl TextLesson {
 const END: &str = "end";
 
 impl Part {
+    /// Returns the length of the time axis, if both sides are drawn to that scale.
+    fn scale(&self) -> Option<Span> {
+        let text = self.show.split(", ").find_map(|it| it.strip_prefix("scale "))?;
+        parse_us(text).map(Span)
+    }
+
     fn parse(section: &Section<'static>, number: usize, chapter: usize) -> Part {
         let side = |item: &Item<'static>| {
             let run = *item.shown.first()?;

@@ -27,7 +27,9 @@ fn every_line_of_a_lesson_is_understood() {
         assert!((0..lesson.chapters.len()).all(|it| lesson.chapter(it).count() > 0));
         for (part, section) in lesson.parts.iter().zip(lesson.of_kind("part")) {
             assert!(section.items.iter().all(|it| keys.contains(&it.part(0))), "{}", part.title);
-            assert!(part.show.split(", ").all(|it| ["", "durations", "positions"].contains(&it)));
+            let is_scale = |it: &str| it.starts_with("scale ") && part.scale().is_some();
+            let is_known = |it: &str| ["", "durations", "positions"].contains(&it) || is_scale(it);
+            assert!(part.show.split(", ").all(is_known));
             assert_eq!(part.sides.len(), lines(section, "side").count(), "{}", part.title);
             assert!((1..=2).contains(&part.sides.len()) && !part.text.is_empty(), "{part:?}");
         }

@@ -1,5 +1,6 @@
 //! The time axis of a strip. It keeps the order of all starts and ends, stretches until every label
-//! fits, and depends on the whole history, so that nothing shifts during playback.
+//! fits, and depends on the whole history, so that nothing shifts during playback. A part about
+//! latency draws it to scale instead.
 
 use super::bar::Bar;
 use super::history::History;
@@ -20,6 +21,13 @@ impl Axis {
         let spans = spans(history, layout);
         let events: SortedSet<u32> = spans.iter().flat_map(|it| [it.0, it.1]).collect();
         let lane = layout.lane(0);
+        if let Some(scale) = history.scale {
+            let start = trace.record(spans.first().map_or(0, |first| first.0)).time;
+            let share = |event| trace.record(event).time.since(start).as_ms() / scale.as_ms();
+            return Axis(
+                events.into_iter().map(|it| (it, lane.x + lane.width * share(it))).collect(),
+            );
+        }
         let mut axis = Axis(Vec::new());
         for event in events {
             let next = axis.0.last().map_or(lane.x, |last| last.1 + GAP);

@@ -71,6 +71,22 @@ impl<'h> Bar<'h> {
         }))
     }
 
+    /// Draws a bar that is too short for its texts, which stand in `beside`.
+    pub fn short_items(&self, key: String, frame: Rect, beside: Rect) -> [Item; 2] {
+        let fill = if self.kind == Kind::Write { self.color } else { self.color.tint() };
+        let rise = 0.22 * frame.height;
+        let line = |text: &str, y: f64| {
+            Shape::text(beside.at(3.0, beside.height / 2.0 + y + 4.5), text, MIN_SIZE)
+                .fill(self.color)
+        };
+        let texts = [line(&self.title, -rise), line(&self.label, rise).bold()];
+        let plate = Shape::rect(beside, 0.0).solid(Color::Panel);
+        [
+            Item::new(format!("note-{key}"), beside).shape(plate).shapes(texts),
+            Item::new(key, frame).shape(self.outline(frame).tinted(self.color).fill(fill)),
+        ]
+    }
+
     fn outline(&self, frame: Rect) -> Shape {
         if !self.is_running {
             return Shape::rect(frame, 6.0);

@@ -6,7 +6,7 @@ use super::value::Value;
 use crate::draw::Color;
 use crate::live::duration;
 use crate::run::Trace;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Span};
 
 #[derive(Copy, Clone, PartialEq)]
 pub(super) enum Kind {
@@ -100,6 +100,8 @@ pub(super) struct History {
     pub stop: u32,
     /// Whether no copy has one of the confirmed entries at the stop.
     pub has_loss: bool,
+    /// The length of the time axis, if the operations are drawn to scale.
+    pub scale: Option<Span>,
 }
 
 impl History {

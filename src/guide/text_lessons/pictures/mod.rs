@@ -43,6 +43,7 @@ impl Pictures {
         if part.shows("durations") {
             history.note_durations(&trace);
         }
+        history.scale = part.scale();
         Some(Pictures { trace, part, history })
     }
 

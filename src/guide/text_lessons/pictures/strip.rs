@@ -28,9 +28,9 @@ pub(super) fn draw(trace: &Trace, history: &History, event: u32, layout: &Layout
     for (index, person) in history.people().into_iter().enumerate() {
         scene.add(lane(layout, index, person));
     }
-    scene.add(time_arrow(layout));
+    scene.add(time_arrow(layout, history));
     scene.items.extend(strip.overlap());
-    scene.items.extend(history.begun(event).iter().map(|it| strip.bar(it)));
+    scene.items.extend(history.begun(event).iter().flat_map(|it| strip.bar(it)));
     scene.items.extend(history.pair(event).map(|pair| strip.mark(&pair)));
     scene.verdict = history.verdict(event);
     if let Some((text, color)) = scene.verdict.clone() {
@@ -55,10 +55,11 @@ fn lane(layout: &Layout, index: usize, person: &Person) -> Item {
         .backdrop()
 }
 
-fn time_arrow(layout: &Layout) -> Item {
+fn time_arrow(layout: &Layout, history: &History) -> Item {
+    let text = if history.scale.is_some() { "time, to scale" } else { "time, not to scale" };
     let lane = layout.lane(0);
     let end = Point::new(lane.right(), layout.axis_y());
-    let label = Shape::text(end.offset(0.0, 18.0), "time, not to scale", MIN_SIZE);
+    let label = Shape::text(end.offset(0.0, 18.0), text, MIN_SIZE);
     let arrow = [Shape::line(&[end.offset(-lane.width, 0.0), end]), Shape::path(end, ARROWHEAD)];
     Item::of_text("time", label.anchor(Anchor::End).fill(Color::Soft))
         .shapes(arrow.map(|shape| shape.stroke(Color::Soft, 1.2)))
@@ -73,12 +74,25 @@ impl Strip<'_> {
         Rect { x, width, ..self.layout.lane(index.unwrap_or(0)) }
     }
 
-    fn bar(&self, operation: &Operation) -> Item {
+    fn bar(&self, operation: &Operation) -> Vec<Item> {
         let bar = Bar::new(operation, self.event, self.layout);
         let full = self.frame(operation);
         let now = if self.event < self.history.stop { self.event } else { u32::MAX };
         let width = (self.axis.x(now) - full.x).max(bar.width()).min(full.width);
-        bar.item(format!("bar-{}", operation.start), Rect { width, ..full })
+        let key = format!("bar-{}", operation.start);
+        let needed = Bar::new(operation, self.history.stop, self.layout).width();
+        if self.history.scale.is_some() && needed > full.width {
+            return bar.short_items(key, full, self.beside(full, needed)).into();
+        }
+        vec![bar.item(key, Rect { width, ..full })]
+    }
+
+    /// Returns the place for the texts of a short bar: after all bars and the arrow between them,
+    /// or else before the bar.
+    fn beside(&self, bar: Rect, width: f64) -> Rect {
+        let after = self.axis.x(u32::MAX) + 2.0 * RING;
+        let fits = after + width <= self.layout.lane(0).right();
+        Rect { x: if fits { after } else { bar.x - RING - width }, width, ..bar }
     }
 
     fn overlap(&self) -> Option<Item> {

@@ -15,6 +15,8 @@ const VERBATIM = 'code, pre, kbd, .listing .code, .write-drawer dt, .on-paper.mo
 const CONTROLS = 'a, button';
 // A symbol or a formula such as R + W > N, or a text that is one letter, such as a node's name.
 const SYMBOLS = /(\b(?:[NRW]|Q[12])\b(?:\s[-+−=<>≤≥]\s(?:[NRW]|Q[12]|\d+)\b)*|[φσ]|^[A-Z]$)/;
+// A message in a scene that is labeled with its SQL keyword.
+const KEYWORD = /^(?:SELECT|INSERT|UPDATE|COMMIT|ROLLBACK)$/;
 const WORD = /\p{L}{2}/u;
 // Inserting these again would interrupt the reader or a screen reader.
 const BUSY = ':focus-within, :active, [role], [aria-live]';
@@ -109,7 +111,8 @@ function mark(node) {
 function markSymbols(text) {
   const parent = text.parentElement;
   if (parent instanceof SVGElement) {
-    if (WORD.test(parent.textContent)) parent.removeAttribute('translate');
+    const isCode = KEYWORD.test(parent.textContent) || parent.closest('g[translate=no]');
+    if (WORD.test(parent.textContent) && !isCode) parent.removeAttribute('translate');
     else parent.setAttribute('translate', 'no');
     return;
   }

@@ -27,9 +27,9 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("fill-with-leases", "rejected at C; before revoked; holds no_stale_set", &["Set rejected"]),
     ("crowd-with-leases", "queued at D; before waits; db_queries = 1; hits = 7", &["1 query"]),
     ("one-level-up", "committed at B; D adults = 5; breaks no_lost_update", &["2 too many"]),
-    ("one-moment", "saw at A; D kids = 3; read_sum = 4", &["I counted 4 tickets."]),
+    ("one-moment", "saw at A; D kids = 3; read_sum = 4", &["3 adults", "1 kid"]),
     ("strictest-level", "failed at B; before dooms; holds serializable", &["Cycle prevented"]),
-    ("locks-instead", "sold-out at B; wait_ms = 300; aborts = 0", &["the boat is full"]),
+    ("locks-instead", "sold-out at B; wait_ms = 300; aborts = 0", &["sold out"]),
     ("new-rows", "committed at B; before waits; breaks serializable", &["dogs", "2 too many"]),
     ("idempotent", "repeat at D; parcels = 2; holds once", &["Ana 1"]),
     (

@@ -33,6 +33,8 @@ pub mod plan;
 pub mod read;
 pub mod reasons;
 pub mod recap;
+#[doc(hidden)]
+pub mod run_table;
 pub mod search;
 mod spellings;
 pub mod terms;

@@ -4,7 +4,7 @@
 use crate::draw::{Item, POSTER, Rect, Room, Shape};
 use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
-use crate::view::stage::{self, element, opacity_attribute};
+use crate::view::stage::{self, code_attributes, element, opacity_attribute};
 use crate::view::{Sheet, number, svg, thumbnail};
 use maud::{Markup, PreEscaped, html};
 
@@ -37,7 +37,8 @@ pub(super) fn canvas(area: Rect, class: &str, content: &Markup) -> Markup {
 fn items(all: &[Item]) -> Markup {
     html! {
         @for item in all {
-            g opacity=[opacity_attribute(item)] {
+            @let [font, translate] = code_attributes(item);
+            g opacity=[opacity_attribute(item)] font-family=[font] translate=[translate] {
                 @for one in &item.shapes { (shape(one)) }
                 (items(&item.children))
             }

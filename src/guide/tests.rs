@@ -70,7 +70,7 @@ fn the_closing_of_a_complete_pattern_has_every_section() {
 fn every_section_of_a_closing_is_well_formed() {
     for (name, text) in CLOSINGS {
         let all = sections(text);
-        let known = ["seen", "ask", "senior", "use", "instead", "wrong", "figures"];
+        let known = ["table", "seen", "ask", "senior", "use", "instead", "wrong", "figures"];
         for section in &all {
             assert!(known.contains(&section.kind), "{name}: {}", section.kind);
             assert!(!section.items.is_empty(), "{name}: nothing below {}", section.title);

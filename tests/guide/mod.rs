@@ -2,6 +2,7 @@
 
 pub(crate) mod facts;
 mod interview;
+mod isolation_table;
 mod previews;
 mod text_lessons;
 mod ticks;

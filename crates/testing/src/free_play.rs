@@ -167,6 +167,12 @@ impl Game {
         score.text(self.now).0.replace('\u{a0}', " ")
     }
 
+    /// Returns the line beside the settings.
+    #[track_caller]
+    pub fn verdict(&self) -> String {
+        self.scene(Room::Wide).and_then(|scene| scene.verdict).expect("a verdict").0
+    }
+
     /// Returns each entry of the feed as one line, oldest first.
     pub fn feed(&self) -> Vec<String> {
         let feed = self.live().journal.feed_at(self.event(), self.now, usize::MAX);
@@ -212,7 +218,7 @@ pub fn check_script(lesson: &'static dyn AnyLesson, script: &str) {
 pub type Contrast = (&'static str, [&'static str; 2], &'static str);
 
 /// Asserts that each setting above the scene has two values for which the same presses give
-/// different scoreboards.
+/// different scoreboards. Without a scoreboard, the scene's verdict has to differ.
 #[track_caller]
 pub fn check_settings(lesson: &'static dyn AnyLesson, contrasts: &[Contrast]) {
     for (name, _) in lesson.storyboard().expect("a storyboard").settings {
@@ -225,6 +231,9 @@ pub fn check_settings(lesson: &'static dyn AnyLesson, contrasts: &[Contrast]) {
                 steps.split_at(steps.partition_point(|it| it.starts_with("set ")));
             let mut game = Game::open(lesson, "");
             game.play(&settings.join("\n")).set(name, value).play(&presses.join("\n"));
+            if game.live().setup.scores.is_empty() {
+                return vec![game.verdict()];
+            }
             game.live().setup.scores.iter().map(|it| game.score(it.id)).collect::<Vec<_>>()
         });
         assert_ne!(first, second, "{name} is {values:?}");

@@ -14,6 +14,7 @@ pub fn icon(name: &str) -> (&'static str, &'static str) {
         "pause" => ("M4 3h3v10H4zM9 3h3v10H9z", true),
         "cross" => ("M4 4l8 8M12 4l-8 8", false),
         "check" => ("M3 8.5l3.2 3.2L13 4.8", false),
+        "alert" => ("M8 2l6.5 11.5h-13zM8 6.5v3M8 11.5v.01", false),
         "circle" => ("M8 3.2a4.8 4.8 0 1 0 .01 0z", false),
         "right" => ("M3 8h9.5M9 4.5L12.5 8 9 11.5", false),
         "bar" => ("M3.5 8h9", false),

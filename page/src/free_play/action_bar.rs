@@ -45,16 +45,38 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     }
     let flip_traffic = Act::Traffic((!traffic).then_some(run.traffic_version));
     let flip_chaos = if chaos { Act::ChaosOff } else { Act::ChaosOn };
-    let class = classes!("live-bar", (buttons.len() > 4).then_some("five"));
+    let (in_rows, others) = buttons.split_at(buttons.partition_point(|it| it.row.is_some()));
+    let has_rows = !in_rows.is_empty();
+    let class =
+        classes!("live-bar", (others.len() > 4).then_some("five"), has_rows.then_some("by-node"));
     html! {
         <div {class} role="group" aria-label="Actions" data-test="actions">
-            { for buttons.iter().map(|it| button(panel, it)) }
+            if has_rows {
+                <div class="node-rows">
+                    { for in_rows.chunk_by(|a, b| a.row == b.row).map(|it| node_row(panel, it)) }
+                </div>
+            }
+            { for others.iter().map(|it| button(panel, it)) }
             <div class="live-switches">
                 if run.setup.traffic.is_some() && has_clients {
                     { switch(panel, ("traffic", "Traffic"), traffic, &flip_traffic) }
                 }
                 { switch(panel, ("chaos", "Chaos"), chaos, &flip_chaos) }
             </div>
+        </div>
+    }
+}
+
+/// The buttons of one node, in its color.
+fn node_row(panel: &Panel, buttons: &[Button]) -> Html {
+    let Some((node, color)) = buttons[0].row else { return html! {} };
+    let name = panel.session.trace.name(node).to_string();
+    let style =
+        format!("--own: var({}); --own-bg: var({})", color.variable(), color.tint().variable());
+    html! {
+        <div class="node-buttons" role="group" aria-label={name.clone()} {style}>
+            <b translate="no">{ name }</b>
+            { for buttons.iter().map(|it| button(panel, it)) }
         </div>
     }
 }

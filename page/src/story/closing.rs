@@ -15,6 +15,7 @@ use patternscope::guide::closing::{
     KeyMoment, interview_questions, key_moments, misconceptions_and_figures, next_pattern_link,
     when_to_use,
 };
+use patternscope::guide::run_table::run_table;
 use patternscope::guide::write::UrlContext;
 use patternscope::guide::{pictures, recap};
 use patternscope::lesson::pluralize;
@@ -112,6 +113,7 @@ pub fn Closing(panel: &Panel) -> Html {
                 </span>
                 { replay(panel) }
             </div>
+            { raw(run_table(pattern, UrlContext::Lab).into_string()) }
             <div class="seen-parts">{ cards }</div>
             { invitation(pattern) }
             <div class="after">

@@ -6,6 +6,7 @@ use crate::guide::closing::{
     interview_questions, misconceptions_and_figures, next_pattern_link, story_url, when_to_use,
 };
 use crate::guide::home::entries;
+use crate::guide::run_table::run_table;
 use crate::guide::text_lessons::{self, Part, TextLesson, markup};
 use crate::guide::urls::{LAB, UrlContext};
 use crate::guide::{self, Page, header, pictures, recap, search};
@@ -79,6 +80,7 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
                     "Play the story"
                 }
             }
+            (run_table(about.name, UrlContext::Document))
             div.seen-parts { (recap::cards(catalog, about.name, UrlContext::Document)) }
             (interview_questions(about.name, UrlContext::Document))
             (when_to_use(catalog, about.name, UrlContext::Document))

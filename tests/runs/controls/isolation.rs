@@ -1,10 +1,18 @@
-//! Compares the scoreboard of this pattern with its trace.
+//! Compares this pattern's line beside the settings with its trace. It has no scoreboard.
 
 use super::board::Board;
+use patternscope::draw::Room;
+use patternscope::lesson::{Direction, pluralize};
 
 pub(super) fn check(board: &Board<'_>) {
-    board.assert_count("commits", board.facts("db-commit"));
-    board.assert_count("aborts", board.facts("db-abort"));
-    board.assert_metric("waits", "waits");
-    board.assert_metric("overbooked", "overbooked");
+    let Board { link, trace, event } = *board;
+    let scene = trace.stage().scene(trace, event, Room::Narrow, &Direction::default());
+    let (verdict, _) = scene.and_then(|scene| scene.verdict).expect("a verdict");
+    let commits = pluralize(board.facts("db-commit") as u64, "commit");
+    let aborts = pluralize(board.facts("db-abort") as u64, "abort");
+    assert!(verdict.starts_with(&format!("{commits}, {aborts}, ")), "{verdict}: {link}");
+    let overbooked = testing::metric(trace, "overbooked").unwrap_or_default();
+    if event == trace.last() && (overbooked > 0.0 || verdict.ends_with("overbooked")) {
+        assert!(verdict.ends_with(&format!(" {overbooked} overbooked")), "{verdict}: {link}");
+    }
 }

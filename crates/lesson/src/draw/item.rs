@@ -107,3 +107,10 @@ impl Item {
         own.chain(self.children.iter().flat_map(Item::texts)).collect()
     }
 }
+
+#[doc(hidden)]
+impl Item {
+    /// The key of the child that holds an item's source code. Its text is monospaced, and
+    /// translators skip it.
+    pub const CODE_KEY: &str = "source-code";
+}

@@ -1,5 +1,6 @@
 //! The buttons of the action bar, and the effects of clicks on the scene.
 
+use crate::draw::Color;
 use crate::kit::words::listed;
 use crate::link::intervention::Act;
 use crate::run::trace::{Actor, Trace};
@@ -40,13 +41,15 @@ pub struct Button {
     pub style: Style,
     /// The intervention. `None` disables the button.
     pub action: Option<Act>,
+    /// The node in whose row of the bar it stands, and that node's color.
+    pub row: Option<(NodeId, Color)>,
 }
 
 impl Button {
     /// Creates a button. Follow this with [`does`](Self::does) or
     /// [`unavailable`](Self::unavailable).
     pub fn new(id: &'static str, label: impl Into<Cow<'static, str>>, style: Style) -> Button {
-        Button { id, label: label.into(), detail: String::new(), style, action: None }
+        Button { id, label: label.into(), detail: String::new(), style, action: None, row: None }
     }
 
     /// Sets the intervention, and the line that names its target.

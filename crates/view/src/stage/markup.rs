@@ -9,6 +9,8 @@ use std::fmt::Write;
 /// The font stack of a scene. `draw::text` uses the metrics of the first font, and
 /// `static/scene.css` has the same list.
 const FONTS: &str = "'Noto Sans', 'Segoe UI', Roboto, Helvetica, Arial, sans-serif";
+/// The font stack of source code. A character is 0.6 times as wide as the font size in each.
+const CODE_FONTS: &str = "'DejaVu Sans Mono', Menlo, 'Cascadia Mono', 'Courier New', monospace";
 
 /// Converts `shape` to an SVG element.
 #[doc(hidden)]
@@ -62,7 +64,18 @@ pub fn element(shape: &Shape) -> Element<'_> {
 #[doc(hidden)]
 pub fn group_element(item: &Item) -> Element<'_> {
     let opacity = opacity_attribute(item).map_or(Value::Absent, |it| Value::Text(it.into()));
-    Element::new("g").with("data-key", Value::Text((&*item.key).into())).with("opacity", opacity)
+    let [font, translate] = code_attributes(item).map(|it| it.map_or(Value::Absent, Value::Word));
+    Element::new("g")
+        .with("data-key", Value::Text((&*item.key).into()))
+        .with("opacity", opacity)
+        .with("font-family", font)
+        .with("translate", translate)
+}
+
+/// Returns the attributes `font-family` and `translate` of `item`, which only source code has.
+#[doc(hidden)]
+pub fn code_attributes(item: &Item) -> [Option<&'static str>; 2] {
+    if item.key == Item::CODE_KEY { [Some(CODE_FONTS), Some("no")] } else { [None, None] }
 }
 
 /// Returns the path data of an arc, in two halves because one SVG arc cannot be a full circle.

@@ -27,7 +27,7 @@ pub use description::with_faults;
 pub use fate::Fate;
 pub use markup::to_svg;
 #[doc(hidden)]
-pub use markup::{element, group_element, opacity_attribute};
+pub use markup::{code_attributes, element, group_element, opacity_attribute};
 pub use motion::frame;
 pub use partition_text::describe_cuts;
 #[doc(hidden)]

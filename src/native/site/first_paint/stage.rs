@@ -7,7 +7,7 @@ use crate::draw::{Color, Item, Scene, Subject};
 use crate::lesson::text::capitalize;
 use crate::lesson::{Choice, Kind, Param, Switch, Value, Values};
 use crate::session::Session;
-use crate::view::stage::{element, opacity_attribute};
+use crate::view::stage::{code_attributes, element, opacity_attribute};
 use maud::{Markup, PreEscaped, html};
 
 /// Maximum range of a number setting that gets − and + buttons.
@@ -33,7 +33,9 @@ fn group(item: &Item) -> Markup {
         Subject::Message(id) => format!(".scene [data-target=l{id}]"),
     });
     html! {
-        g opacity=[opacity_attribute(item)] data-live=[counterpart] {
+        @let [font, translate] = code_attributes(item);
+        g opacity=[opacity_attribute(item)] font-family=[font] translate=[translate]
+            data-live=[counterpart] {
             @for shape in &item.shapes { (PreEscaped(element(shape).to_string())) }
             @for child in &item.children { (group(child)) }
         }

@@ -67,7 +67,8 @@ fn every_pattern_completes_its_tasks_and_reopens_its_link() {
         enter(&page);
         let steps = script.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
         steps.for_each(|line| play(&page, line));
-        page.wait_text("[data-test=tasks]", "3/3");
+        let tasks = page.count("[data-test=task-title]").max(3);
+        page.wait_text("[data-test=tasks]", &format!("{tasks}/{tasks}"));
         // A link does not hold the comparison with an earlier setting, which is in the remarks.
         let scores = "return [...document.querySelectorAll('[data-test=scoreboard] b')]
             .map((one) => one.textContent)";

@@ -1,15 +1,16 @@
-//! Free play: its buttons, menus and Traffic, and its scoreboard and tasks.
+//! Free play: a row of buttons for each clerk, Traffic, and the tasks.
 
 use super::feed::ClerkFeed;
 use crate::Isolation;
 use crate::engine::clerk::Phase;
 use crate::engine::commands::Command;
 use crate::engine::message::Statement;
-use crate::engine::note::{End, Note, Step};
-use crate::engine::protocol::{ANA, BEN, DATABASE, clerk, name};
+use crate::engine::note::{Cause, End, Note, Step};
+use crate::engine::protocol::{BEN, DATABASE, clerk, name};
 use crate::engine::rows::Row;
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{Act, Button, Click, Dice, Journal, Play, ScoreName, Setup, Style, Task};
+use crate::lesson::{Arg, Moment, Shot};
+use crate::live::{Act, Button, Dice, Journal, Play, Setup, Style, Task};
+use crate::scene::color_of;
 use crate::sim::{Intervention, NodeId, Span, Time, World};
 use pieces::free_play::{MessageFaults, Outages, unless_down};
 
@@ -18,27 +19,35 @@ const SALES_MS: [u64; 2] = [200, 300];
 /// How long Traffic leaves a sale open.
 const OPEN_MS: u64 = 300;
 
-const COMMITS: ScoreName = ScoreName { id: "commits", label: "Commits" };
-const ABORTS: ScoreName = ScoreName { id: "aborts", label: "Aborts" };
-const WAITS: ScoreName = ScoreName { id: "waits", label: "Waits" };
-const OVERBOOKED: ScoreName = ScoreName { id: "overbooked", label: "Overbooked" };
+/// The ids of each clerk's buttons.
+const BUTTON_IDS: [[&str; 5]; 3] = [
+    ["ana-read", "ana-adult", "ana-kid", "ana-commit", "ana-rollback"],
+    ["ben-read", "ben-adult", "ben-kid", "ben-commit", "ben-rollback"],
+    ["cy-read", "cy-adult", "cy-kid", "cy-commit", "cy-rollback"],
+];
 
 const MAKE_WAIT: Task = Task {
     id: "wait",
     title: "Make Ben wait",
-    hint: "Let Ana sell. Before she commits, let Ben sell to adults too.",
+    hint: "Let Ana sell to an adult. Before she commits, let Ben do the same.",
 };
 const OVERBOOK: Task = Task {
     id: "overbook",
     title: "Overbook the boat",
-    hint: "Use snapshot with “Lock reads” off. On a new boat, let Ana sell, and let Ben sell to \
-           kids. Only then commit both.",
+    hint: "Use snapshot with “Lock reads” off. On a new boat, let Ana sell to 2 adults and Ben \
+           to 1 kid, then commit both.",
 };
 const LOSE_UPDATE: Task = Task {
     id: "lost-update",
     title: "Lose an update",
     hint: "Use read committed with “Lock reads” off. On a new boat, let both clerks sell to \
-           adults, and then commit both.",
+           an adult, and then commit both.",
+};
+const DEADLOCK: Task = Task {
+    id: "deadlock",
+    title: "Cause a deadlock",
+    hint: "Use snapshot with “Lock reads” off. On a new boat, let Ana sell to an adult and Ben to \
+           a kid. Then let Ana sell to a kid, and Ben to an adult.",
 };
 
 #[derive(Clone, Default)]
@@ -58,47 +67,23 @@ impl Play<Isolation> for FreePlay {
         slowdown_tenths: 80,
         greeting: "The ticket office is open.",
         traffic: Some((8, "A boat now comes every {}, and two clerks sell its last seats.")),
-        tasks: &[MAKE_WAIT, OVERBOOK, LOSE_UPDATE],
-        scores: &[COMMITS, ABORTS, WAITS, OVERBOOKED],
+        tasks: &[MAKE_WAIT, OVERBOOK, LOSE_UPDATE, DEADLOCK],
+        scores: &[],
         requests: "Length of each transaction",
     };
 
     fn buttons(Isolation(settings): &Isolation, shot: &Shot<'_, Isolation>) -> Vec<Button> {
-        let sale = |id, label, seller, row| {
-            let button = Button::new(id, label, Style::Request);
-            let button = button.does(sell(seller, row), format!("2 {row}"));
-            unless_down(button, shot.status(seller), "computer")
-        };
-        let commit = Button::new("commit", "Commit", Style::Request);
+        let clerks = settings.clerk_ids();
         let next = Button::new("next-boat", "Next boat", Style::Request);
-        let oldest = oldest_open(shot, settings.clerk_ids());
-        let running = settings.clerk_ids().iter().find(|id| shot.world.is_up(**id));
-        vec![
-            sale("ana-sells", "Ana sells", ANA, Row::Adults),
-            sale("ben-adults", "Ben sells to adults", BEN, Row::Adults),
-            sale("ben-kids", "Ben sells to kids", BEN, Row::Kids),
-            match oldest {
-                Some(id) => commit.does(command(id, "commit"), format!("for {}", name(id))),
-                None => commit.unavailable("nothing is open"),
-            },
-            match (oldest, running) {
-                // The boat cannot leave during a sale, which frees its button.
-                (Some(id), _) => Button::new("rollback", "Roll back", Style::Request)
-                    .does(command(id, "rollback"), format!("for {}", name(id))),
-                (None, Some(id)) => next.does(command(*id, "reset"), "3 adults, 1 kid"),
-                (None, None) => next.unavailable("no clerk is running"),
-            },
-        ]
-    }
-
-    fn menu(_: &Isolation, shot: &Shot<'_, Isolation>, node: NodeId) -> Vec<Click> {
-        if !needs_end(shot.world, node) {
-            return Vec::new();
-        }
-        vec![
-            Click::Act("Commit the transaction".into(), command(node, "commit")),
-            Click::Act("Roll the transaction back".into(), command(node, "rollback")),
-        ]
+        let next = match clerks.iter().find(|id| shot.world.is_up(**id)) {
+            _ if clerks.iter().any(|id| needs_end(shot.world, *id)) => {
+                next.unavailable("a transaction is open")
+            }
+            Some(id) => next.does(command(*id, "reset"), "3 adults, 1 kid"),
+            None => next.unavailable("no clerk is running"),
+        };
+        let rows = clerks.iter().zip(BUTTON_IDS).flat_map(|(id, ids)| buttons_of(shot, *id, ids));
+        rows.chain([next]).collect()
     }
 
     fn style(command: &Command) -> Style {
@@ -128,7 +113,7 @@ impl Play<Isolation> for FreePlay {
             let Some(&seller) = dice.pick(&free) else { break };
             free.retain(|id| *id != seller);
             let row = if dice.one_in(2) { Row::Adults } else { Row::Kids };
-            self.planned.push((Span::ms(delay), sell(seller, row)));
+            self.planned.push((Span::ms(delay), sell(seller, row, 2)));
             self.planned.push((Span::ms(delay + OPEN_MS), command(seller, "commit")));
         }
         vec![command(first, "reset")]
@@ -143,11 +128,6 @@ impl Play<Isolation> for FreePlay {
             self.feeds[clerk.index()].observe(clerk, now, journal);
         }
         self.observe_tasks(now, journal);
-        let history = now.world.history();
-        journal.count(COMMITS, history.tally.commits.into(), Tone::Good);
-        journal.count(ABORTS, history.tally.aborts.into(), Tone::Warn);
-        journal.count(WAITS, history.tally.waits.into(), Tone::Plain);
-        journal.count(OVERBOOKED, history.boat.overbooked().into(), Tone::Bad);
     }
 }
 
@@ -167,6 +147,8 @@ impl FreePlay {
                 continue;
             }
             journal.task(MAKE_WAIT, tx.clerk == BEN && matches!(step, Step::Waits(..)));
+            let is_victim = step == Step::Ended(End::Aborted(Cause::Deadlock));
+            journal.task(DEADLOCK, is_victim || step == Step::Deadlocked);
             if step == Step::Ended(End::Committed) {
                 let has_written = history.get(tx).is_some_and(|it| !it.writes.is_empty());
                 journal.task(OVERBOOK, has_written && history.boat.overbooked() > 0);
@@ -193,15 +175,29 @@ fn needs_end(world: &World<Isolation>, node: NodeId) -> bool {
     })
 }
 
-fn oldest_open(shot: &Shot<'_, Isolation>, clerks: &[NodeId]) -> Option<NodeId> {
-    let began = |clerk: &NodeId| {
-        shot.notes().iter().rposition(|(_, node, note)| node == clerk && note.1 == Step::Begins)
+fn buttons_of(shot: &Shot<'_, Isolation>, clerk: NodeId, ids: [&'static str; 5]) -> [Button; 5] {
+    let button = |id, label, style, act| {
+        let button = Button::new(id, label, style).does(act, format!("for {}", name(clerk)));
+        let button = unless_down(button, shot.status(clerk), "computer");
+        Button { row: Some((clerk, color_of(clerk))), ..button }
     };
-    clerks.iter().copied().filter(|id| needs_end(shot.world, *id)).min_by_key(began)
+    let end = |id, label, verb| {
+        let button = button(id, label, Style::Request, command(clerk, verb));
+        if needs_end(shot.world, clerk) { button } else { button.unavailable("nothing is open") }
+    };
+    let [read, adult, kid, commit, rollback] = ids;
+    [
+        button(read, "Read", Style::Read, Act::command(clerk, "read", [Arg::Word("all".into())])),
+        // Unlike `add`, a sale counts the seats first.
+        button(adult, "+1 adult", Style::Request, sell(clerk, Row::Adults, 1)),
+        button(kid, "+1 kid", Style::Request, sell(clerk, Row::Kids, 1)),
+        end(commit, "Commit", "commit"),
+        end(rollback, "Roll back", "rollback"),
+    ]
 }
 
-fn sell(clerk: NodeId, row: Row) -> Act {
-    Act::command(clerk, "sell", [Arg::Word(row.name().into()), Arg::Number(2)])
+fn sell(clerk: NodeId, row: Row, tickets: i64) -> Act {
+    Act::command(clerk, "sell", [Arg::Word(row.name().into()), Arg::Number(tickets)])
 }
 
 fn command(clerk: NodeId, verb: &'static str) -> Act {

@@ -1,4 +1,4 @@
-//! The small drawings that several parts of the scene share: heads, passengers and eyes.
+//! The small drawings that several parts of the scene share: heads, passengers and an eye.
 
 use super::color_of;
 use crate::checks::boat::Passenger;

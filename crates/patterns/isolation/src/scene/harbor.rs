@@ -7,7 +7,7 @@ use super::{View, figures};
 use crate::checks::boat::Passenger;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
+use crate::draw::{Color, Item, Point, Rect, Shape};
 use crate::engine::protocol::code;
 use crate::engine::rows::{Party, SEATS};
 use crate::lesson::pluralize;
@@ -16,13 +16,16 @@ use crate::lesson::pluralize;
 const DECK: f64 = -20.0;
 /// The room between an end of the boat and the middle of the nearest seat.
 const OVERHANG: f64 = 50.0;
-/// At most this many customers stand on the pier.
-const STANDING_MAX: usize = 4;
+/// The unscaled length of pier that a group of two customers needs.
+const GROUP_LENGTH: f64 = 98.0;
+/// The unscaled room between the bow and the pier.
+const MOORING: f64 = 12.0;
 
 /// Customers who are on the pier for one reason.
 struct Group {
     people: Vec<Passenger>,
-    label: &'static str,
+    /// The words after their number, and a shorter label without it.
+    labels: [&'static str; 2],
     color: Color,
     has_tickets: bool,
 }
@@ -36,32 +39,39 @@ struct Harbor<'r> {
 
 pub(super) fn items(view: &View<'_>, river: &River) -> Vec<Item> {
     let top = river.at(0.0, -82.0).y;
-    let bounds = Rect::new(0.0, top, river.area.width, river.area.height - top);
+    let bounds =
+        Rect::new(river.left, top, river.area.right() - river.left, river.area.height - top);
     let mut harbor = Harbor { river, item: Item::new("harbor", bounds), drawn: Vec::new() };
     let passengers = &view.history.boat.passengers;
     let (seated, overbooked) = passengers.split_at(passengers.len().min(SEATS.into()));
     let is_wasted = has_wasted_seats(view);
     harbor.add_seats(seated, if is_wasted { Color::Bad } else { Color::Edge });
     harbor.add_hull(view.history.boat.tickets());
-    let group = |label, color, people| Group { people, label, color, has_tickets: false };
+    let group = |labels, color, people| Group { people, labels, color, has_tickets: false };
     let refusal = if is_wasted { Color::Bad } else { Color::Soft };
+    let seatless = group(["too many", "no seat"], Color::Bad, overbooked.to_vec());
     let mut groups = vec![
-        Group { has_tickets: true, ..group("too many", Color::Bad, overbooked.to_vec()) },
-        group("turned away", refusal, customers(view, |desk| &desk.turned_away)),
-        group("buying", Color::Soft, customers(view, |desk| &desk.buying)),
+        Group { has_tickets: true, ..seatless },
+        group(["turned away", "refused"], refusal, customers(view, |desk| &desk.turned_away)),
+        group(["buying"; 2], Color::Soft, customers(view, |desk| &desk.buying)),
     ];
     groups.retain(|group| !group.people.is_empty());
-    groups.truncate(if river.is_small() { 1 } else { 2 });
-    let mut right = -20.0;
-    for group in &groups {
-        right = harbor.add_group(group, right, STANDING_MAX / groups.len());
+    let length = (river.bow.x - river.left) / river.scale - MOORING;
+    groups.truncate((length / GROUP_LENGTH) as usize);
+    let mut label_end = river.bow.x - 4.0;
+    for (index, group) in groups.iter().enumerate() {
+        let share = length / groups.len() as f64;
+        harbor.add_group(group, -MOORING - share * index as f64, share);
+        let label = label(river, group, label_end);
+        label_end = label.bounds.x - 4.0;
+        harbor.item.children.push(label.backdrop());
     }
     vec![water(river), harbor.item]
 }
 
 /// Whether a misled clerk has turned away a party that the boat has room for.
 fn has_wasted_seats(view: &View<'_>) -> bool {
-    let misled = view.desks.iter().filter(|desk| desk.tone == Color::Bad);
+    let misled = view.desks.iter().filter(|desk| desk.is_misled);
     let mut parties = misled.flat_map(|desk| &desk.turned_away);
     parties.any(|party| view.history.boat.tickets() + u32::from(party.size) <= u32::from(SEATS))
 }
@@ -83,17 +93,17 @@ fn water(river: &River) -> Item {
     let count = (area.width / 40.0).round();
     let scale = area.width / (40.0 * count);
     let waves = "q10-7 20 0t20 0".repeat(count as usize);
-    let surface = |path: String| Shape::path(Point::new(0.0, river.bow.y), path).scaled(scale);
-    let post = |x| Shape::rect(river.rect(x, -10.0, 10.0, 30.0), 0.0).fill(Color::ROOF);
-    let end = river.at(-12.0, DECK);
-    let planks = Rect::new(1.0, end.y, end.x - 1.0, 11.0 * river.scale);
-    Item::new("water", Rect::new(0.0, river.bow.y, area.width, depth)).backdrop().shapes([
-        surface(format!("M0 0{waves}v{}H0z", (depth / scale) as u32)).solid(Color::Request.tint()),
-        surface(format!("M0 0{waves}")).stroke(Color::Request, 0.5),
-        post(-36.0),
-        post(-96.0),
-        Shape::rect(planks, 0.0).fill(Color::ROOF),
-    ])
+    let surface = |path: String| Shape::path(Point::new(area.x, river.bow.y), path).scaled(scale);
+    let end = river.at(-MOORING, DECK);
+    let planks = Rect::new(area.x + 1.0, end.y, end.x - area.x - 1.0, 11.0 * river.scale);
+    let posts = (1..).map(|index| river.rect(-130.0 * f64::from(index), -10.0, 10.0, 26.0));
+    let timbers = posts.take_while(|post| post.x > area.x).chain([planks]);
+    let body = surface(format!("M0 0{waves}v{}H0z", (depth / scale) as u32));
+    Item::new("water", Rect::new(area.x, river.bow.y, area.width, depth))
+        .backdrop()
+        .shape(body.solid(Color::Request.tint()))
+        .shape(surface(format!("M0 0{waves}")).stroke(Color::Request, 0.5))
+        .shapes(timbers.map(|it| Shape::rect(it, 0.0).fill(Color::ROOF)))
 }
 
 impl River {
@@ -105,11 +115,6 @@ impl River {
     fn rect(&self, x: f64, y: f64, width: f64, height: f64) -> Rect {
         let corner = self.at(x, y);
         Rect::new(corner.x, corner.y, width * self.scale, height * self.scale)
-    }
-
-    /// Whether the pier is too short to have a label beside the customers.
-    fn is_small(&self) -> bool {
-        self.bow.x < 200.0
     }
 }
 
@@ -149,14 +154,13 @@ impl Harbor<'_> {
         ]);
     }
 
-    /// Adds the label and at most `most` people of `group`, leftward from the unscaled position
-    /// `right`. Returns the position for the next group.
-    fn add_group(&mut self, group: &Group, right: f64, most: usize) -> f64 {
+    /// Adds as many people of `group` as fit into `length`, left of `right`. Both are unscaled.
+    fn add_group(&mut self, group: &Group, right: f64, length: f64) {
         let river = self.river;
-        let pitch = if group.has_tickets { 53.0 } else { 42.0 };
+        let pitch = if group.has_tickets { 49.0 } else { 38.0 };
         let is_wronged = group.color == Color::Bad;
         let mut left = right;
-        for &who in group.people.iter().take(most) {
+        for &who in group.people.iter().take((length / pitch) as usize) {
             left -= pitch;
             let x = left + 20.0;
             let mut person = self.person(who, x, if is_wronged { Mood::Sad } else { Mood::Plain });
@@ -166,15 +170,18 @@ impl Harbor<'_> {
             }
             self.item.children.push(person);
         }
-        let label = format!("{} {}", group.people.len(), group.label);
-        let sign = (is_wronged && !river.is_small()).then_some(Sign::Alert);
-        let width = things::chip_width(&label, sign);
-        let center = if river.is_small() {
-            Point::new(2.0 + width / 2.0, river.area.height - 15.0)
-        } else {
-            river.at(left - 6.0, -44.0).offset(-width / 2.0, 0.0)
-        };
-        self.item.children.push(things::chip(group.label, center, &label, group.color, sign));
-        left - 16.0 - width / river.scale
     }
+}
+
+/// Returns the label below a group, which ends at `right`. A short pier has room for one word.
+fn label(river: &River, group: &Group, right: f64) -> Item {
+    let [long, short] = group.labels;
+    let words = format!("{} {long}", group.people.len());
+    let width = things::chip_width(&words, None);
+    if right - width < river.area.x {
+        let center = Point::new(river.left.midpoint(river.bow.x), river.area.height - 8.0);
+        return Item::of_text(long, Shape::label(center, short, MIN_SIZE).fill(group.color));
+    }
+    let center = Point::new(right - width / 2.0, river.area.height - 14.0);
+    things::chip(long, center, &words, group.color, None)
 }

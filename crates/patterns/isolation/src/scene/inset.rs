@@ -1,96 +1,43 @@
 //! Draws the inset: a face for each transaction, and an arrow from each to those that have to come
-//! after it, or that wait for it. Up to two arrows get a sentence, except on a phone.
+//! after it, or that it waits for. The reasons stand beside them, except on a phone.
 
-use super::figures;
-use super::layout::Layout;
-use super::order::{Order, WHO_FIRST};
+use super::order::{Order, ends};
+use super::{View, figures, reasons};
 use crate::checks::dependencies::{Dependency, Reason};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, Track};
+use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, Track};
 use crate::engine::message::TxId;
-use crate::engine::protocol::{ANA, name};
 
-/// The height of the two lines that explain an arrow.
-const SENTENCE_HEIGHT: f64 = 38.0;
-
-pub(super) fn item(order: &Order, layout: &Layout) -> Item {
-    let frame = layout.inset;
+pub(super) fn item(view: &View<'_>, order: &Order) -> Item {
+    let frame = view.layout.inset;
     let border = if order.color == Color::Bad { Color::Bad } else { Color::Edge };
     let key = format!("verdict: {}", order.verdict);
-    if layout.is_narrow() {
-        let center = frame.at(frame.width / 2.0, frame.height - 14.0);
-        let verdict = Shape::label(center, &order.verdict, MIN_SIZE).fill(order.color);
-        let ring = Ring::new(order, frame.part(6.0, 4.0, frame.width - 12.0, 72.0));
-        let inset = things::inset("order", frame, "", border);
-        return inset.children(ring.items()).child(Item::of_text(key, verdict));
+    if view.layout.is_narrow() {
+        let center = frame.at(frame.width / 2.0, frame.height - 11.0);
+        let verdict = Shape::label(center, order.anomaly.unwrap_or(&order.verdict), MIN_SIZE);
+        let ring = Ring::new(order, frame.part(8.0, 2.0, frame.width - 16.0, 37.0));
+        let inset = Item::new("order", frame).shape(Shape::rect(frame, 8.0).stroke(border, 1.5));
+        return inset.children(ring.items()).child(Item::of_text(key, verdict.fill(order.color)));
     }
     let sign = match order.color {
         Color::Answer => Some(Sign::Check),
         Color::Bad | Color::Warn => Some(Sign::Alert),
         _ => None,
     };
-    let center = frame.at(frame.width / 2.0, frame.height - 23.0);
-    let mut inset = things::inset("order", frame, order.title, border).child(things::chip(
-        &key,
-        center,
-        &order.verdict,
-        order.color,
-        sign,
-    ));
-    let mut body = frame.part(8.0, 34.0, frame.width - 16.0, frame.height - 76.0);
-    if order.arrows.len() <= 2 {
-        inset.children.extend(sentences(order, body));
-        body = body.part(0.0, SENTENCE_HEIGHT, body.width, body.height - 2.0 * SENTENCE_HEIGHT);
+    let chip_width = things::chip_width(&order.verdict, sign);
+    let center = frame.at(frame.width - 8.0 - chip_width / 2.0, 20.0);
+    let titles = [&order.title, order.anomaly.unwrap_or(&order.title)];
+    let title = text::first_fitting(&titles, MIN_SIZE, frame.width - chip_width - 24.0);
+    let chip = things::chip(&key, center, &order.verdict, order.color, sign);
+    let mut inset = things::inset("order", frame, title, border).child(chip);
+    let mut body = frame.part(6.0, 35.0, frame.width - 10.0, frame.height - 41.0);
+    if order.arrows.len() <= reasons::ARROWS_MAX {
+        let area = body.part(body.width - reasons::WIDTH, 0.0, reasons::WIDTH, body.height);
+        inset.children.extend(reasons::items(order, view.history, area));
+        body.width -= reasons::WIDTH + 6.0;
     }
     inset.children(Ring::new(order, body).items())
-}
-
-/// An arrow from the left bends upward, so its sentence stands at the top.
-fn sentences(order: &Order, body: Rect) -> Vec<Item> {
-    let top = Rect { height: SENTENCE_HEIGHT, ..body };
-    let bottom = Rect { y: body.bottom() - SENTENCE_HEIGHT, ..top };
-    if order.arrows.is_empty() {
-        let hint = ["An arrow will show who", "has to go first, and why."];
-        return vec![two_lines(hint.map(String::from), top, Color::Soft)];
-    }
-    let starts_left = order.arrows.first().is_some_and(|it| it.first == order.members[0]);
-    let frames = if starts_left { [top, bottom] } else { [bottom, top] };
-    order.arrows.iter().zip(frames).map(|(arrow, frame)| sentence(order, arrow, frame)).collect()
-}
-
-/// Returns the reason for `arrow`, worded to follow the inset's title.
-fn sentence(order: &Order, arrow: &Dependency, frame: Rect) -> Item {
-    let Dependency { first, then, row, reason } = *arrow;
-    // Among three, one arrow does not decide who is first.
-    let names_first = order.title == WHO_FIRST && order.members.len() == 2;
-    let claim = |who: &str, verb| {
-        if !names_first {
-            return format!("{who} {verb}");
-        }
-        let wordings =
-            ["goes first", "first"].map(|words| format!("{first} {words}: {who} {verb}"));
-        text::first_fitting(&wordings, MIN_SIZE, frame.width).to_string()
-    };
-    let write_of = |writer| format!("{writer}'s write to {row}");
-    let pronoun = if first.clerk == ANA { "she" } else { "he" };
-    let lines = match reason {
-        Reason::Replaced => [claim(name(then.clerk), "replaced"), write_of(first)],
-        Reason::Saw => [claim(name(then.clerk), "saw"), write_of(first)],
-        Reason::Missed if names_first => [claim(pronoun, "missed"), write_of(then)],
-        Reason::Missed => [format!("{first} missed"), write_of(then)],
-        Reason::Locked => [format!("{then} needs {first}'s"), format!("lock on {row}")],
-    };
-    two_lines(lines, frame, Color::Ink)
-}
-
-fn two_lines(lines: [String; 2], frame: Rect, color: Color) -> Item {
-    let line = |(words, y)| {
-        Shape::text(frame.at(frame.width / 2.0, y), words, MIN_SIZE)
-            .anchor(Anchor::Middle)
-            .fill(color)
-    };
-    Item::new(lines.join(" "), frame).shapes(lines.into_iter().zip([14.0, 32.0]).map(line))
 }
 
 /// The faces of an order on an ellipse.
@@ -104,11 +51,13 @@ struct Ring<'o> {
 impl Ring<'_> {
     fn new(order: &Order, area: Rect) -> Ring<'_> {
         let largest = match order.members.len() {
-            2 => 1.4,
-            3 | 4 => 1.1,
-            _ => 0.7,
+            2 => 1.35,
+            3 => 1.05,
+            4 => 0.8,
+            _ => 0.55,
         };
-        Ring { order, area, scale: largest * area.width / 188.0 }
+        let share = (area.width / 188.0).min(area.height / 72.0).min(1.0);
+        Ring { order, area, scale: largest * share }
     }
 
     fn items(&self) -> Vec<Item> {
@@ -154,9 +103,11 @@ impl Ring<'_> {
             from.toward(to, ahead / length).offset((to.y - from.y) * share, (from.x - to.x) * share)
         };
         let gap = 17.0 * self.scale;
-        let bend = if self.order.members.len() == 2 { 25.0 } else { 14.0 };
-        let end = point(length - gap, 8.0);
-        Track::from(point(gap, 8.0)).curve_to(
+        let is_pair = self.order.members.len() == 2;
+        let bend = if is_pair { 25.0 } else { 10.0 };
+        let aside = if is_pair { 8.0 } else { 5.0 };
+        let end = point(length - gap, aside);
+        Track::from(point(gap, aside)).curve_to(
             point(0.4 * length, bend),
             point(0.6 * length, bend),
             end,
@@ -164,7 +115,7 @@ impl Ring<'_> {
     }
 
     fn arrow(&self, arrow: &Dependency) -> Item {
-        let Dependency { first: from, then: to, .. } = *arrow;
+        let [from, to] = ends(arrow);
         let curve = self.curve(self.place(from), self.place(to));
         let along = curve.direction(1.0);
         let corner = |ahead: f64, aside: f64| {
@@ -174,28 +125,37 @@ impl Ring<'_> {
         };
         let tip = Shape::polygon(&[corner(3.0, 0.0), corner(-8.0, 5.5), corner(-8.0, -5.5)]);
         let is_void = self.order.undone.contains(&from) || self.order.undone.contains(&to);
-        let dash = if is_void { Dash::Dashed } else { Dash::Solid };
+        let dash =
+            if is_void && arrow.reason != Reason::Locked { Dash::Dashed } else { Dash::Solid };
         let color = self.order.color;
         let key = format!("arrow-{}-{}: {arrow}", self.index(from), self.index(to));
         let line = curve.trail(0.95, color).dash(dash);
         let mut item = Item::new(key, self.area).shapes([line, tip.solid(color)]).backdrop();
-        if curve.length() > 50.0 && self.scale > 0.8 {
-            let middle = curve.at(0.47);
-            item.shapes.push(Shape::circle(middle, 12.5).stroke(color, 1.5));
-            item.shapes.extend(icon(arrow.reason, middle));
+        if self.order.members.len() == 2 && self.scale > 0.8 {
+            item.shapes.extend(badge(arrow.reason, curve.at(0.47), color, curve.length()));
         }
         item
     }
 }
 
-fn icon(reason: Reason, center: Point) -> Vec<Shape> {
+/// Returns the badge in the middle of an arrow of this length.
+fn badge(reason: Reason, center: Point, color: Color, length: f64) -> Vec<Shape> {
+    let disc = Shape::circle(center, 12.5).stroke(color, 1.5);
     let [lid, pupil] = figures::eye(center, Color::Ink);
     match reason {
-        Reason::Saw => vec![lid, pupil],
+        Reason::Saw => vec![disc, lid, pupil],
         Reason::Missed => {
-            vec![lid, pupil, Shape::path(center, "M-7 7L7-7").stroke(Color::Bad, 2.2)]
+            vec![disc, lid, pupil, Shape::path(center, "M-7 7L7-7").stroke(Color::Bad, 2.2)]
         }
-        Reason::Replaced => vec![Shape::path(center, "M-7 7l1-5 9-9 4 4-9 9z").fill(Color::GOLD)],
-        Reason::Locked => things::padlock("lock", center, 0.8).shapes,
+        Reason::Replaced => {
+            vec![disc, Shape::path(center, "M-7 7l1-5 9-9 4 4-9 9z").fill(Color::GOLD)]
+        }
+        Reason::Locked if length < 80.0 => vec![disc, Sign::Wait.shape(center, color, 0.9)],
+        Reason::Locked => {
+            let words = text::first_fitting(&["waits for", "waits"], MIN_SIZE, length / 2.0);
+            let frame = Rect::around(center, text::width(words, MIN_SIZE) + 12.0, 22.0);
+            let label = Shape::label(center, words, MIN_SIZE).fill(color);
+            vec![Shape::rect(frame, 11.0).stroke(color, 1.5), label]
+        }
     }
 }

@@ -1,30 +1,39 @@
-//! Assembles the scene: the clerks with the boat as each has read it, the database's versions, the
-//! order of the transactions, and the real boat below.
+//! Assembles the scene: each clerk's SQL window, the database's versions, the order of the
+//! transactions, and the boat.
 
-mod clerks;
+mod deadlock;
 mod desk;
+mod entry;
+mod entry_box;
 mod figures;
 mod harbor;
 mod inset;
 mod layout;
 mod order;
+mod reasons;
+mod sql;
 mod table;
+mod transcript;
+mod windows;
 
 use crate::Isolation;
 use crate::checks::history::{Disorder, History};
+use crate::checks::requests;
 use crate::draw::things::{self, Tail};
-use crate::draw::{CapsuleContent, Color, Flight, Item, POSTER, Point, Progress, Room, Scene};
+use crate::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
 use crate::engine::message::{Message, Reply};
 use crate::engine::note::Step;
 use crate::engine::protocol::{ANA, BEN, DATABASE, database};
 use crate::lesson::{Shot, pluralize};
 use crate::settings::Settings;
-use crate::sim::{NodeId, Status};
+use crate::sim::NodeId;
 use crate::text::cards::committed;
 use desk::Desk;
+use entry::Entry;
 use layout::Layout;
 use order::Order;
 use pieces::scene::Connection;
+use transcript::Transcript;
 
 pub const fn color_of(clerk: NodeId) -> Color {
     match clerk {
@@ -40,28 +49,26 @@ struct View<'s> {
     shot: &'s Shot<'s, Isolation>,
     history: &'s History,
     desks: Vec<Desk>,
+    transcript: Transcript,
     layout: Layout,
 }
 
 pub fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scene {
     let view = View::new(settings, shot, room);
     let order = Order::of(&view);
+    let entries = entry::latest(&view);
     let mut scene = Scene::new(room);
     scene.items.extend(harbor::items(&view, &view.layout.river));
     for (index, desk) in view.desks.iter().enumerate() {
-        scene.items.extend(clerks::items(&view, index));
         let connection = Connection::new([desk.clerk, DATABASE], view.layout.track(index));
-        connection.draw(&mut scene, shot, capsule);
-        if let Some(id) = view.blocked_message(desk.clerk) {
-            let flight = Flight { id, is_reply: false, progress: Progress::Waiting };
-            scene.send(flight, view.layout.track(index), capsule(&shot.payloads[id as usize]));
-        }
+        connection.draw(&mut scene, shot, |message| view.capsule(message));
     }
+    scene.items.extend(windows::items(&view, &entries));
     show_abort_before_retry(shot, &mut scene);
     scene.add(table::item(&view));
-    scene.add(inset::item(&order, &view.layout));
+    scene.add(inset::item(&view, &order));
     scene.verdict = Some(view.verdict());
-    scene.summary = view.summary(&order);
+    scene.summary = view.summary(&order, &entries);
     scene
 }
 
@@ -69,10 +76,12 @@ pub fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scen
 pub fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Item> {
     let view = View::new(settings, shot, Room::Narrow);
     let ben = &view.desks[1];
+    let counted = requests::latest_of(shot, BEN).map_or(0, |request| request.seen.total());
+    let speech = format!("But I counted {}.", pluralize(counted, "ticket"));
     let slot = POSTER.part(76.0, 6.0, 204.0, 40.0);
     let mut items = harbor::items(&view, &layout::POSTER_RIVER);
     items.push(figures::face("ben", Point::new(42.0, 27.0), 1.2, BEN, ben.mood()));
-    items.push(things::bubble("speech", slot, &ben.speech, ben.tone, Tail::Left));
+    items.push(things::bubble("speech", slot, &speech, Color::Bad, Tail::Left));
     items
 }
 
@@ -89,34 +98,31 @@ fn show_abort_before_retry(shot: &Shot<'_, Isolation>, scene: &mut Scene) {
     }
 }
 
-fn capsule(message: &Message) -> CapsuleContent {
-    let kind = message.describe();
-    match message {
-        Message::Reply(_, Reply::Rows(counts)) => kind.capsule(counts),
-        Message::Reply(_, Reply::Aborted) => kind.capsule(message).colored(Color::Warn),
-        Message::Reply(_, Reply::Saved(row, value)) => {
-            CapsuleContent::new(format!("Wrote {row} = {value}"), format!("Wrote {value}"))
-        }
-        Message::Reply(_, Reply::RolledBack) => CapsuleContent::new("Rolled back", "Undone"),
-        _ => kind.capsule(message),
-    }
-}
-
 impl<'s> View<'s> {
     fn new(settings: &'s Settings, shot: &'s Shot<'s, Isolation>, room: Room) -> View<'s> {
         let desks: Vec<Desk> = settings.clerk_ids().iter().map(|id| Desk::of(shot, *id)).collect();
-        let layout = Layout::new(room, desks.len());
-        View { settings, shot, history: shot.world.history(), desks, layout }
+        let mut layout = Layout::new(room, desks.len());
+        // Free play needs the room for more statements.
+        layout.has_full_sql &= !shot.has_cue(crate::live::CUE);
+        let transcript = Transcript::of(settings, shot);
+        View { settings, shot, history: shot.world.history(), desks, transcript, layout }
     }
 
-    /// Returns the statement of `clerk` that has arrived earlier and still waits for a lock.
-    fn blocked_message(&self, clerk: NodeId) -> Option<u32> {
-        let database = database(self.shot.world);
-        let latest = *database.latest.get(&clerk)?;
-        database.locks.blocker(latest.tx).filter(|_| self.shot.status(DATABASE) != Status::Down)?;
-        let is_latest = |it: &Message| matches!(it, Message::Statement(id, _) if *id == latest);
-        let (arrival, _) = self.shot.deliveries().rfind(|(_, sent)| is_latest(sent.message))?;
-        self.shot.trace.record(arrival).message.filter(|_| arrival < self.shot.event)
+    fn capsule(&self, message: &Message) -> CapsuleContent {
+        let reply = |label: &str, short: &str| {
+            CapsuleContent::new(if self.layout.is_narrow() { short } else { label }, short)
+        };
+        match *message {
+            Message::Statement(id, statement) => {
+                let keyword = sql::keyword(self, id, statement);
+                CapsuleContent::new(keyword, keyword)
+            }
+            Message::Reply(_, Reply::Rows(counts)) => reply(&counts.to_string(), "Rows"),
+            Message::Reply(_, Reply::Saved(_, value)) => reply(&format!("Wrote {value}"), "OK"),
+            Message::Reply(_, Reply::Committed) => reply("Committed", "OK"),
+            Message::Reply(_, Reply::RolledBack) => reply("Rolled back", "OK"),
+            Message::Reply(_, Reply::Aborted) => reply("Aborted", "Error").colored(Color::Warn),
+        }
     }
 
     /// Returns the line beside the settings.
@@ -135,11 +141,15 @@ impl<'s> View<'s> {
     }
 
     /// Describes the scene for screen readers.
-    fn summary(&self, order: &Order) -> String {
+    fn summary(&self, order: &Order, entries: &[Entry]) -> String {
         let tickets = pluralize(self.history.boat.tickets(), "ticket");
         let mut text = format!("The boat has {tickets} for 6 seats. ");
         for desk in &self.desks {
             text += &desk.summary();
+        }
+        if !entries.is_empty() {
+            text += "The latest statements follow, oldest first. ";
+            text.extend(entries.iter().map(Entry::summary));
         }
         let level = self.settings.level.name();
         let counts = committed(database(self.shot.world));

@@ -1,21 +1,26 @@
-//! Decides what the inset shows: who waits for whom, or else why no serial order fits, or else the
-//! dependencies among the clerks' latest transactions. `inset.rs` draws it.
+//! Decides what the inset shows: a recent deadlock, or else who waits for whom, or else why no
+//! serial order fits, or else the dependencies among the latest transactions. `inset.rs` draws it.
 
 use super::View;
+use super::deadlock::Deadlock;
 use crate::checks::dependencies::{Dependency, Reason, clauses, shortest_cycle};
 use crate::checks::history::{Disorder, History, Record};
 use crate::draw::Color;
 use crate::engine::locks::Locks;
 use crate::engine::message::TxId;
-use crate::engine::note::{Cause, End};
+use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{database, name};
+use crate::live::duration;
+use crate::sim::Time;
 use crate::sim::sorted::sort_by_key;
 use std::fmt::{self, Display};
 
-pub const WHO_FIRST: &str = "If they took turns";
-
 pub struct Order {
-    pub title: &'static str,
+    pub title: String,
+    /// The name of what went wrong, for where the title does not fit.
+    pub anomaly: Option<&'static str>,
+    /// Whether the only arrow is the reason for an abort, and not part of an order.
+    pub explains_abort: bool,
     /// The transactions, clockwise from the left.
     pub members: Vec<TxId>,
     /// The members that are rolled back or aborted.
@@ -25,14 +30,37 @@ pub struct Order {
     pub color: Color,
 }
 
+/// Returns the tail and the head of an arrow. A wait points from the waiter to the holder.
+pub fn ends(&Dependency { first, then, reason, .. }: &Dependency) -> [TxId; 2] {
+    if reason == Reason::Locked { [then, first] } else { [first, then] }
+}
+
 impl Order {
+    fn new(members: Vec<TxId>, arrows: Vec<Dependency>, verdict: (String, Color)) -> Order {
+        Order {
+            title: "If they took turns".into(),
+            anomaly: None,
+            explains_abort: false,
+            members,
+            undone: Vec::new(),
+            arrows,
+            verdict: verdict.0,
+            color: verdict.1,
+        }
+    }
+
     pub(super) fn of(view: &View<'_>) -> Order {
+        if let Some(deadlock) = &view.transcript.deadlock
+            && !has_disorder_since(view, deadlock.event)
+        {
+            return Order::of_deadlock(view, deadlock);
+        }
         let locks = &database(view.shot.world).locks;
         if !locks.waiters.is_empty() {
             return Order::of_waits(view, locks);
         }
         match &view.history.anomalies.disorder {
-            Some(disorder) => Order::of_disorder(disorder),
+            Some(disorder) => Order::of_disorder(view.history, disorder),
             None => Order::of_latest(view),
         }
     }
@@ -42,31 +70,48 @@ impl Order {
             let first = locks.holder(waiter.row)?;
             Some(Dependency { first, then: waiter.tx, row: waiter.row, reason: Reason::Locked })
         });
-        let (verdict, color) = match locks.waiters.as_slice() {
+        let verdict = match locks.waiters.as_slice() {
             [only] => (format!("{} waits", only.tx), Color::Warn),
             all if all.iter().any(|it| locks.waits_for(it.tx, it.tx)) => {
                 ("Deadlock".into(), Color::Bad)
             }
             all => (format!("{} clerks wait", all.len()), Color::Warn),
         };
-        let members = latest_ids(view);
-        let arrows = arrows.collect();
-        Order { title: "Who waits?", members, undone: Vec::new(), arrows, verdict, color }
+        let order = Order::new(latest_ids(view), arrows.collect(), verdict);
+        Order { title: "Who waits?".into(), ..order }
     }
 
-    fn of_disorder(disorder: &Disorder) -> Order {
-        let arrows = disorder.dependencies().to_vec();
-        let (verdict, undone) = match disorder {
-            Disorder::Cycle(_) => ("No order fits", Vec::new()),
-            Disorder::UndoneRead(read) => ("Never committed", vec![read.first]),
-        };
-        let mut members = undone.clone();
-        members.extend(arrows.iter().map(|arrow| arrow.then));
+    fn of_cycle(cycle: &[Dependency], verdict: String) -> Order {
+        let mut arrows = cycle.to_vec();
         // Ana keeps her place on the left.
-        let leftmost = (0..members.len()).min_by_key(|index| members[*index]).unwrap_or(0);
-        members.rotate_left(leftmost);
-        let verdict = verdict.into();
-        Order { title: WHO_FIRST, members, undone, arrows, verdict, color: Color::Bad }
+        let leftmost = (0..arrows.len()).min_by_key(|index| ends(&arrows[*index])[0]).unwrap_or(0);
+        arrows.rotate_left(leftmost);
+        let members = arrows.iter().map(|arrow| ends(arrow)[0]).collect();
+        Order::new(members, arrows, (verdict, Color::Bad))
+    }
+
+    fn of_deadlock(view: &View<'_>, deadlock: &Deadlock) -> Order {
+        let time = view.shot.trace.record(deadlock.event).time;
+        let mut order =
+            Order::of_cycle(&deadlock.waits, format!("{} was aborted", deadlock.victim));
+        order.title = format!("Deadlock at {}", duration(time.since(Time(0))));
+        order.anomaly = Some("Deadlock");
+        order.undone.push(deadlock.victim);
+        order
+    }
+
+    fn of_disorder(history: &History, disorder: &Disorder) -> Order {
+        if let Disorder::UndoneRead(read) = *disorder {
+            let members = vec![read.first.min(read.then), read.first.max(read.then)];
+            let order = Order::new(members, vec![read], ("Never committed".into(), Color::Bad));
+            return Order { undone: vec![read.first], ..order };
+        }
+        let mut order = Order::of_cycle(disorder.dependencies(), "No order fits".into());
+        if let Some((name, rows)) = anomaly(history, &order.arrows) {
+            order.title = format!("{name}: {rows}");
+            order.anomaly = Some(name);
+        }
+        order
     }
 
     fn of_latest(view: &View<'_>) -> Order {
@@ -78,25 +123,49 @@ impl Order {
             arrows.extend(others.filter_map(|then| arrow(first, then)));
         }
         let undone = records.iter().filter(|it| it.is_undone()).map(|it| it.id).collect();
-        let (verdict, color) = undone_verdict(view.history, &records)
+        let verdict = undone_verdict(view.history, &records)
             .unwrap_or_else(|| order_verdict(&records, &arrows));
         let is_rejected = |it: &&Record| matches!(it.end, Some(End::Aborted(Cause::Changed(_))));
         let explains_abort = matches!(arrows[..], [Dependency { reason: Reason::Missed, .. }])
             && records.iter().any(is_rejected);
-        let title = if explains_abort { "What was missed?" } else { WHO_FIRST };
-        Order { title, members, undone, arrows, verdict, color }
+        let mut order = Order { undone, explains_abort, ..Order::new(members, arrows, verdict) };
+        if explains_abort {
+            order.title = "What was missed?".into();
+        }
+        order
     }
 }
 
 /// The sentence for screen readers. It starts with no name, or it would be that node's label.
 impl Display for Order {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Order of the transactions: {}", self.verdict)?;
+        write!(f, "{} ({})", self.title, self.verdict)?;
         for arrow in clauses(&self.arrows) {
             write!(f, "; {arrow}")?;
         }
         f.write_str(".")
     }
+}
+
+/// Whether a transaction that has ended after `event` is part of the disorder.
+fn has_disorder_since(view: &View<'_>, event: u32) -> bool {
+    let Some(disorder) = &view.history.anomalies.disorder else { return false };
+    let mut later = view.shot.notes().iter().rev().take_while(|(at, ..)| *at > event);
+    later.any(|(_, _, Note(tx, step))| {
+        matches!(step, Step::Ended(_))
+            && disorder.dependencies().iter().any(|arrow| ends(arrow).contains(tx))
+    })
+}
+
+/// Returns the name of a cycle of two transactions, and what sets it apart.
+fn anomaly(history: &History, cycle: &[Dependency]) -> Option<(&'static str, &'static str)> {
+    let [one, other] = cycle else { return None };
+    let loss = history.anomalies.lost_update;
+    if loss.is_some_and(|loss| [ends(one), ends(other)].contains(&ends(&loss))) {
+        return Some(("Lost update", "the same row"));
+    }
+    let is_skew = one.reason == Reason::Missed && other.reason == Reason::Missed;
+    is_skew.then_some(("Write skew", "different rows"))
 }
 
 /// Returns each clerk's latest transaction, or an unused id for a clerk who is not at work.

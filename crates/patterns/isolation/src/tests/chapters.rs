@@ -9,11 +9,11 @@ fn part(id: &str) -> Claim {
 
 #[test]
 fn a_dirty_read_leaves_seats_empty() {
-    part("last-seats").stops_at("saved", 1, 140).shows(&["I am selling 2 seats."]);
+    part("last-seats").stops_at("saved", 1, 140).shows(&["UPDATE", "uncommitted", "2 buying"]);
     part("ben-counts").stops_at("sold-out", 1, 220).shows(&["2 turned away"]);
     let end = part("card-declined");
     end.stops_at("rolled-back", 1, 420).breaks(&["no_dirty_read", "serializable"]);
-    end.shows(&["But I counted 6 tickets.", "4 tickets, 6 seats", "Never committed"]);
+    end.shows(&["sold out", "4 tickets, 6 seats", "Never committed"]);
     for level in ["level=read-committed", "level=snapshot", "level=serializable"] {
         end.with(level).metrics(&[("turned_away", 0), ("adults", 5), ("aborts", 0)]).breaks(&[]);
     }
@@ -31,8 +31,8 @@ fn read_committed_loses_an_update() {
 
 #[test]
 fn a_snapshot_aborts_the_second_writer_and_gives_all_reads_one_moment() {
-    part("same-sales").stops_at("saw", 2, 220).shows(&["I counted 4 tickets."]);
-    part("two-writers").stops_at("waits", 1, 410).shows(&["Ben waits", "Set adults = 5"]);
+    part("same-sales").stops_at("saw", 2, 220).shows(&["2 seats free"]);
+    part("two-writers").stops_at("waits", 1, 410).shows(&["Ben waits", "waits for Ana's lock"]);
     part("ana-commits").stops_at("failed", 1, 520).shows(&["aborted", "Aborted"]);
     let end = part("next-step");
     end.stops_at("sold-out", 1, 540).shows(&["attempt 2", "Ana, then Ben"]).breaks(&[]);
@@ -50,8 +50,8 @@ fn write_skew_overbooks_unless_reads_are_tracked_or_locked() {
     part("both-finish")
         .stops_at("committed", 2, 620)
         .shows(&[
-            "Ana goes first: she missed",
-            "Ben goes first: he missed",
+            "she missed Ben's adults = 5",
+            "he missed Ana's kids = 3",
             "No order fits",
             "2 too many",
         ])

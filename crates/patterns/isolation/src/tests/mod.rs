@@ -5,6 +5,7 @@ mod engine;
 mod experiments;
 mod postgres;
 mod random_schedules;
+mod scene;
 mod verdicts;
 
 use crate::Isolation;
@@ -41,23 +42,24 @@ fn every_line_of_the_pseudocode_is_listed_and_runs() {
 #[test]
 fn the_learner_can_complete_the_tasks_of_free_play_but_traffic_cannot() {
     let mut game = Game::open(lesson(), "");
-    assert_eq!(game.play(include_str!("../../tests/free_play.txt")).tasks(), [true; 3]);
+    assert_eq!(game.play(include_str!("../../tests/free_play.txt")).tasks(), [true; 4]);
     let mut idle = Game::open(lesson(), "level=read-committed");
-    assert_eq!(idle.start_traffic().wait(79.0).tasks(), [false; 3]);
-    assert_eq!(idle.score("commits"), "30");
+    assert_eq!(idle.start_traffic().wait(79.0).tasks(), [false; 4]);
+    assert!(idle.verdict().starts_with("30 commits"));
 }
 
 #[test]
 fn every_control_of_free_play_works_and_chaos_breaks_no_promise() {
     free_play::check_controls(lesson(), "");
     free_play::check_chaos(lesson(), "level=serializable&clerks=3", 2);
-    let sales = "press ana-sells; wait 1; press ben-adults; wait 1; press commit; wait 1; \
-                 press commit; wait 1";
+    let sales = "press ana-adult; wait 1; press ben-adult; wait 1; press ana-commit; wait 1; \
+                 press ben-commit; wait 1";
+    let other_rows = "press ana-adult; wait 1; press ben-kid; wait 1; press ana-commit; wait 1";
     free_play::check_settings(
         lesson(),
         &[
             ("level", ["read-committed", "snapshot"], sales),
-            ("for_update", ["off", "on"], "press ana-sells; wait 1; press ben-kids; wait 1"),
+            ("for_update", ["off", "on"], other_rows),
             ("retry", ["off", "on"], sales),
         ],
     );
@@ -66,7 +68,7 @@ fn every_control_of_free_play_works_and_chaos_breaks_no_promise() {
 #[test]
 fn the_buttons_can_repeat_the_dirty_read_of_chapter_1() {
     let mut game = Game::open(lesson(), "level=read-uncommitted");
-    for button in ["ana-sells", "ben-adults", "rollback", "commit"] {
+    for button in ["ana-kid", "ana-kid", "ben-adult", "ana-rollback", "ben-commit"] {
         game.press(button).wait(1.0);
     }
     assert!(testing::assert_violated(&game.trace, "serializable").contains("never committed"));
@@ -75,11 +77,23 @@ fn the_buttons_can_repeat_the_dirty_read_of_chapter_1() {
 #[test]
 fn the_feed_tells_that_a_retried_commit_lost_its_sale() {
     let mut game = Game::open(lesson(), "level=serializable");
-    for button in ["ana-sells", "ben-kids", "commit", "commit"] {
+    for button in ["ana-adult", "ana-adult", "ben-kid", "ana-commit", "ben-commit"] {
         game.press(button).wait(1.0);
     }
     let entry = game.feed().pop().expect("an entry");
-    for words in ["is aborted", "turns 2 kids away", "is committed"] {
+    for words in ["is aborted", "turns 1 kid away", "is committed"] {
         assert!(entry.contains(words), "{entry}");
+    }
+}
+
+#[test]
+fn four_clicks_cause_a_deadlock_from_read_committed_up() {
+    for level in ["read-committed", "snapshot", "serializable"] {
+        let mut game = Game::open(lesson(), &format!("level={level}&clerks=3"));
+        for button in ["ana-adult", "cy-kid", "ana-kid", "cy-adult"] {
+            assert!(!game.tasks()[3]);
+            game.press(button).wait(1.0);
+        }
+        assert!(game.tasks()[3], "{level}");
     }
 }

@@ -128,6 +128,10 @@ fn every_moment_of_a_random_schedule_is_laid_out() {
             let mut scene = scene.expect("a scene");
             scene.place_capsules();
             assert_eq!(scene.layout_problems(), [""; 0], "{room:?}: {query}&at={event}");
+            let mut notes = trace.record(event).notes.iter();
+            if notes.any(|note| note.fact == "db-abort" && note.text.contains("deadlock")) {
+                assert!(scene.summary.contains("Deadlock at"), "{query}&at={event}");
+            }
         }
     }
 }

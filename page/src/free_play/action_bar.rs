@@ -70,11 +70,11 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
 /// The buttons of one node, in its color.
 fn node_row(panel: &Panel, buttons: &[Button]) -> Html {
     let Some((node, color)) = buttons[0].row else { return html! {} };
-    let name = panel.session.trace.name(node).to_string();
+    let name = panel.session.trace.name(node);
     let style =
         format!("--own: var({}); --own-bg: var({})", color.variable(), color.tint().variable());
     html! {
-        <div class="node-buttons" role="group" aria-label={name.clone()} {style}>
+        <div class="node-buttons" role="group" aria-label={name.to_string()} {style}>
             <b translate="no">{ name }</b>
             { for buttons.iter().map(|it| button(panel, it)) }
         </div>

@@ -176,8 +176,8 @@ fn is_lost(history: &History, exchange: &Exchange) -> bool {
 /// seen and missed one writer, or the read is an arrow of a committed cycle.
 fn misleads(history: &History, reader: &Record, row: Row, version: Version) -> bool {
     let cycle = history.anomalies.disorder.as_ref().map_or(&[][..], |it| it.dependencies());
-    let has_arrow = |first: &Record, then: &Record| {
-        cycle.iter().any(|it| it.first == first.id && it.then == then.id)
+    let has_arrow = |first: &Record, then: &Record, reason| {
+        cycle.iter().any(|it| it.first == first.id && it.then == then.id && it.reason == reason)
     };
     history.records.iter().filter(|it| it.id != reader.id).any(|writer| {
         let Some(last) = writer.writes.iter().rfind(|it| it.write.row == row) else { return false };
@@ -188,7 +188,7 @@ fn misleads(history: &History, reader: &Record, row: Row, version: Version) -> b
         let is_torn = Dependency::read_from(writer, reader).is_some()
             && Dependency::because(Reason::Missed, reader, writer).is_some();
         let is_missed = version.number < last.write.new.number;
-        (is_seen && (is_torn || has_arrow(writer, reader)))
-            || (is_missed && (is_torn || has_arrow(reader, writer)))
+        (is_seen && (is_torn || has_arrow(writer, reader, Reason::Saw)))
+            || (is_missed && (is_torn || has_arrow(reader, writer, Reason::Missed)))
     })
 }

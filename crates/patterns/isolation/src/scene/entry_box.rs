@@ -57,8 +57,7 @@ pub(super) fn item(entry: &Entry, area: Rect, layout: &Layout) -> Item {
         None => (Item::CODE_KEY, statement(entry, layout, &mut pen)),
     }];
     layers.push(("result", result(entry, layout, &mut pen)));
-    let is_shown = |it: &Mark| layout.has_full_sql || !matches!(it, Mark::FreeSeats(1..));
-    layers.extend(entry.mark.filter(is_shown).map(|it| ("mark", vec![mark(it, &mut pen)])));
+    layers.push(("mark", Vec::from_iter(entry.mark.and_then(|it| mark(it, layout, &mut pen)))));
 
     let frame = Rect { height: pen.at.y + 4.0 + padding - area.y, ..area };
     let mut item = Item::new(&entry.key, frame).shape(background(entry, frame));
@@ -91,6 +90,10 @@ fn statement(entry: &Entry, layout: &Layout, pen: &mut Pen) -> Vec<Shape> {
     for line in sql.split('\n') {
         pen.break_line();
         for word in line.split(' ') {
+            // At the start of a line, this UPDATE would look like a write.
+            if word == "FOR" {
+                pen.reserve(CHARACTER * "FOR UPDATE".len() as f64);
+            }
             let at = pen.advance(CHARACTER * word.len() as f64, gap);
             let shape = Shape::text(at, word, MIN_SIZE);
             let is_keyword = word.starts_with(|c: char| c.is_ascii_uppercase());
@@ -142,13 +145,19 @@ fn result(entry: &Entry, layout: &Layout, pen: &mut Pen) -> Vec<Shape> {
     shapes
 }
 
-fn mark(mark: Mark, pen: &mut Pen) -> Shape {
+fn mark(mark: Mark, layout: &Layout, pen: &mut Pen) -> Option<Shape> {
     if let Mark::Sign(sign, color) = mark {
         pen.reserve(SIGN_WIDTH);
-        return sign.shape(Point::new(pen.right - 5.0, pen.at.y - 4.5), color, 0.72);
+        return Some(sign.shape(Point::new(pen.right - 5.0, pen.at.y - 4.5), color, 0.72));
     }
-    let words = mark.words().unwrap_or_default();
-    pen.reserve(text::width(&words, MIN_SIZE));
+    let words = mark.words()?;
+    let width = text::width(&words, MIN_SIZE);
+    // Unlike "sold out", the number of free seats is not worth a line of its own.
+    let has_room = layout.has_full_sql && pen.at.x + width <= pen.right;
+    if matches!(mark, Mark::FreeSeats(1..)) && !has_room {
+        return None;
+    }
+    pen.reserve(width);
     let shape = Shape::text(Point::new(pen.right, pen.at.y), words, MIN_SIZE).anchor(Anchor::End);
-    if mark == Mark::Lost { shape.bold().fill(Color::Bad) } else { shape.fill(Color::Soft) }
+    Some(if mark == Mark::Lost { shape.bold().fill(Color::Bad) } else { shape.fill(Color::Soft) })
 }

@@ -96,7 +96,7 @@ fn water(river: &River) -> Item {
     let surface = |path: String| Shape::path(Point::new(area.x, river.bow.y), path).scaled(scale);
     let end = river.at(-MOORING, DECK);
     let planks = Rect::new(area.x + 1.0, end.y, end.x - area.x - 1.0, 11.0 * river.scale);
-    let posts = (1..).map(|index| river.rect(-130.0 * f64::from(index), -10.0, 10.0, 26.0));
+    let posts = (2..).map(|index| river.rect(-130.0 * f64::from(index), -10.0, 10.0, 26.0));
     let timbers = posts.take_while(|post| post.x > area.x).chain([planks]);
     let body = surface(format!("M0 0{waves}v{}H0z", (depth / scale) as u32));
     Item::new("water", Rect::new(area.x, river.bow.y, area.width, depth))

@@ -46,7 +46,7 @@ impl Layout {
                 room,
                 clerks,
                 windows: Rect::new(12.0, 44.0, 562.0, 359.0),
-                entries: Rect::new(12.0, 87.0, 562.0, 311.0),
+                entries: Rect::new(12.0, 85.0, 562.0, 314.0),
                 entry_padding: 4.0,
                 has_full_sql: clerks == 2,
                 database: Rect::new(724.0, 8.0, 304.0, 168.0),
@@ -59,8 +59,8 @@ impl Layout {
                     room,
                     clerks,
                     windows: Rect::new(6.0, 36.0, width, 286.0),
-                    entries: Rect::new(6.0, 73.0, width, 245.0),
-                    entry_padding: 3.0,
+                    entries: Rect::new(6.0, 71.0, width, 248.0),
+                    entry_padding: 2.0,
                     has_full_sql: false,
                     database: Rect::new(602.0, 4.0, 256.0, 144.0),
                     inset: Rect::new(width + 14.0, 154.0, 844.0 - width, 122.0),
@@ -123,8 +123,8 @@ impl Layout {
             return Track::from(Point::new(window.right(), y)).line_to(end);
         }
         let start = window.at(window.width / 2.0, 0.0);
-        let corner = Point::new(start.x, if index == 0 { y } else { window.y - 7.0 });
-        let track = Track::from(start).curve_to(corner, corner, corner.offset(24.0, 0.0));
+        let corner = Point::new(start.x, if index == 0 { y } else { window.y - 12.0 });
+        let track = Track::from(start).curve_to(corner, corner, corner.offset(12.0, 0.0));
         if index == 0 {
             return track.line_to(end);
         }

@@ -62,8 +62,8 @@ fn long(order: &Order, history: &History, arrow: &Dependency) -> [String; 2] {
 fn short(order: &Order, history: &History, arrow: &Dependency) -> String {
     let Dependency { first, then, row, reason } = *arrow;
     match reason {
-        Reason::Locked if order.undone.is_empty() => format!("{then} needs {first}'s {row}"),
-        Reason::Locked => format!("{then} needed {first}'s {row}"),
+        Reason::Locked if order.undone.is_empty() => format!("{then} needs a lock on {row}"),
+        Reason::Locked => format!("{then} needed a lock on {row}"),
         Reason::Missed => format!("{first} {}", deed(history, arrow)),
         Reason::Replaced | Reason::Saw => format!("{then} {}", deed(history, arrow)),
     }

@@ -18,9 +18,15 @@ pub(super) fn items(view: &View<'_>, entries: &[Entry]) -> Vec<Item> {
     if view.layout.is_narrow() {
         let frame = view.layout.entries.grown(4.0);
         let border = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
-        items.push(Item::new("statements", frame).shape(border).backdrop());
+        let list = Item::new("statements", frame).shape(border).backdrop();
+        items.push(list.children(entries.is_empty().then(|| placeholder(frame))));
         items.extend(shown.iter().zip(boxes).map(|(entry, item)| item.part_of(entry.tx.clerk)));
         return items;
+    }
+    if entries.is_empty() {
+        for window in &mut items {
+            window.children.push(placeholder(window.bounds));
+        }
     }
     for (index, entry) in shown.iter().enumerate() {
         items[column(view, entry)].children.extend(spine(view, &shown[index..], &boxes[index..]));
@@ -29,6 +35,11 @@ pub(super) fn items(view: &View<'_>, entries: &[Entry]) -> Vec<Item> {
         items[column(view, entry)].children.push(item);
     }
     items
+}
+
+fn placeholder(frame: Rect) -> Item {
+    let words = Shape::text(frame.center(), "No SQL sent yet", MIN_SIZE);
+    Item::of_text("placeholder", words.anchor(Anchor::Middle).fill(Color::Soft))
 }
 
 fn column(view: &View<'_>, entry: &Entry) -> usize {

@@ -47,7 +47,7 @@ impl Layout {
                 clerks,
                 windows: Rect::new(12.0, 44.0, 562.0, 359.0),
                 entries: Rect::new(12.0, 85.0, 562.0, 314.0),
-                entry_padding: 4.0,
+                entry_padding: 3.5,
                 has_full_sql: clerks == 2,
                 database: Rect::new(724.0, 8.0, 304.0, 168.0),
                 inset: Rect::new(588.0, 188.0, 440.0, 138.0),

@@ -33,16 +33,21 @@ fn problem(run: &Run, story: &mut Telling) -> Option<()> {
     (quorum.n > 1).then(|| five_charts(run, story))?;
     waits_for_quorums(quorum).then_some(())?;
     let write = Request::find(run, OpKind::Write, 0).filter(|write| write.sent.is_some())?;
-    records_allergy(run, story, &write)?;
-    let read = Request::find(run, OpKind::Read, 0)?;
+    let read = Request::find(run, OpKind::Read, 0);
+    let has_ended = write.ends_before(read.as_ref());
+    if has_ended {
+        records_allergy(run, story, &write)?;
+    }
+    let read = read?;
     let cluster = read.at_begin(run);
     another_clinic(run, story, &read, &cluster);
+    has_ended.then_some(())?;
     answer(run, story, &write, &read, &cluster)
 }
 
 fn five_charts(run: &Run, story: &mut Telling) {
     let Quorum { n, r, w, .. } = *run.settings;
-    let gain = if r.max(w) < n { ", so one outage cannot stop treatment" } else { "" };
+    let gain = if r.max(w) < n { ", so one outage need not stop treatment" } else { "" };
     let title = label(format!("One patient, {}", counted(n, "chart")));
     story.part("five-charts", 0, title).focus(focus_on(&[], "clinic", Clinics::all(run))).say(
         format!(
@@ -62,10 +67,7 @@ fn records_allergy(run: &Run, story: &mut Telling, write: &Request) -> Option<()
         all_clinics(run)
     ));
     if !is_confirmed {
-        part.say(format!(
-            "It reports a failure, because {}.",
-            why_too_few(run, write, run.settings.w)
-        ));
+        part.say(format!("It reports a failure, because {}.", why_too_few(run, write)));
         return Some(());
     }
     part.say(format!("After {}, it reports success.", replies(run.settings.w)));

@@ -4,7 +4,9 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
+use super::script::conditional_lines;
 use crate::Quorum;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
@@ -12,6 +14,8 @@ use crate::lesson::telling::Story;
 use crate::scene::cue::{NO_OVERLAP, NO_REPAIR, TWO_WRITERS};
 
 pub(crate) static STORY: Story<Quorum> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .requests(|run| conditional_lines(run.settings))
     .settings(&[("n", "N"), ("r", "R"), ("w", "W")])
     .words(&[
         Word::new("Doctor 1", Color::Id(0)),

@@ -82,3 +82,15 @@ pub(super) fn how_to_overlap(quorum: &Quorum) -> String {
     let other = if w < quorum.n { format!(" or W to {w}") } else { String::new() };
     format!("To make the quorums overlap, raise R to {}{other}.", overlapping_r(quorum))
 }
+
+/// Opens a chapter in which a rule is off, so that requests do not wait for their quorums.
+pub(super) fn without_waiting(story: &mut Telling, id: &'static str, quorum: &Quorum) {
+    let part = story.part(id, 0, "Requests that do not wait");
+    part.say("Every request should wait for a quorum of the clinics.");
+    if quorum.acks_needed() != quorum.w {
+        part.say("In this run, a write is confirmed without any acknowledgment (ACK).");
+    }
+    if quorum.replies_needed() != quorum.r {
+        part.say("In this run, a read trusts its first reply.");
+    }
+}

@@ -36,7 +36,7 @@ pub(super) fn choose_quorums(run: &Run, story: &mut Telling) -> Option<()> {
     if !is_confirmed && r == 1 && w == n && n > 2 {
         compare_with_fast_reads(part, quorum);
     } else if !is_confirmed {
-        let why = why_too_few(run, &write, w);
+        let why = why_too_few(run, &write);
         part.say(format!("With {}, the write fails, because {why}.", setting('W', w)));
         part.say(usual_choice(quorum));
     } else {

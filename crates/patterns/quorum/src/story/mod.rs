@@ -9,6 +9,7 @@ pub(crate) mod chapters;
 mod choices;
 mod facts;
 mod further_runs;
+mod meaning;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

@@ -1,7 +1,7 @@
 //! Names, counts and clauses that several chapters share.
 
 use super::Run;
-use super::facts::{Clinics, Cluster, Request, crashed_before};
+use super::facts::{Clinics, Cluster, Obstacles, Request, crashed_before};
 use crate::Quorum;
 use crate::engine::record::letter;
 use crate::kit::words;
@@ -90,18 +90,47 @@ pub(super) fn few_lack(old: Clinics) -> String {
     format!("only {} {}", counted(old.len(), "clinic"), form(old.len(), "lacks", "lack"))
 }
 
-/// Returns a clause about the clinics that leave `request` short of the replies that it `needs`.
-pub(super) fn why_too_few(run: &Run, request: &Request, needs: u16) -> String {
-    let silent = Clinics::all(run).without(request.quorum());
-    let down = silent.among(request.at_end(run).down);
-    let lost = request.lost(run).with(down);
-    if run.settings.n - down.len() < needs {
-        format!("{} [[crashed]]", subject(down, "has", "have"))
-    } else if run.settings.n - lost.len() < needs {
-        format!("messages to or from {} are lost", named(lost))
-    } else {
-        format!("{} not reply in time", subject(silent, "does", "do"))
-    }
+/// Joins the clauses that are about at least one clinic.
+pub(super) fn clauses(all: &[(Clinics, String)]) -> String {
+    let apt = all.iter().filter(|(clinics, _)| !clinics.is_empty());
+    apt.map(|(_, clause)| clause.as_str()).collect::<Vec<_>>().join(", and ")
+}
+
+/// Returns a clause about what keeps `clinics` out of `request` up to `event`. It may be empty.
+pub(super) fn why_silent(run: &Run, request: &Request, clinics: Clinics, event: u32) -> String {
+    let Obstacles { down, paused, cut, lost, late, .. } = request.obstacles(run, clinics, event);
+    let back = down.among(Clinics::matching(run, &|id| run.stoppage(id, event).is_none()));
+    let down = down.without(back);
+    clauses(&[
+        (down, format!("{} [[crashed]]", subject(down, "has", "have"))),
+        (back, format!("{} restarted too late", named(back))),
+        (paused, format!("{} paused", subject(paused, "is", "are"))),
+        (cut, format!("the cut blocks messages to or from {}", named(cut))),
+        (lost, format!("a message to or from {} is lost", named(lost))),
+        (late, format!("{} not reply in time", subject(late, "does", "do"))),
+    ])
+}
+
+/// Returns a clause about the clinics that leave `request` short of replies.
+pub(super) fn why_too_few(run: &Run, request: &Request) -> String {
+    why_silent(run, request, Clinics::all(run), request.end)
+}
+
+/// Returns the sentence that a `group` of this size is too small for a quorum, if it is.
+pub(super) fn no_quorum(run: &Run, group: u16) -> Option<String> {
+    let request = match (group < run.settings.r, group < run.settings.w) {
+        (true, true) => "any",
+        (true, false) => "a read",
+        (false, true) => "a write",
+        (false, false) => return None,
+    };
+    Some(match group {
+        0 => "No clinic is running now.".to_string(),
+        _ => format!(
+            "At most {} can answer together now, too few for {request} quorum.",
+            counted(group, "clinic")
+        ),
+    })
 }
 
 /// Returns the one clinic, other than that of `read`, which has restarted with the old chart.

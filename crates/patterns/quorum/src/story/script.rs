@@ -4,6 +4,7 @@
 
 use super::adaptive::{A, Now};
 use crate::engine::message::{Command, Message, Note, OpKind};
+use crate::engine::record::letter;
 use crate::lesson::Cue;
 use crate::sim::{Fault, Intervention, MessageFault, NodeId, Span, Time};
 use crate::{Quorum, Workload, text};
@@ -16,6 +17,20 @@ pub(crate) fn script(quorum: &Quorum) -> Vec<Cue<Quorum>> {
         Workload::Busy => busy(quorum),
         Workload::Empty => Vec::new(),
     }
+}
+
+/// Returns the scenario's lines that wait for the end of a request, each with its text in a link.
+pub(super) fn conditional_lines(quorum: &Quorum) -> Vec<(u32, String)> {
+    let mut lines = Vec::new();
+    for (line, cue) in (1..).zip(script(quorum)) {
+        let (verb, clinic) = match cue {
+            Cue::Once(.., Intervention::Command(clinic, Command::Read)) => ("read", clinic),
+            Cue::Once(.., Intervention::Fault(Fault::Restart(clinic))) => ("restart", clinic),
+            _ => continue,
+        };
+        lines.push((line, format!("{verb}.{}", letter(clinic.0))));
+    }
+    lines
 }
 
 /// Returns the value for a scripted write. Values may repeat, since versions distinguish the

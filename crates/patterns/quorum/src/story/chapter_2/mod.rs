@@ -6,6 +6,7 @@ mod write;
 
 use super::choices::{
     CHOOSING, compare_with_fast_reads, how_to_overlap, majority, one_copy, tolerance, usual_choice,
+    without_waiting,
 };
 use super::facts::{Request, is_original, waits_for_quorums};
 use super::phrases::{all_clinics, counted, form, replies, spelled};
@@ -32,19 +33,34 @@ fn pattern(run: &Run, story: &mut Telling) -> Option<()> {
     if !run.settings.quorums_overlap() {
         story.cues = &[SLOW_AS_ONE];
     }
-    waits_for_quorums(run.settings).then(|| quorum_sizes(run, story))?;
+    if !waits_for_quorums(run.settings) {
+        without_waiting(story, "three-of-five", run.settings);
+        return None;
+    }
+    quorum_sizes(run, story);
     let write = Request::find(run, OpKind::Write, 0)?;
     write::begins(run, story, &write)?;
-    write::ends(run, story, &write)?;
-    let read = Request::find(run, OpKind::Read, 0)?;
+    let read = Request::find(run, OpKind::Read, 0);
+    let has_ended = write.ends_before(read.as_ref());
+    if has_ended {
+        write::ends(run, story, &write)?;
+    }
+    let read = read?;
+    if is_original(run.settings) {
+        story.offer(CHOOSE_QUORUMS);
+    }
     read::tell(run, story, &write, &read)?;
     if run.settings.n == 1 {
         one_copy(story, CHOOSE_QUORUMS, run.trace.last());
         return Some(());
     }
-    read::compare_quorums(run, story, &write, &read)?;
+    if has_ended {
+        read::compare_quorums(run, story, &write, &read)?;
+    }
     read::repairs(run, story, &read);
-    choose_quorums(run, story);
+    if !is_original(run.settings) {
+        choose_quorums(run, story);
+    }
     Some(())
 }
 
@@ -78,9 +94,6 @@ fn quorum_sizes(run: &Run, story: &mut Telling) {
 
 fn choose_quorums(run: &Run, story: &mut Telling) {
     let quorum = run.settings;
-    if is_original(quorum) {
-        return story.offer(CHOOSE_QUORUMS);
-    }
     let part = story.part(CHOOSE_QUORUMS, run.trace.last(), CHOOSING);
     part.focus(&["write-row", "read-row"]);
     let is_usual = quorum.n > 2 && quorum.r == majority(quorum) && quorum.w == quorum.r;

@@ -18,7 +18,7 @@ const COMPARED: &str = "The quorums are compared";
 
 /// Tells the read from its start to its answer.
 pub(super) fn tell(run: &Run, story: &mut Telling, write: &Request, read: &Request) -> Option<()> {
-    let is_confirmed = write.is_confirmed(run)?;
+    let is_confirmed = write.ends_before(Some(read)) && write.is_confirmed(run)?;
     let cluster = read.at_begin(run);
     begins(run, story, read, &cluster);
     let next = story.parts.len();

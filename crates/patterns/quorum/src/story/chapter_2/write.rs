@@ -42,7 +42,7 @@ pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()
             "The write needs {acks} ({}), but {}. So the write fails, and [[Doctor 1]] cannot tell \
              whether the allergy was saved.",
             setting('W', w),
-            why_too_few(run, write, w)
+            why_too_few(run, write)
         ));
         return Some(());
     }
@@ -64,7 +64,7 @@ pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()
 fn waits_no_longer(run: &Run, write: &Request, cluster: &Cluster) -> String {
     let others = Clinics::all(run).without(write.quorum());
     let down = others.among(cluster.down);
-    let slow = others.among(cluster.old).without(down).without(write.lost(run));
+    let slow = write.obstacles(run, others.among(cluster.old).without(down), write.end).late;
     let whom = match (others.len(), down.len(), slow.len()) {
         (0, ..) => return "is told that it is saved".to_string(),
         (1, 1, _) => "[[crashed]] clinic".to_string(),

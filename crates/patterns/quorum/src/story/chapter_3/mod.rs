@@ -3,7 +3,7 @@
 
 mod second_read;
 
-use super::choices::one_copy;
+use super::choices::{one_copy, without_waiting};
 use super::facts::{Clinics, Request, is_original, waits_for_quorums};
 use super::phrases::{
     all_clinics, counted, every, focus_on, form, letters, named, replies, setting, spelled, subject,
@@ -52,7 +52,14 @@ pub(super) const LIMIT: Plot<Quorum> =
     ]);
 
 fn limit(run: &Run, story: &mut Telling) -> Option<()> {
-    waits_for_quorums(run.settings).then(|| same_quorums(run, story))?;
+    if !waits_for_quorums(run.settings) {
+        without_waiting(story, "same-quorums", run.settings);
+        return None;
+    }
+    same_quorums(run, story);
+    if run.settings.n > 1 {
+        story.offer(TWO_WRITES);
+    }
     let write = Request::find(run, OpKind::Write, 0)?;
     let down = write.at_begin(run).down;
     if run.settings.n > 1 {
@@ -61,15 +68,18 @@ fn limit(run: &Run, story: &mut Telling) -> Option<()> {
     if write.sent.is_none() {
         return nothing_written(run, story, &write);
     }
-    write_ends(run, story, &write)?;
-    let first = Request::find(run, OpKind::Read, 0)?;
+    let first = Request::find(run, OpKind::Read, 0);
+    if write.ends_before(first.as_ref()) {
+        write_ends(run, story, &write)?;
+    }
+    let first = first?;
     finds_allergy(run, story, &first, down)?;
     let second = Request::find(run, OpKind::Read, 1).filter(|second| first.end < second.begin)?;
     if run.settings.n == 1 {
         return second.sees_allergy(run)?.then(|| one_copy(story, WRITE_BACK_FIRST, second.end));
     }
     second_read::tell(run, story, &write, &first, &second)?;
-    offer_two_writes(run, story);
+    announce_two_writes(run, story);
     Some(())
 }
 
@@ -125,7 +135,7 @@ fn nothing_written(run: &Run, story: &mut Telling, write: &Request) -> Option<()
         "[[Doctor 2]] reads twice and sees [[“No allergies”]] both times. The answers agree, but \
          [[Doctor 1]] has to record the allergy again.",
     );
-    offer_two_writes(run, story);
+    announce_two_writes(run, story);
     Some(())
 }
 
@@ -192,8 +202,7 @@ fn reply_first(run: &Run, read: &Request) -> String {
     }
 }
 
-fn offer_two_writes(run: &Run, story: &mut Telling) {
-    story.offer(TWO_WRITES);
+fn announce_two_writes(run: &Run, story: &mut Telling) {
     if let Some(last) = story.parts.last_mut().filter(|_| !is_original(run.settings)) {
         last.say("The last example has the original settings.");
     }

@@ -1,9 +1,13 @@
 //! The facts that the chapters rest on: the doctors' requests, and the state of the clinics.
 
 mod clinics;
+mod obstacles;
+mod order;
 mod request;
 
 pub(super) use clinics::{Clinics, Cluster};
+pub(super) use obstacles::{Obstacles, largest_group};
+pub(super) use order::{Order, follows_write};
 pub(super) use request::{Request, Status};
 
 use super::Run;

@@ -1,10 +1,9 @@
 //! Rebuilds the doctors' requests, and the replies that counted, from a run's notes and messages.
 
-use super::{Clinics, Cluster};
+use super::{Clinics, Cluster, Obstacles};
 use crate::engine::chart;
 use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::{Copy, Version};
-use crate::run::trace::Ending;
 use crate::sim::{NodeId, OpId};
 use crate::story::Run;
 
@@ -155,6 +154,11 @@ impl Request {
         }
     }
 
+    /// Whether this request succeeds or fails before the `next` one begins, if there is one.
+    pub fn ends_before(&self, next: Option<&Request>) -> bool {
+        self.status != Status::Open && next.is_none_or(|next| self.end < next.begin)
+    }
+
     /// Whether a fallback node's ACK counted.
     pub fn has_stand_in(&self, run: &Run) -> bool {
         !self.quorum().without(Clinics::all(run)).is_empty()
@@ -180,18 +184,23 @@ impl Request {
         (is_newest && self.quorum().len() == run.settings.r).then_some(sees)
     }
 
-    /// Returns the silent clinics that a message to or from the coordinator has been lost for.
-    pub fn lost(&self, run: &Run) -> Clinics {
-        let mut lost = Clinics::default();
-        for message in run.trace.letters.iter().filter(|it| it.sent_by >= self.begin) {
-            let is_lost = matches!(message.ending, Ending::Lost(at, _) if at <= self.end);
-            if is_lost && message.name.from == self.op.at {
-                lost.insert(message.name.to);
-            } else if is_lost && message.name.to == self.op.at {
-                lost.insert(message.name.from);
-            }
-        }
-        lost.among(Clinics::all(run)).without(self.quorum())
+    /// Whether this read misses a write that was confirmed before it began.
+    pub fn is_stale(&self, run: &Run) -> bool {
+        let Status::Answered(copy) = &self.status else { return false };
+        let history = run.end.world.history();
+        let entry = history.entries.get(&self.op);
+        entry.is_some_and(|it| !history.missed(copy, it.began, run.settings.conflict).is_empty())
+    }
+
+    /// Returns what has stopped this request's messages to or from `clinics` by `event`. After its
+    /// end, read repairs count too.
+    pub fn obstacles(&self, run: &Run, clinics: Clinics, event: u32) -> Obstacles {
+        use Message::{Ack, Has, Read, Repair, Write};
+        Obstacles::find(run, self.op.at, clinics, event, &|message| match message {
+            Write { op, .. } | Ack { op, .. } | Read { op, .. } | Has { op, .. } => *op == self.op,
+            Repair { .. } => event > self.end,
+            _ => false,
+        })
     }
 
     pub fn at_begin(&self, run: &Run) -> Cluster {

@@ -1,0 +1,57 @@
+//! Traces from a run's messages what keeps a coordinator from hearing or reaching clinics.
+
+use super::Clinics;
+use crate::engine::message::Message;
+use crate::lesson::telling::Obstacle;
+use crate::sim::NodeId;
+use crate::story::Run;
+
+/// Clinics, grouped by the fate of their latest message to or from a coordinator.
+#[derive(Default)]
+pub(crate) struct Obstacles {
+    pub down: Clinics,
+    pub paused: Clinics,
+    pub cut: Clinics,
+    pub lost: Clinics,
+    pub late: Clinics,
+    pub unhindered: Clinics,
+}
+
+impl Obstacles {
+    /// Groups `clinics` by the `wanted` messages up to `event`. A coordinator that misses a reply
+    /// because it is down or paused is listed in place of the sender.
+    pub fn find(
+        run: &Run,
+        coordinator: NodeId,
+        clinics: Clinics,
+        event: u32,
+        wanted: &dyn Fn(&Message) -> bool,
+    ) -> Obstacles {
+        let mut all = Obstacles::default();
+        for clinic in clinics.iter() {
+            let ways = [(coordinator, clinic), (clinic, coordinator)];
+            let latest = run.trace.letters.iter().zip(run.end.payloads).rfind(|(it, content)| {
+                it.sent_by <= event && ways.contains(&(it.name.from, it.name.to)) && wanted(content)
+            });
+            match latest.and_then(|(message, _)| run.obstacle_of(message, event)) {
+                Some(Obstacle::Down(id)) => all.down.insert(id),
+                Some(Obstacle::Paused(id)) => all.paused.insert(id),
+                Some(Obstacle::Cut(..)) => all.cut.insert(clinic),
+                Some(Obstacle::Lost(..)) => all.lost.insert(clinic),
+                Some(Obstacle::Late(..)) => all.late.insert(clinic),
+                None => all.unhindered.insert(clinic),
+            }
+        }
+        all
+    }
+}
+
+/// Returns the most clinics that a running coordinator can exchange messages with after `event`.
+pub(crate) fn largest_group(run: &Run, event: u32) -> u16 {
+    let running = Clinics::matching(run, &|id| run.stoppage(id, event).is_none());
+    let group = |own: NodeId| {
+        let is_cut_off = |id| run.is_cut_off(own, id, event) || run.is_cut_off(id, own, event);
+        running.without(Clinics::matching(run, &is_cut_off)).len()
+    };
+    running.iter().map(group).max().unwrap_or(0)
+}

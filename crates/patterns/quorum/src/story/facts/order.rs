@@ -1,0 +1,71 @@
+//! The requests that a script or a link orders, whether or not a clinic takes them.
+
+use super::Request;
+use crate::engine::message::{Command, OpKind};
+use crate::run::trace::{PlannedIntervention, Source, StretchKind};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{NodeId, Time};
+use crate::story::Run;
+
+pub(crate) struct Order<'r> {
+    /// Its description and its number among equal ones, which no fault or later addition changes.
+    pub key: String,
+    pub kind: OpKind,
+    pub clinic: NodeId,
+    /// The time at which it is due, unless it waits for a condition that never holds.
+    pub time: Option<Time>,
+    /// The event at which it reaches its clinic, unless that stays paused.
+    pub event: Option<u32>,
+    pub taken: Option<&'r Request>,
+}
+
+impl<'r> Order<'r> {
+    /// Returns the orders of the script, and then those of the link.
+    pub fn all(run: &Run, requests: &'r [Request]) -> Vec<Order<'r>> {
+        let mut acts: Vec<_> = run.trace.acts.iter().filter(|act| !act.skipped).collect();
+        sort_by_key(&mut acts, |act| u32::from(matches!(act.source, Source::Link(_))));
+        let mut all = Vec::new();
+        for (index, act) in acts.iter().enumerate() {
+            let Some((clinic, kind)) = command_of(run, act) else { continue };
+            let repeats = acts[..index].iter().filter(|other| other.text == act.text).count();
+            let key = format!("{} {}", act.text, repeats + 1);
+            let taken = requests.iter().find(|request| Some(request.begin) == act.event);
+            all.push(Order { key, kind, clinic, time: act.time, event: act.event, taken });
+        }
+        all
+    }
+
+    /// Returns the last event before it is due.
+    pub fn waits_from(&self, run: &Run) -> u32 {
+        let earlier = run.trace.records.partition_point(|record| Some(record.time) <= self.time);
+        earlier.saturating_sub(1) as u32
+    }
+
+    /// Whether a pause of its clinic delays it by more than a round trip.
+    pub fn is_held_up(&self, run: &Run) -> bool {
+        let Some(request) = self.taken else { return false };
+        let start = self.waits_from(run);
+        run.trace.stretches.iter().any(|pause| {
+            let Some(end) = pause.to.filter(|end| (start..=request.end).contains(end)) else {
+                return false;
+            };
+            pause.kind == StretchKind::Paused(self.clinic)
+                && run.span(start.max(pause.from), end) > run.settings.delay.times(2)
+        })
+    }
+}
+
+/// Whether a write is due before `event`.
+pub(crate) fn follows_write(run: &Run, event: u32) -> bool {
+    let now = run.trace.record(event).time;
+    let is_due = |order: &Order| order.time.is_some_and(|time| time <= now);
+    Order::all(run, &[]).iter().any(|order| order.kind == OpKind::Write && is_due(order))
+}
+
+/// Reads the description of `act`, because a request that no clinic takes leaves no note.
+fn command_of(run: &Run, act: &PlannedIntervention) -> Option<(NodeId, OpKind)> {
+    let (name, command) = act.text.split_once(" is asked: ")?;
+    let clinic = run.settings.replicas().find(|id| run.trace.name(*id) == name)?;
+    let is_read = command.starts_with(&Command::Read.to_string());
+    Some((clinic, if is_read { OpKind::Read } else { OpKind::Write }))
+}

@@ -1,0 +1,110 @@
+//! The state in which a run ends: how many charts are up to date, and whether a quorum is left.
+
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Message, OpKind};
+use crate::engine::record::Copy;
+use crate::kit::words::capitalize;
+use crate::lesson::telling::Outcome;
+use crate::story::Run;
+use crate::story::facts::{Clinics, Obstacles, Order, Request, Status, largest_group};
+use crate::story::phrases::{
+    clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
+};
+
+pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outcome {
+    let n = run.settings.n;
+    let last = run.trace.last();
+    let has_write = orders.iter().any(|order| order.kind == OpKind::Write);
+    let fresh = if has_write { up_to_date(run) } else { Clinics::all(run) };
+    let stale = Clinics::all(run).without(fresh);
+    let result = match fresh.len() {
+        0 => "No chart has the allergy in the end.".to_string(),
+        count if count == n => "Every chart ends up to date.".to_string(),
+        count => format!(
+            "Only {} of {} {} up to date.",
+            spelled(count),
+            counted(n, "chart"),
+            form(count, "is", "are")
+        ),
+    };
+    let mut cell = format!("{} of {n}", fresh.len());
+    let mut causes = Vec::new();
+    if !stale.is_empty() {
+        causes.push(why_stale(run, stale, requests));
+    } else if has_write {
+        causes.push(how_spread(run));
+    }
+    if let Some(harm) = no_quorum(run, largest_group(run, last)) {
+        cell += ", no quorum";
+        causes.push(harm);
+    } else if !fresh.is_empty() {
+        causes.extend(why_unrepaired(run, stale, requests));
+        let stopped = Clinics::matching(run, &|id| run.stoppage(id, last).is_some()).among(fresh);
+        if !stopped.is_empty() && stale.is_empty() {
+            causes.push(format!("{} it too, but cannot answer.", subject(stopped, "has", "have")));
+        }
+    }
+    let outcome = Outcome::new(last, result).because(causes.join(" "));
+    outcome.row("charts", "Up-to-date charts", &cell).lasting()
+}
+
+/// Returns the clinics that have a write, and nothing to learn from any other.
+fn up_to_date(run: &Run) -> Clinics {
+    let world = run.end.world;
+    let mut newest = Copy::default();
+    for id in run.settings.replicas() {
+        newest.merge(&world.node(id).copy, run.settings.conflict);
+    }
+    let is_durable = run.settings.is_enabled(Line::SaveFirst);
+    let is_kept = |id| is_durable || world.slot(id).status != crate::sim::Status::Down;
+    let has_write = newest != Copy::default();
+    Clinics::matching(run, &|id| has_write && world.node(id).copy == newest && is_kept(id))
+}
+
+fn how_spread(run: &Run) -> String {
+    let mut repaired = Clinics::default();
+    for (_, sent) in run.end.deliveries() {
+        if matches!(sent.message, Message::Repair { .. }) {
+            repaired.insert(sent.to);
+        }
+    }
+    if repaired.is_empty() {
+        return "The write reaches every clinic in the end.".to_string();
+    }
+    format!("Read repair sends the write to {}.", named(repaired))
+}
+
+fn why_stale(run: &Run, stale: Clinics, requests: &[Request]) -> String {
+    let sent = requests.iter().filter(|request| request.sent.is_some());
+    let Some(write) = sent.max_by_key(|request| request.sent.map(|(_, version)| version)) else {
+        return "The write is never sent to any clinic.".to_string();
+    };
+    let is_write = |it: &Message| matches!(it, Message::Write { op, .. } if *op == write.op);
+    let Obstacles { down, paused, cut, lost, late, unhindered } =
+        Obstacles::find(run, write.op.at, stale, run.trace.last(), &is_write);
+    let why = clauses(&[
+        (cut, format!("the cut kept the write from {}", named(cut))),
+        (lost, format!("the write to {} was lost", named(lost))),
+        (late, format!("the write to {} is held back", named(late))),
+        (paused, format!("{} paused", subject(paused, "is", "are"))),
+        (unhindered, format!("{} did not keep the write", named(unhindered))),
+        (down, format!("{} down when the write arrived", subject(down, "was", "were"))),
+    ]);
+    format!("{}.", capitalize(&why))
+}
+
+/// Explains why read repair has not helped the `stale` clinics, if there are any.
+fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<String> {
+    if stale.is_empty() {
+        return None;
+    }
+    if !run.settings.is_enabled(Line::ReadRepair) {
+        return Some("Read repair is off.".to_string());
+    }
+    let mut later = requests.iter().rev().take_while(|request| request.sent.is_none());
+    let Some(read) = later.find(|read| matches!(read.status, Status::Answered(_))) else {
+        return Some("Read repair does not help, because no later read succeeds.".to_string());
+    };
+    let why = why_silent(run, read, stale, run.trace.last());
+    (!why.is_empty()).then(|| format!("Read repair fails, because {why}."))
+}

@@ -1,0 +1,202 @@
+//! The result of one write or read, and its cause.
+
+use crate::engine::algorithm::Line;
+use crate::engine::message::OpKind;
+use crate::engine::record::Copy;
+use crate::lesson::telling::Outcome;
+use crate::run::trace::StretchKind;
+use crate::story::Run;
+use crate::story::facts::{Clinics, Order, Request, Status, follows_write, takes_newest};
+use crate::story::phrases::{
+    counted, form, named, ordinal, replies, spelled, subject, why_silent, why_too_few,
+};
+use crate::text::names::change_text;
+
+const CONFIRMED: &str = "Confirmed";
+const SEES: &str = "Sees the allergy";
+
+/// Returns the outcome of `order`, which is one of `orders`.
+pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], all: &[Request]) -> Outcome {
+    let alike = orders.iter().filter(|other| other.kind == order.kind);
+    let earlier = alike.clone().take_while(|other| other.key != order.key).count();
+    let place = (alike.count() > 1).then(|| ordinal(earlier as u16 + 1));
+    let name = match (order.kind, place) {
+        (OpKind::Write, None) => "Doctor 1’s write".to_string(),
+        (OpKind::Read, None) => "Doctor 2’s read".to_string(),
+        (OpKind::Write, Some(place)) => format!("The {place} write"),
+        (OpKind::Read, Some(place)) => format!("The {place} read"),
+    };
+    let (mut outcome, mut cell) = match order.kind {
+        OpKind::Write => write(run, order, &name, all),
+        OpKind::Read => read(run, order, place),
+    };
+    if order.is_held_up(run) {
+        let clinic = run.trace.name(order.clinic);
+        outcome.cause = format!("The request waits until {clinic} resumes. {}", outcome.cause);
+        cell = match cell {
+            CONFIRMED => "Confirmed late",
+            SEES => "Sees it late",
+            other => other,
+        };
+    }
+    outcome.row(&order.key, &name, cell)
+}
+
+/// Returns the outcome of a write, and its cell.
+fn write(run: &Run, order: &Order, name: &str, all: &[Request]) -> (Outcome, &'static str) {
+    let (predicate, cell) = match order.taken.filter(|write| write.status != Status::Open) {
+        Some(write) if write.status == Status::Confirmed => {
+            if let Some(loss) = lost_write(run, write, all) {
+                return (loss, "Confirmed, then lost");
+            }
+            let outcome = Outcome::new(write.end, format!("{name} is confirmed."));
+            return (outcome.because(why_saved(run, write)), CONFIRMED);
+        }
+        Some(write) if write.sent.is_none() => ("fails before any clinic has stored it", "Fails"),
+        Some(write) if keepers(run, write).is_empty() => ("fails", "Fails"),
+        Some(_) => ("fails but is not undone", "Fails"),
+        None => ("gets no answer", "No answer"),
+    };
+    let (event, cause) = failure(run, order);
+    (Outcome::new(event, format!("{name} {predicate}.")).because(cause), cell)
+}
+
+/// Returns the clinics that have `write` at the end of the run.
+fn keepers(run: &Run, write: &Request) -> Clinics {
+    Clinics::matching(run, &|id| write.is_in(&run.end.world.node(id).copy))
+}
+
+fn why_saved(run: &Run, write: &Request) -> String {
+    let w = run.settings.w;
+    if write.has_stand_in(run) {
+        "The ACKs of stand-ins count toward W, but reads do not ask them.".to_string()
+    } else if write.replies.is_empty() {
+        "With a rule off, its coordinator does not wait for any ACK.".to_string()
+    } else {
+        format!(
+            "The write needs {}, and gets {} from {}.",
+            counted(w, "ACK"),
+            form(w, "it", "them"),
+            named(write.quorum())
+        )
+    }
+}
+
+/// Returns the loss of `write`, if it is confirmed and no clinic has it in the end, although no
+/// later write was meant to replace it.
+pub(super) fn lost_write(run: &Run, write: &Request, all: &[Request]) -> Option<Outcome> {
+    let mut others = all.iter().filter(|other| other.sent.is_some() && other.op != write.op);
+    let is_replaced = others.clone().any(|later| later.begin > write.end);
+    if write.status != Status::Confirmed || is_replaced || !keepers(run, write).is_empty() {
+        return None;
+    }
+    let result = format!("The confirmed write of “{}” is lost.", change_text(&write.value));
+    let cause = if others.any(|other| other.end > write.begin) {
+        "Another write at the same time has replaced it."
+    } else {
+        "No clinic has kept it."
+    };
+    Some(Outcome::new(run.trace.last(), result).because(cause))
+}
+
+/// Returns the outcome of a read, and its cell. `place` is its ordinal among several reads.
+fn read(run: &Run, order: &Order, place: Option<&str>) -> (Outcome, &'static str) {
+    let when = place.map(|place| format!(" in the {place} read")).unwrap_or_default();
+    let Some(read @ Request { status: Status::Answered(copy), .. }) = order.taken else {
+        let (event, cause) = failure(run, order);
+        let result = format!("Doctor 2 cannot open the chart{when}.");
+        return (Outcome::new(event, result).because(cause), "No chart");
+    };
+    let is_old = *copy == Copy::default();
+    let value = copy.value();
+    let quoted = format!("“{}”", value.replace(" | ", "” and “"));
+    let (seen, cell) = if is_old && follows_write(run, read.begin) {
+        ("“No allergies”", "Misses the allergy")
+    } else if is_old {
+        ("“No allergies”", "Sees the chart")
+    } else if value == "penicillin" {
+        ("the allergy", SEES)
+    } else if copy.items().len() > 1 {
+        (quoted.as_str(), "Sees siblings")
+    } else {
+        (quoted.as_str(), "Sees another entry")
+    };
+    let cause = if is_old { why_missed(run, read) } else { why_seen(run, read) };
+    (Outcome::new(read.end, format!("Doctor 2 sees {seen}{when}.")).because(cause), cell)
+}
+
+fn why_seen(run: &Run, read: &Request) -> String {
+    if read.is_stale(run) {
+        return "That answer misses a confirmed write.".to_string();
+    }
+    let source = format!("That answer comes from {}.", named(read.quorum()));
+    let new = read.new_replies();
+    let unheard = read.at_end(run).old.without(read.quorum());
+    if unheard.len() >= new.len() {
+        let why = why_silent(run, read, unheard, read.end);
+        format!("{source} That is luck: enough old charts for a read exist, but {why}.")
+    } else if !takes_newest(run.settings) && new != read.quorum() {
+        "Only the first reply is used, and by luck it has the write.".to_string()
+    } else {
+        source
+    }
+}
+
+fn why_missed(run: &Run, read: &Request) -> String {
+    let new = read.new_replies();
+    if !new.is_empty() {
+        let reply = subject(new, "replies", "reply");
+        return format!("{reply} with the allergy, but only the first reply is used.");
+    }
+    let holders = read.at_end(run).holders;
+    if holders.is_empty() {
+        return "No clinic has the allergy at that time.".to_string();
+    }
+    let source = format!("The read waits only for {}, with the old chart.", named(read.quorum()));
+    match why_silent(run, read, holders.without(read.quorum()), read.end).as_str() {
+        "" => source,
+        why => format!("{source} It gets no newer one, because {why}."),
+    }
+}
+
+/// Returns the event and the cause of a request that does not succeed.
+pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
+    let clinic = run.trace.name(order.clinic);
+    let stopped =
+        |state: &str| format!("The doctor’s coordinator runs at {clinic}, which {state}.");
+    let Some(request) = order.taken else {
+        return match order.event {
+            Some(event) => (event, stopped("is down when the request arrives")),
+            None => (order.waits_from(run), stopped("is paused and never takes the request")),
+        };
+    };
+    if let Status::Failed { had, needs } = request.status {
+        return (request.end, shortfall(run, request, had, needs));
+    }
+    for stretch in run.trace.stretches.iter().filter(|stretch| stretch.from >= request.begin) {
+        if stretch.kind == StretchKind::Down(order.clinic) {
+            return (stretch.from, stopped("crashes and forgets the request"));
+        }
+        if stretch.kind == StretchKind::Paused(order.clinic) && stretch.to.is_none() {
+            return (stretch.from, stopped("stays paused and counts no more replies"));
+        }
+    }
+    if run.settings.is_enabled(Line::GiveUp) {
+        return (request.end, String::new());
+    }
+    let why = why_too_few(run, request);
+    (request.end, format!("Without a timeout, the request waits forever, because {why}."))
+}
+
+fn shortfall(run: &Run, request: &Request, had: u16, needs: u16) -> String {
+    if had >= needs {
+        return "The chart is full.".to_string();
+    }
+    let why = why_too_few(run, request);
+    if request.writes_back.is_some() {
+        return format!("Its write-back gets too few ACKs, because {why}.");
+    }
+    let needed = if request.sent.is_some() { counted(needs, "ACK") } else { replies(needs) };
+    let got = if had == 0 { "none".to_string() } else { spelled(had) };
+    format!("The request needs {needed} and gets {got}, because {why}.")
+}

@@ -157,8 +157,8 @@ pub(crate) static RULES: [Rule; 14] = [
         ..rule(
             "write-back",
             LINEARIZABLE,
-            "Otherwise one doctor sees a new allergy and the next doctor does not (Attiya, Bar-Noy \
-             and Dolev 1995).",
+            "Without write-back, one doctor can see a new allergy that the next doctor misses \
+             (Attiya, Bar-Noy and Dolev 1995).",
             "n=3&read_repair=off&write_back=on&latency=constant&skip=all&do=0.hold.A-B.2~\
              0.hold.A-C.2~0.hold.A-C.4~5ms.write.A.latex~30ms.read.A~60ms.read.C~\
              85ms.deliver.A-B.2",

@@ -23,8 +23,8 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
                 .to_string()
         }
         Disturbance::Split(_) => format!(
-            "A doctor now reaches only the clinics on her side of the cut. A write quorum still \
-             takes {}, and a read quorum {}.",
+            "A doctor now reaches only the clinics on her side of the cut. A write \
+             needs {}, and a read needs {}.",
             counted(run.settings.w, "clinic"),
             spelled(run.settings.r)
         ),

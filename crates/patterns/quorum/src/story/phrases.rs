@@ -127,7 +127,7 @@ pub(super) fn no_quorum(run: &Run, group: u16) -> Option<String> {
     Some(match group {
         0 => "No clinic is running now.".to_string(),
         _ => format!(
-            "At most {} can answer together now, too few for {request} quorum.",
+            "No doctor can reach more than {}, too few for {request} quorum.",
             counted(group, "clinic")
         ),
     })

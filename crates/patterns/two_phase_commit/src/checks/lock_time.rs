@@ -41,11 +41,15 @@ impl LockTime {
         }
         all
     }
+
+    pub(crate) fn longest(&self) -> Span {
+        self.spans.iter().copied().max().unwrap_or_default()
+    }
 }
 
 impl fmt::Display for LockTime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let longest = self.spans.iter().copied().max().unwrap_or_default();
+        let longest = self.longest();
         let is_even = self.spans.iter().all(|span| *span == longest);
         write!(f, "for {}{}", if is_even { "" } else { "up to " }, duration(longest))
     }

@@ -253,8 +253,9 @@ pub(crate) static RULES: [Rule; 23] = [
         ..rule(
             "never-guess",
             AGREEMENT,
-            "Some systems allow such a guess in an emergency. They call it a heuristic decision \
-             and report the damage as “heuristic mixed” (X/Open 1991).",
+            "A node in doubt that guesses may contradict the others. Some systems allow this \
+             heuristic decision in an emergency, and report the damage as “heuristic mixed” \
+             (X/Open 1991).",
             "do=0.drop.C-N2.2",
         )
     },
@@ -306,8 +307,8 @@ pub(crate) static RULES: [Rule; 23] = [
         ..rule(
             "log-then-step",
             MONEY,
-            "After the first step, only this log knows where the money belongs. So it has to \
-             survive a crash of the coordinator (Garcia-Molina and Salem 1987).",
+            "After the first step, only the saga's log knows where the money belongs. So it has \
+             to survive a crash of the coordinator (Garcia-Molina and Salem 1987).",
             "protocol=saga&latency=constant&do=30ms.crash.C~300ms.restart.C",
         )
     },

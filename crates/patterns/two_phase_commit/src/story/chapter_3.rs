@@ -97,11 +97,15 @@ fn with_votes(story: &mut Telling, transfer: &Transfer) -> Option<()> {
     if let Some(blocking) = &blocking {
         blocked(story, transfer, blocking);
     }
-    let release = Release::find(transfer, outage, &waiting)?;
-    wait_ends(story, transfer, &release);
-    if blocking.is_some() && matches!(release.by, Source::Log | Source::EmptyLog) {
+    let release = Release::find(transfer, outage, &waiting);
+    let needs_coordinator = match &release {
+        Some(release) => matches!(release.by, Source::Log | Source::EmptyLog),
+        None => !transfer.settings.is_replicated(),
+    };
+    if blocking.is_some() && needs_coordinator {
         story.offer(REMEDIES);
     }
+    wait_ends(story, transfer, &release?);
     Some(())
 }
 

@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::TwoPhaseCommit;
 use crate::draw::Color;
@@ -11,6 +12,8 @@ use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 
 pub(crate) static STORY: Story<TwoPhaseCommit> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(&[("Coordinator", "the coordinator")])
     .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
     .value_names(PROTOCOLS)
     .words(WORDS)

@@ -64,7 +64,7 @@ pub(crate) fn follows_write(run: &Run, event: u32) -> bool {
 
 /// Reads the description of `act`, because a request that no clinic takes leaves no note.
 fn command_of(run: &Run, act: &PlannedIntervention) -> Option<(NodeId, OpKind)> {
-    let (name, command) = act.text.split_once(" is asked: ")?;
+    let (name, command) = act.text.split_once(": ")?;
     let clinic = run.settings.replicas().find(|id| run.trace.name(*id) == name)?;
     let is_read = command.starts_with(&Command::Read.to_string());
     Some((clinic, if is_read { OpKind::Read } else { OpKind::Write }))

@@ -4,13 +4,14 @@
 use super::Now;
 use crate::checks::balances::Banks;
 use crate::engine::message::Note;
-use crate::engine::nodes::{COORDINATOR, Node};
+use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Since;
-use crate::engine::record::{Tx, account, node};
+use crate::engine::record::{Tx, node};
 use crate::kit::words::pluralize;
 use crate::lesson::text::capitalize;
 use crate::live::{EntryId, Journal, duration};
 use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
+use crate::story::meaning::outage;
 use crate::{TwoPhaseCommit, Variant};
 
 /// A locked account's bank, and the transaction that holds the lock.
@@ -121,13 +122,7 @@ fn locks(banks: &Banks<'_>) -> impl Iterator<Item = Lock> {
 /// Returns a sentence about the effect of an outage or a repair.
 fn meaning(moment: &Now<'_>, fault: &Fault) -> Option<String> {
     Some(match *fault {
-        Fault::Crash(id) | Fault::Pause(id) => match moment.world.node(id) {
-            Node::Desk(_) => "No new transfer can start until it is back.".to_string(),
-            Node::Bank(_) => {
-                format!("Account {} cannot change until its bank is back.", account(id))
-            }
-            Node::Backup(_) => "Decisions still need a majority of the coordinators.".to_string(),
-        },
+        Fault::Crash(id) | Fault::Pause(id) => outage(id, moment.world.node(id)),
         Fault::Cut(_) => "Messages between the two sides are lost.".to_string(),
         Fault::Heal => "All nodes can reach each other again.".to_string(),
         Fault::Resume(id) => format!("{} goes on where it stopped.", capitalize(&node(id))),

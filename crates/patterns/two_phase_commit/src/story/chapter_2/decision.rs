@@ -16,16 +16,28 @@ use crate::{TwoPhaseCommit, Variant};
 
 const ON_DISK: &str = "When COMMIT is on the coordinator’s disk";
 /// The rules without which a failure can still undo a commit.
-const DURABILITY_RULES: [Line; 5] =
-    [Line::ReadLog, Line::LogThenVote, Line::NeverGuess, Line::LogThenAck, Line::LockAgain];
+const DURABILITY_RULES: [Line; 6] = [
+    Line::CommitPoint,
+    Line::ReadLog,
+    Line::LogThenVote,
+    Line::NeverGuess,
+    Line::LogThenAck,
+    Line::LockAgain,
+];
 /// The longest time that counts as a few milliseconds.
 const MOMENT: Span = Span::ms(20);
 
 pub(super) fn commit(story: &mut Telling, transfer: &Transfer, count: Count) -> Option<()> {
     let lesson = transfer.settings;
-    let (decided, ..) =
-        verdict(transfer).filter(|(at, _, why)| *why == Why::AllYes && *at > count.at)?;
-    if lesson.variant == Variant::ThreePhase {
+    let (decided, ..) = verdict(transfer).filter(|(.., why)| *why == Why::AllYes)?;
+    if !lesson.is_enabled(Line::CommitPoint) && !lesson.is_replicated() {
+        story.part("point-of-commit", decided, "The decision").focus(&["coordinator"]).say(
+            "With a rule switched off, the [[coordinator]] sends [[COMMIT]] before that record is \
+             on disk. A crash now would erase a decision that the nodes act on.",
+        );
+    } else if decided <= count.at {
+        return None;
+    } else if lesson.variant == Variant::ThreePhase {
         third_round(story, transfer, decided)?;
     } else {
         commit_point(story, lesson, decided);
@@ -116,7 +128,8 @@ fn changes_made(story: &mut Telling, transfer: &Transfer, at: u32) {
     let is_third = lesson.variant == Variant::ThreePhase;
     let title = if is_third { "Phase 3: commit" } else { "Phase 2: commit" };
     let part = story.part("commit", at, title).focus(focus_on(&transfer.banks)).cues(&[PHASE_TWO]);
-    part.say("Each node makes its change and unlocks its account.");
+    let unlocks = if lesson.is_enabled(Line::Lock) { " and unlocks its account" } else { "" };
+    part.say(format!("Each node makes its change{unlocks}."));
     // A crash may have taken back a change that was not on disk yet.
     if transfer.missing(at) != 0 {
         return;
@@ -128,7 +141,8 @@ fn changes_made(story: &mut Telling, transfer: &Transfer, at: u32) {
     }
     let credited = transfer.noted(|note| matches!(note, Note::Applied { .. })).of(PAYEE);
     let lead = credited.map(|credited| transfer.run.span(credited, at));
-    if lesson.participants == 2 && lead.is_some_and(|lead| lead > Span(0) && lead <= MOMENT) {
+    let is_brief = lead.is_some_and(|lead| lead > Span(0) && lead <= MOMENT);
+    if lesson.participants == 2 && is_brief && lesson.is_enabled(Line::Lock) {
         part.detail(format!(
             "COMMIT reached B first, so for a few milliseconds the total was {}. No audit could \
              see that, because the lock on A also blocks reads.",

@@ -6,7 +6,7 @@ mod voting;
 
 use super::facts::steps::{Credits, Debit, saves_plan};
 use super::facts::{Run, Transfer};
-use super::phrases::{by_size, focus_on, order, payees, protocol, right_total, size, total};
+use super::phrases::{by_size, focus_on, order, payees, protocol, right_total, size};
 use super::stepwise;
 use crate::checks::balances::initial_total;
 use crate::engine::algorithm::{Line, switched_off};
@@ -110,9 +110,10 @@ fn step_by_step(story: &mut Telling, transfer: &Transfer) -> Option<()> {
 fn first_the_debit(story: &mut Telling, lesson: &TwoPhaseCommit, debit: &Debit) {
     let part = story.part("debit", debit.at, "First the debit").focus(&["bank-1"]);
     let initial = initial_total(lesson);
-    let sum = total(part, lesson, initial - lesson.amount);
+    // The scene counts this money as in transit, so the figure is not marked as wrong.
+    let sum = money(initial - lesson.amount);
     part.say(format!(
-        "[[Node 1]] takes the money from A at once. The transfer is half done, so the balances \
+        "[[Node 1]] takes the money from A at once. While it is in transit, the balances \
          add up to {sum} instead of {}.",
         money(initial)
     ));

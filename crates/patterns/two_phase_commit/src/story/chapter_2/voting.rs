@@ -6,6 +6,7 @@ use crate::kit::words::{capitalize, counted};
 use crate::lesson::telling::{Question, Telling};
 use crate::live::duration;
 use crate::scene::step_card::{ALL_VOTES, CHECK, PHASE_ONE, PROMISE, TOO_LITTLE};
+use crate::sim::NodeId;
 use crate::story::facts::votes::{Count, Tally, Votes};
 use crate::story::facts::{NEVER, PAYEE, PAYER, Transfer};
 use crate::story::phrases::{all, focus_on, nodes, order, shortage};
@@ -19,14 +20,16 @@ const ACCOUNT_B: Question = Question {
 pub(super) fn tell(story: &mut Telling, transfer: &Transfer) -> Option<()> {
     ask_first(story, transfer);
     let count = Count::find(transfer);
-    let votes = Votes::find(transfer, count.map_or(NEVER, |count| count.at))?;
-    check_and_lock(story, transfer, &votes);
-    promise(story, transfer, &votes);
+    let votes = Votes::find(transfer, count.map_or(NEVER, |count| count.at));
+    if let Some(votes) = &votes {
+        check_and_lock(story, transfer, votes);
+        promise(story, transfer, votes);
+    }
     let count = count?;
-    every_vote(story, transfer.settings, &votes, count);
+    every_vote(story, transfer.settings, votes.as_ref(), count);
     match count.result {
         Tally::AllYes => decision::commit(story, transfer, count),
-        Tally::No | Tally::TimedOut(_) => decision::abort(story, transfer, &votes),
+        Tally::No | Tally::TimedOut(_) => decision::abort(story, transfer, &votes?),
     }
 }
 
@@ -43,11 +46,11 @@ fn ask_first(story: &mut Telling, transfer: &Transfer) {
         ));
 }
 
-/// Names the yes voters as a singular subject.
-fn each_voter(transfer: &Transfer, votes: &Votes) -> String {
-    match transfer.banks.len() - votes.yes.len() {
+/// Names `some` of the voters as a singular subject.
+fn each_of(transfer: &Transfer, votes: &Votes, some: &[NodeId]) -> String {
+    match transfer.banks.len() - some.len() {
         0 => "each node".to_string(),
-        _ if votes.yes.len() == 1 => nodes(transfer.settings, &votes.yes),
+        _ if some.len() == 1 => nodes(transfer.settings, some),
         1 if votes.is_short => "each other node".to_string(),
         _ => "each responding node".to_string(),
     }
@@ -60,13 +63,13 @@ fn check_and_lock(story: &mut Telling, transfer: &Transfer, votes: &Votes) {
         part.cues(&[TOO_LITTLE]).say(format!("[[Node 1]] finds that {}.", shortage(lesson)));
     } else if !lesson.is_enabled(Line::CheckMoney) {
         part.say("With the rule “check-money” switched off, A’s balance is not checked.");
-    } else if votes.yes.contains(&PAYER) {
+    } else if votes.locking.contains(&PAYER) {
         part.cues(&[CHECK]).say("[[Node 1]] checks that A has enough money.");
     }
     part.focus(focus_on(&transfer.banks)).say(format!(
         "{} locks its account against other transfers and writes [[PREPARED]] to its own log. No \
          balance has changed yet.",
-        capitalize(&each_voter(transfer, votes))
+        capitalize(&each_of(transfer, votes, &votes.locking))
     ));
 }
 
@@ -80,7 +83,7 @@ fn promise(story: &mut Telling, transfer: &Transfer, votes: &Votes) {
     part.say(format!(
         "Once PREPARED is on disk, {} votes [[yes]]. It promises to make its change if told to{}. \
          The node is [[in doubt]] until it hears commit or abort.",
-        each_voter(transfer, votes),
+        each_of(transfer, votes, &votes.yes),
         if remembers { ", even after a crash" } else { "" }
     ));
     if remembers && lesson.is_enabled(Line::NeverGuess) {
@@ -88,7 +91,7 @@ fn promise(story: &mut Telling, transfer: &Transfer, votes: &Votes) {
     }
 }
 
-fn every_vote(story: &mut Telling, lesson: &TwoPhaseCommit, votes: &Votes, count: Count) {
+fn every_vote(story: &mut Telling, lesson: &TwoPhaseCommit, votes: Option<&Votes>, count: Count) {
     let part = story.part("every-vote", count.at, "Every vote counts").focus(&["coordinator"]);
     let timeout = duration(lesson.vote_timeout);
     let needs_all = lesson.is_enabled(Line::AllVotes) && lesson.is_enabled(Line::VoteTimeout);
@@ -123,7 +126,7 @@ fn every_vote(story: &mut Telling, lesson: &TwoPhaseCommit, votes: &Votes, count
                 }
                 _ => "It writes [[ABORT]] to its log.",
             });
-            if needs_all && votes.is_short && votes.yes.contains(&PAYEE) {
+            if needs_all && votes.is_some_and(|it| it.is_short && it.yes.contains(&PAYEE)) {
                 part.answers(
                     ACCOUNT_B,
                     "It stays as it is",

@@ -14,6 +14,8 @@ pub(crate) struct Votes {
     pub(crate) asked: u32,
     /// The event of the last vote.
     pub(crate) cast: u32,
+    /// The nodes that have locked their accounts by then, even if they never vote.
+    pub(crate) locking: Vec<NodeId>,
     pub(crate) yes: Vec<NodeId>,
     /// Whether Node 1 has voted no for lack of money.
     pub(crate) is_short: bool,
@@ -32,10 +34,12 @@ impl Votes {
         let no = no.filter(|at| checked < *at && !can_pay(transfer.settings));
         let mut yes = transfer.banks.clone();
         yes.retain(|node| agreed.of(*node).is_some());
-        let asked = locked.of_all(&yes)?.max(no.map_or(0, |_| checked));
         let cast = agreed.last()?.max(no.unwrap_or(0));
+        let mut locking = transfer.banks.clone();
+        locking.retain(|node| yes.contains(node) || locked.of(*node).is_some_and(|at| at < cast));
+        let asked = locked.of_all(&locking)?.max(no.map_or(0, |_| checked));
         let has_saved = yes.iter().all(|node| locked.of(*node) < agreed.of(*node));
-        has_saved.then_some(Votes { asked, cast, yes, is_short: no.is_some() })
+        has_saved.then_some(Votes { asked, cast, locking, yes, is_short: no.is_some() })
     }
 }
 

@@ -1,0 +1,115 @@
+//! The state in which a run leaves the accounts. Its row shows the worst harm that they have.
+
+use super::obstacles::{skipped_rule, standstill};
+use super::transfers::Fate;
+use super::{Transaction, sentences};
+use crate::checks::balances::{Banks, initial_total, total_money};
+use crate::checks::lock_time::LockTime;
+use crate::engine::message::{Note, Why};
+use crate::engine::record::{Task, account, money, node};
+use crate::lesson::telling::Outcome;
+use crate::live::duration;
+use crate::sim::NodeId;
+use crate::story::facts::Run;
+use crate::story::phrases::accounts;
+
+pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome {
+    wrong_total(run)
+        .or_else(|| overdraft(run, banks))
+        .or_else(|| locks(run, banks, all))
+        .or_else(|| in_transit(run, banks))
+        .or_else(|| pending(run, banks))
+        .or_else(|| all.iter().find_map(|transaction| long_wait(transaction)))
+        .unwrap_or_else(|| unharmed(run, all))
+}
+
+fn row(run: &Run, cell: &str, result: &str, cause: &str) -> Outcome {
+    let outcome = Outcome::new(run.trace.last(), result).because(cause);
+    outcome.row("accounts", "The accounts", cell).lasting()
+}
+
+fn wrong_total(run: &Run) -> Option<Outcome> {
+    let missing = initial_total(run.settings) - total_money(run.settings, run.end.world);
+    let amount = money(missing.abs());
+    let (state, result, cause) = match missing {
+        0 => return None,
+        1.. => ("lost", format!("The bank loses {amount}."), "A debit has no matching credit."),
+        _ => {
+            let result = format!("The accounts hold {amount} too much.");
+            ("extra", result, "A credit has no matching debit.")
+        }
+    };
+    Some(row(run, &format!("{amount} {state}"), &result, &sentences(cause, &skipped_rule(run))))
+}
+
+fn overdraft(run: &Run, banks: &Banks) -> Option<Outcome> {
+    let (id, _) = banks.iter().find(|(_, bank)| bank.balance < 0)?;
+    let cell = format!("{} is overdrawn", account(*id));
+    Some(row(run, &cell, &format!("Account {cell}."), &skipped_rule(run)))
+}
+
+fn locks(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
+    let holder = all.iter().find(|it| banks.iter().any(|(_, bank)| bank.lock == Some(it.tx)))?;
+    let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some());
+    let locked: Vec<NodeId> = locked.map(|(id, _)| *id).collect();
+    let cell = match locked[..] {
+        [one] => format!("{} stays locked", account(one)),
+        _ if banks.len() == 2 => "Both locked".to_string(),
+        _ => format!("{} of {} locked", locked.len(), banks.len()),
+    };
+    let result = format!("The run ends with {} locked.", accounts(run.settings, &locked));
+    let rule = "A prepared node may not decide alone, so it keeps its lock until it learns the \
+                decision.";
+    let reason = holder.erasure().unwrap_or_else(|| rule.to_string());
+    Some(row(run, &cell, &result, &sentences(&reason, &holder.why_waiting())))
+}
+
+fn in_transit(run: &Run, banks: &Banks) -> Option<Outcome> {
+    let balances: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
+    let amount = Some(initial_total(run.settings) - balances).filter(|amount| *amount != 0)?;
+    let cell = format!("{} stuck", money(amount.abs()));
+    let result = format!("The balances add up to {} in the end.", money(balances));
+    Some(row(run, &cell, &result, "The total stays wrong for as long as a transfer is half done."))
+}
+
+fn pending(run: &Run, banks: &Banks) -> Option<Outcome> {
+    let (id, _) = banks.iter().find(|(_, it)| run.settings.spendable_balance(it) < it.balance)?;
+    let result = format!("Account {} cannot spend its new money.", account(*id));
+    let fault = standstill(run, &[*id]).unwrap_or_default();
+    let cause = sentences("The credit stays pending until the coordinator releases it.", &fault);
+    Some(row(run, "Credit stays pending", &result, &cause))
+}
+
+/// Tells locks that are held for longer than the retry interval, and are then released.
+fn long_wait(transaction: &Transaction) -> Option<Outcome> {
+    let run = transaction.run;
+    let time = LockTime::of(run.end, transaction.tx);
+    let longest = Some(time.longest()).filter(|span| *span > run.settings.retry)?;
+    let release = transaction.notes().rev().find_map(|(.., note)| match *note {
+        Note::Applied { decision, why: Why::Told(source), .. } => Some(format!(
+            "A waiting node unlocks only once it hears {decision} from {}.",
+            node(source)
+        )),
+        Note::Applied { .. } => Some("A waiting node decides by itself after a timeout.".into()),
+        _ => None,
+    })?;
+    let locked = accounts(run.settings, &time.nodes);
+    let result = format!("Locks block {locked} {time}.");
+    let outcome = row(run, &format!("Free after {}", duration(longest)), &result, &release);
+    // Only a further round of requests counts as a longer wait.
+    Some(outcome.compared_as(&(longest.0 / run.settings.retry.0.max(1)).to_string()))
+}
+
+fn unharmed(run: &Run, all: &[&Transaction]) -> Outcome {
+    if run.settings.has_voting_phase() {
+        let cause = "No node has to hold a lock for long.";
+        return row(run, "Unlocked", "Every account is unlocked in the end.", cause);
+    }
+    let transfers = all.iter().filter(|it| it.history.task == Task::Transfer);
+    let cause = match transfers.map(|transfer| transfer.fate()).max() {
+        Some(Fate::Done | Fate::Late) => "Every debit has its credit.",
+        Some(Fate::Canceled) => "A canceled transfer leaves every balance as it was.",
+        _ => "By luck, no debit takes effect, so no money can get lost on the way.",
+    };
+    row(run, "No money lost", "The bank still has all its money.", cause)
+}

@@ -1,0 +1,107 @@
+//! Explains why a transaction commits, aborts, or does both.
+
+use super::obstacles::skipped_rule;
+use super::{Transaction, sentences};
+use crate::engine::message::{Note, Why};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Decision, Record, account, node};
+use crate::sim::NodeId;
+use crate::story::facts::Outage;
+
+impl Transaction<'_> {
+    /// Returns each time that a node makes or applies the `wanted` decision, with its reason.
+    fn decisions(&self, wanted: Decision) -> Vec<(u32, NodeId, Why)> {
+        let all = self.notes().filter_map(|(event, by, note)| match *note {
+            Note::Verdict { decision, why, .. } | Note::Applied { decision, why, .. } => {
+                (decision == wanted).then_some((*event, *by, why))
+            }
+            _ => None,
+        });
+        all.collect()
+    }
+
+    pub(super) fn why_done(&self) -> String {
+        let end = self.last_change();
+        let mut commits = self.decisions(Decision::Commit);
+        commits.retain(|(event, ..)| *event <= end);
+        let detour = commits.iter().find_map(|&(_, by, why)| match why {
+            Why::Terminated if by != COORDINATOR => Some(format!(
+                "{} hears no decision and takes over. It commits, because PRECOMMIT shows that \
+                 all voted yes.",
+                node(by)
+            )),
+            Why::SomeYes { .. } => Some(
+                "The coordinator commits before it has every vote. By luck, no node refuses."
+                    .into(),
+            ),
+            Why::Told(peer) if peer != COORDINATOR => {
+                Some(format!("COMMIT comes from {} instead of the coordinator.", node(peer)))
+            }
+            _ => None,
+        });
+        if let Some(cause) = detour.or_else(|| self.holdup(end)) {
+            return cause;
+        }
+        let cause = if !self.run.settings.has_voting_phase() {
+            "The debit and every credit arrive."
+        } else if self.run.stoppage(COORDINATOR, end).is_some() {
+            "COMMIT is already on its way when the coordinator stops."
+        } else {
+            "Every node votes yes and receives COMMIT."
+        };
+        cause.to_string()
+    }
+
+    pub(super) fn why_aborted(&self) -> String {
+        if let Some(id) = self.short_of_money() {
+            return format!("Account {} has too little money.", account(id));
+        }
+        let Some(&(event, by, why)) = self.decisions(Decision::Abort).first() else {
+            return String::new();
+        };
+        let name = node(by);
+        let restart = Outage::find(self.run, self.begun).and_then(|outage| outage.restart);
+        let mechanism = match why {
+            Why::TimedOut { .. } => {
+                "With a vote missing, the coordinator times out and aborts.".into()
+            }
+            Why::NoAnswer(_) => "The step times out, so the saga turns back.".to_string(),
+            Why::Impatience => format!("{name} gives up waiting for the decision."),
+            Why::Terminated if by != COORDINATOR => {
+                format!("{name} takes over, finds no PRECOMMIT and aborts.")
+            }
+            Why::Majority => "A majority of the coordinators has no COMMIT, so they abort.".into(),
+            Why::OwnWill => format!("{name} has not voted yes, so it may abort alone."),
+            Why::Rejected(id) => return format!("{} rejects its step.", node(id)),
+            _ if restart.is_none_or(|at| at > event) => String::new(),
+            _ if self.run.settings.reads_log() => {
+                return "The coordinator restarts and finds no COMMIT in its log.".to_string();
+            }
+            _ => return "The coordinator restarts without reading its log.".to_string(),
+        };
+        let is_queued = self.notes().any(|(.., note)| matches!(note, Note::Queued { .. }));
+        let obstacle = match self.silence(event) {
+            Some(silence) => silence,
+            None if self.run.stoppage(COORDINATOR, event).is_some() => {
+                "The coordinator has stopped.".to_string()
+            }
+            None if is_queued => "Another transaction holds a lock that it needs.".to_string(),
+            None => String::new(),
+        };
+        sentences(&obstacle, &mechanism)
+    }
+
+    fn short_of_money(&self) -> Option<NodeId> {
+        let (id, _) = self.banks.iter().find(|(id, bank)| {
+            let is_short = self.history.changes.get(id).is_some_and(|it| bank.balance + it < 0);
+            is_short && bank.log.records().any(|record| *record == Record::Refused { tx: self.tx })
+        })?;
+        Some(*id)
+    }
+
+    /// Explains why only some nodes commit in spite of a vote.
+    pub(super) fn why_divided(&self) -> String {
+        let abort = sentences(&self.why_aborted(), "Only some nodes commit.");
+        sentences(&abort, &skipped_rule(self.run))
+    }
+}

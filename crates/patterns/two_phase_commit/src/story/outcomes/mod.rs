@@ -1,0 +1,140 @@
+//! What the customer and the bank get in any run: a row for each transfer and each audit, and one
+//! for the accounts in the end.
+
+mod accounts;
+mod decisions;
+mod obstacles;
+mod transfers;
+
+use super::facts::Run;
+use crate::checks::balances::{Banks, bank_states, initial_total};
+use crate::checks::history::TxHistory;
+use crate::engine::message::{Command, Note};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Tx, money};
+use crate::lesson::telling::Outcome;
+use crate::run::trace::{PlannedIntervention, Source};
+use crate::sim::{NodeId, Time};
+
+/// A transfer or an audit that the coordinator has begun.
+struct Transaction<'r> {
+    run: &'r Run<'r>,
+    /// The participants at the end of the run.
+    banks: &'r Banks<'r>,
+    tx: Tx,
+    history: &'r TxHistory,
+    begun: u32,
+    ordered: Time,
+}
+
+/// A request to the coordinator, whether or not that takes it.
+struct Order<'r> {
+    act: &'r PlannedIntervention,
+    taken: Option<Transaction<'r>>,
+}
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let banks = bank_states(run.settings, run.end.world);
+    // A request that is never taken leaves no note, so only its description identifies it.
+    let prefix = format!("{}: ", run.trace.name(COORDINATOR));
+    let acts = run.trace.acts.iter().filter(|act| !act.skipped && act.text.starts_with(&prefix));
+    let orders: Vec<Order> =
+        acts.map(|act| Order { act, taken: Transaction::find(run, &banks, act) }).collect();
+    let (scripted, added): (Vec<&Order>, Vec<&Order>) =
+        orders.iter().partition(|order| matches!(order.act.source, Source::Script(_)));
+    let mut all = Vec::from_iter(transfers::scripted(run, &scripted));
+    let mut transfers = scripted.len();
+    let mut audits = 0;
+    for order in added {
+        if order.act.text.contains(&Command::Audit.to_string()) {
+            audits += 1;
+            all.push(audit(run, order, audits));
+        } else {
+            transfers += 1;
+            all.push(transfers::single(run, order, transfers));
+        }
+    }
+    let taken: Vec<&Transaction> = orders.iter().filter_map(|it| it.taken.as_ref()).collect();
+    all.push(accounts::outcome(run, &banks, &taken));
+    all
+}
+
+impl<'r> Transaction<'r> {
+    fn find(run: &'r Run<'r>, banks: &'r Banks<'r>, act: &PlannedIntervention) -> Option<Self> {
+        let begun = act.event?;
+        let (.., note) = run.notes(begun).first().filter(|(event, ..)| *event == begun)?;
+        let mut all = run.end.world.history().transactions();
+        let (tx, history) = all.find(|(tx, _)| Some(*tx) == note.tx())?;
+        Some(Transaction { run, banks, tx, history, begun, ordered: act.time? })
+    }
+
+    fn notes(&self) -> impl DoubleEndedIterator<Item = &'r (u32, NodeId, Note)> {
+        self.run.notes(self.begun).iter().filter(|(.., note)| note.tx() == Some(self.tx))
+    }
+
+    fn participants(&self) -> Vec<NodeId> {
+        self.history.changes.keys().copied().collect()
+    }
+
+    /// Returns the last event at which a node applies, rejects or undoes it.
+    fn last_change(&self) -> u32 {
+        let change = self.notes().rfind(|(.., note)| {
+            use Note::{Applied, Compensated, Denied, Moved};
+            matches!(note, Applied { .. } | Moved { .. } | Compensated { .. } | Denied { .. })
+        });
+        let verdict = self.notes().find(|(.., note)| matches!(note, Note::Verdict { .. }));
+        change.or(verdict).map_or(self.run.trace.last(), |(event, ..)| *event)
+    }
+}
+
+impl Order<'_> {
+    /// Returns the event and the cause of a request that the coordinator does not take.
+    fn refusal(&self, run: &Run) -> (u32, String) {
+        let cause = match self.act.event {
+            None => "The coordinator is paused and never takes the request.",
+            Some(event) if run.trace.record(event).notes.is_empty() => {
+                "The coordinator is down when the request arrives."
+            }
+            Some(_) => "It names the same account twice.",
+        };
+        (self.act.event.unwrap_or(run.trace.last()), cause.to_string())
+    }
+}
+
+/// Joins the sentences that are not empty.
+fn sentences(first: &str, second: &str) -> String {
+    format!("{first} {second}").trim().to_string()
+}
+
+/// Returns the outcome of the audit with this `number`, counted from 1.
+fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
+    let name = if number == 1 { "The audit".to_string() } else { format!("Audit {number}") };
+    let key = format!("audit-{number}");
+    let unanswered = |(event, cause): (u32, String)| {
+        let outcome = Outcome::new(event, format!("{name} gets no result."));
+        outcome.because(cause).row(&key, &name, "No result")
+    };
+    let Some(audit) = &order.taken else { return unanswered(order.refusal(run)) };
+    let found = audit.notes().find_map(|(event, _, note)| match note {
+        Note::Audited { sum, .. } => Some((*event, *sum)),
+        _ => None,
+    });
+    let Some((event, sum)) = found else {
+        if audit.history.is_aborted() {
+            return unanswered((audit.last_change(), audit.why_aborted()));
+        }
+        return unanswered(audit.interruption());
+    };
+    let initial = initial_total(run.settings);
+    let (finding, cause) = if sum == initial {
+        ("the right total".to_string(), "It sees no transfer half done.")
+    } else {
+        let finding = format!("{} instead of {}", money(sum), money(initial));
+        (finding, "It sees debits and credits that do not match.")
+    };
+    let outcome = Outcome::new(event, format!("{name} finds {finding}."));
+    match audit.holdup(event).filter(|_| audit.is_late(event)) {
+        Some(holdup) => outcome.because(holdup).row(&key, &name, &format!("{}, late", money(sum))),
+        None => outcome.because(cause).row(&key, &name, &format!("Finds {}", money(sum))),
+    }
+}

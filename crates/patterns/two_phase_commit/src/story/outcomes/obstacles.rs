@@ -1,0 +1,224 @@
+//! Traces from a transaction's messages which fault stops it or holds it up.
+
+use super::{Transaction, sentences};
+use crate::engine::algorithm::{Line, first_skipped_line};
+use crate::engine::message::{Message, Note};
+use crate::engine::nodes::COORDINATOR;
+use crate::engine::record::{Task, node};
+use crate::kit::words::{capitalize, listed};
+use crate::lesson::algorithm::Named;
+use crate::lesson::telling::Obstacle;
+use crate::live::duration;
+use crate::run::trace::{self, Ending, StretchKind};
+use crate::sim::NodeId;
+use crate::story::facts::steps::saves_plan;
+use crate::story::facts::{Outage, Run, loss};
+use crate::text::names::nodes;
+
+impl<'r> Transaction<'r> {
+    /// Returns the nodes that still wait for its decision when the run ends.
+    pub(super) fn in_doubt(&self) -> Vec<NodeId> {
+        let waiting = self.banks.iter().filter(|(_, bank)| bank.held.contains_key(&self.tx));
+        waiting.map(|(id, _)| *id).collect()
+    }
+
+    /// Whether `event` comes more than a retry interval after the order.
+    pub(super) fn is_late(&self, event: u32) -> bool {
+        self.run.trace.record(event).time.since(self.ordered) > self.run.settings.retry
+    }
+
+    /// Returns the steps, votes and decisions that are sent before `event`.
+    fn messages(&self, event: u32) -> Vec<(&'r trace::Message, &'r Message)> {
+        let all = self.run.trace.letters.iter().zip(self.run.end.payloads);
+        let earlier = all.take_while(|(message, _)| message.sent_by < event);
+        let own = earlier.filter(|(_, content)| match content {
+            Message::Prepare { tx, .. }
+            | Message::Yes { tx, .. }
+            | Message::No { tx }
+            | Message::Precommit { tx }
+            | Message::Ready { tx }
+            | Message::Commit { tx }
+            | Message::Abort { tx }
+            | Message::Move { tx, .. }
+            | Message::Moved { tx, .. }
+            | Message::Refused { tx }
+            | Message::Compensate { tx, .. } => *tx == self.tx,
+            _ => false,
+        });
+        own.collect()
+    }
+
+    fn title(&self, message: &trace::Message) -> String {
+        let title = self.run.trace.message_title(message);
+        let title = title.rsplit(": ").next().unwrap_or(title);
+        match message.name.from {
+            COORDINATOR => title.to_string(),
+            sender => format!("{title} from {}", node(sender)),
+        }
+    }
+
+    /// Says why `message` has not arrived by `event`, unless it has.
+    fn mishap(&self, message: &trace::Message, event: u32) -> Option<String> {
+        let title = self.title(message);
+        let to = node(message.name.to);
+        Some(match self.run.obstacle_of(message, event)? {
+            Obstacle::Down(_) => format!("{title} is lost, because {to} is down."),
+            Obstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
+            Obstacle::Cut(..) => format!("The cut keeps {title} away from {to}."),
+            Obstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
+            Obstacle::Late(..) => format!("{title} is still on its way to {to}."),
+        })
+    }
+
+    /// Explains a reply that is missing at `event`: by the first message of which no copy has
+    /// arrived, or else by a node that has stopped.
+    pub(super) fn silence(&self, event: u32) -> Option<String> {
+        let all = self.messages(event);
+        let missing = all.iter().find_map(|(message, content)| {
+            self.run.obstacle_of(message, event)?;
+            let way = (message.name.from, message.name.to);
+            let copies = all
+                .iter()
+                .filter(|(other, same)| (other.name.from, other.name.to) == way && same == content);
+            let mut mishaps = copies.map(|(copy, _)| self.mishap(copy, event));
+            let first = mishaps.next()?;
+            first.filter(|_| mishaps.all(|it| it.is_some()))
+        });
+        missing.or_else(|| self.stop_before_reply(event))
+    }
+
+    fn stop_before_reply(&self, event: u32) -> Option<String> {
+        let all = self.messages(event);
+        let stretches = self.run.trace.stretches.iter();
+        stretches.filter(|it| (self.begun..event).contains(&it.from)).find_map(|stretch| {
+            let (id, verb) = match stretch.kind {
+                StretchKind::Down(id) => (id, "crashes"),
+                StretchKind::Paused(id) => (id, "pauses"),
+                _ => return None,
+            };
+            let is_asked = all.iter().any(|(message, _)| message.name.to == id);
+            let is_silent = all.iter().all(|(message, _)| message.name.from != id);
+            (is_asked && is_silent).then(|| format!("{} {verb} before it can reply.", node(id)))
+        })
+    }
+
+    /// Says how the transaction gets past a fault by `event`, if one has held it up.
+    pub(super) fn holdup(&self, event: u32) -> Option<String> {
+        let run = self.run;
+        let repaired = run.trace.stretches.iter().filter_map(|stretch| {
+            let end = stretch.to.filter(|end| *end < event)?;
+            let is_during = run.trace.record(end).time > self.ordered;
+            Some((end, self.recovery(&stretch.kind).filter(|_| is_during)?))
+        });
+        if let Some((_, recovery)) = repaired.max_by_key(|(end, _)| *end) {
+            return Some(recovery);
+        }
+        self.messages(event).iter().rev().find_map(|(message, _)| match message.ending {
+            Ending::Arrived(at) if at <= event => {
+                let span = run.span(message.sent_by, at);
+                let is_slow = span > run.settings.delay.times(4);
+                is_slow.then(|| format!("{} takes {}.", self.title(message), duration(span)))
+            }
+            _ if self.silence(event).is_some() => self.silence(event),
+            _ => Some(format!("{} A later try gets through.", self.mishap(message, event)?)),
+        })
+    }
+
+    fn recovery(&self, fault: &StretchKind) -> Option<String> {
+        let has_votes = self.run.settings.has_voting_phase();
+        let takes_part = |id| id == COORDINATOR || self.history.changes.contains_key(&id);
+        Some(match *fault {
+            StretchKind::Paused(id) if takes_part(id) => {
+                format!("{} resumes and goes on where it stopped.", capitalize(&node(id)))
+            }
+            StretchKind::Down(COORDINATOR) if has_votes || saves_plan(self.run.settings) => {
+                "The coordinator restarts, finds the transaction in its log and finishes it.".into()
+            }
+            StretchKind::Down(id) if id != COORDINATOR && takes_part(id) => format!(
+                "{} restarts from its log, and any message that it has missed is sent again.",
+                node(id)
+            ),
+            _ => return None,
+        })
+    }
+
+    /// Returns the event and the cause of a transaction that never finishes.
+    pub(super) fn interruption(&self) -> (u32, String) {
+        let run = self.run;
+        let last = run.trace.last();
+        let is_logged = run.settings.has_voting_phase()
+            || (saves_plan(run.settings) && self.history.task == Task::Transfer);
+        let has_sent = !self.messages(last).is_empty();
+        let crash = Outage::find(run, self.begun).filter(|_| !is_logged || !has_sent);
+        if let Some(Outage { crash, .. }) = crash {
+            let obstacle = self.erasure().or_else(|| self.silence(last)).unwrap_or_default();
+            let forgets = "The coordinator crashes and forgets the request, which was only in its \
+                           memory.";
+            let losses = self.messages(last).into_iter().filter_map(|(it, _)| loss(it));
+            let changes = self.notes().map(|(event, ..)| *event);
+            return (losses.chain(changes).fold(crash, u32::max), sentences(&obstacle, forgets));
+        }
+        if run.settings.has_voting_phase() {
+            return (last, sentences(&self.erasure().unwrap_or_default(), &self.why_waiting()));
+        }
+        let step = self.messages(last).into_iter().rfind(|(it, _)| it.name.from == COORDINATOR);
+        let cause = match (step, standstill(run, &self.participants())) {
+            (Some((step, _)), Some(fault)) if run.stoppage(COORDINATOR, last).is_none() => {
+                format!("{fault} The coordinator gets no answer to {}.", self.title(step))
+            }
+            (_, Some(fault)) => format!("{fault} Only the coordinator can send the next step."),
+            (_, None) => self.why_waiting(),
+        };
+        (last, cause)
+    }
+
+    /// Explains why the nodes that are in doubt never learn a decision.
+    pub(super) fn why_waiting(&self) -> String {
+        let run = self.run;
+        let mut needed = self.in_doubt();
+        if self.history.decisions.is_empty() {
+            needed = (1..run.trace.cast.len() as u16).map(NodeId).collect();
+        }
+        let fault = standstill(run, &needed).or_else(|| self.silence(run.trace.last()));
+        sentences(&fault.unwrap_or_default(), &skipped_rule(run))
+    }
+
+    /// Says that a crash has taken back a change which a node had made, if one has.
+    pub(super) fn erasure(&self) -> Option<String> {
+        let (_, id, _) = self.notes().find(|(_, id, note)| {
+            let is_change =
+                matches!(note, Note::Applied { .. } | Note::Moved { change: ..=-1 | 1.., .. });
+            let mut banks = self.banks.iter();
+            is_change && banks.any(|(own, bank)| own == id && !bank.done.contains_key(&self.tx))
+        })?;
+        Some(format!("{} crashes before its last step is on disk, which undoes it.", node(*id)))
+    }
+}
+
+/// Names the faults that keep the coordinator from `others` to the end of the run.
+pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
+    let last = run.trace.last();
+    let mut all = Vec::new();
+    let mut cut_off = Vec::new();
+    for id in [COORDINATOR].iter().chain(others).copied() {
+        let is_cut = run.is_cut_off(COORDINATOR, id, last) || run.is_cut_off(id, COORDINATOR, last);
+        match run.stoppage(id, last) {
+            Some(Obstacle::Down(_)) => all.push(format!("{} stays down", node(id))),
+            Some(_) => all.push(format!("{} stays paused", node(id))),
+            None if is_cut => cut_off.push(id),
+            None => {}
+        }
+    }
+    if !cut_off.is_empty() {
+        all.push(format!("the cut separates the coordinator from {}", nodes(&cut_off)));
+    }
+    (!all.is_empty()).then(|| capitalize(&format!("{}.", listed(&all))))
+}
+
+/// Names a rule that is off although the run reaches its line, or returns an empty text.
+pub(super) fn skipped_rule(run: &Run) -> String {
+    let mut records = run.trace.records.iter();
+    let line = records.find_map(|record| first_skipped_line(run.settings, record.lines));
+    let named = Line::ALL.iter().find(|(own, _)| Some(*own) == line);
+    named.map(|(_, id)| format!("The rule “{id}” is switched off.")).unwrap_or_default()
+}

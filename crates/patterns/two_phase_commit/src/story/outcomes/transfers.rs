@@ -1,0 +1,115 @@
+//! The fate of a transfer, and the row of one or of all scripted transfers.
+
+use super::{Order, Transaction};
+use crate::Variant;
+use crate::engine::record::Decision;
+use crate::kit::words::{capitalize, counted};
+use crate::lesson::telling::Outcome;
+use crate::story::facts::Run;
+
+/// The worst come first.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fate {
+    /// Only some accounts have changed, and no node is in doubt.
+    HalfDone,
+    /// A node is still waiting, and there is no decision.
+    Stuck,
+    /// A node is still waiting for the decision to commit.
+    Unapplied,
+    /// No node has applied or rejected it.
+    Dropped,
+    Canceled,
+    /// It goes through after a fault has held it up.
+    Late,
+    Done,
+}
+
+impl Fate {
+    /// Returns the cell, and the predicate in the singular and the plural.
+    fn words(self) -> [&'static str; 3] {
+        match self {
+            Fate::HalfDone => ["Half done", "is left half done", "are half done"],
+            Fate::Stuck => ["Never ends", "never finishes", "never finish"],
+            Fate::Unapplied => [
+                "Committed, but stuck",
+                "is committed but not applied at every node",
+                "stay incomplete",
+            ],
+            Fate::Dropped => ["Never happens", "is never carried out", "never happen"],
+            Fate::Canceled => ["Canceled", "is canceled", "are canceled"],
+            Fate::Late => ["Goes through late", "goes through after a wait", "go through late"],
+            Fate::Done => ["Goes through", "goes through", "go through"],
+        }
+    }
+}
+
+/// Returns the outcome of the transfer with this `number`, counted from 1.
+pub(super) fn single(run: &Run, order: &Order, number: usize) -> Outcome {
+    let name = if number == 1 { "The transfer".to_string() } else { format!("Transfer {number}") };
+    let [cell, predicate, _] = order.fate().words();
+    let (event, cause) = order.explain(run);
+    let outcome = Outcome::new(event, format!("{name} {predicate}.")).because(cause);
+    outcome.row(&format!("transfer-{number}"), &name, cell)
+}
+
+/// Sums up the script's identical transfers, and explains one with the worst fate.
+pub(super) fn scripted(run: &Run, orders: &[&Order]) -> Option<Outcome> {
+    if let [order] = orders {
+        return Some(single(run, order, 1));
+    }
+    let fates: Vec<Fate> = orders.iter().map(|order| order.fate()).collect();
+    let (worst, example) = fates.iter().zip(orders).min_by_key(|(fate, _)| **fate)?;
+    let count = fates.iter().filter(|fate| *fate == worst).count();
+    let done = fates.iter().filter(|fate| **fate >= Fate::Late).count();
+    let [_, singular, plural] = worst.words();
+    let predicate = if count == 1 { singular } else { plural };
+    let subject = capitalize(&counted(count, "transfer"));
+    let result = format!("{subject} out of {} {predicate}.", orders.len());
+    let (event, cause) = example.explain(run);
+    let ends = orders.iter().filter_map(|order| Some(order.taken.as_ref()?.last_change()));
+    let outcome = Outcome::new(ends.fold(event, u32::max), result).because(cause);
+    Some(outcome.row("transfers", "The transfers", &format!("{done} of {} done", orders.len())))
+}
+
+impl Order<'_> {
+    fn fate(&self) -> Fate {
+        self.taken.as_ref().map_or(Fate::Dropped, Transaction::fate)
+    }
+
+    /// Returns the event and the cause of its fate.
+    fn explain(&self, run: &Run) -> (u32, String) {
+        let Some(transfer) = &self.taken else { return self.refusal(run) };
+        let end = transfer.last_change();
+        match transfer.fate() {
+            Fate::Done | Fate::Late => (end, transfer.why_done()),
+            Fate::Canceled => (end, transfer.why_aborted()),
+            Fate::HalfDone if run.settings.has_voting_phase() => (end, transfer.why_divided()),
+            Fate::Stuck | Fate::Unapplied | Fate::HalfDone | Fate::Dropped => {
+                transfer.interruption()
+            }
+        }
+    }
+}
+
+impl Transaction<'_> {
+    pub(super) fn fate(&self) -> Fate {
+        let Transaction { banks, tx, history, .. } = self;
+        let is_changed = |id| history.changes.get(id).is_some_and(|change| *change != 0);
+        let paying = banks.iter().filter(|(id, _)| is_changed(id));
+        let results: Vec<_> = paying.map(|(_, bank)| bank.done.get(tx).copied()).collect();
+        let is_undone = self.run.settings.variant == Variant::Saga
+            && matches!(history.verdict, Some((_, Decision::Abort)));
+        if !self.in_doubt().is_empty() && !history.is_aborted() {
+            if history.is_committed() { Fate::Unapplied } else { Fate::Stuck }
+        } else if results.iter().all(|it| *it == Some(Decision::Commit)) {
+            let end = self.last_change();
+            if self.is_late(end) && self.holdup(end).is_some() { Fate::Late } else { Fate::Done }
+        } else if results.contains(&Some(Decision::Commit)) {
+            Fate::HalfDone
+        } else if results.contains(&Some(Decision::Abort)) || history.is_aborted() || is_undone {
+            Fate::Canceled
+        } else {
+            Fate::Dropped
+        }
+    }
+}

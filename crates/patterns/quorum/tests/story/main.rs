@@ -2,6 +2,7 @@
 
 mod oracles;
 mod quorum_sizes;
+mod rows;
 
 use testing::stories::{CatalogEntry, Subject};
 
@@ -68,6 +69,21 @@ const OTHER_RUNS: &[&str] = &[
     "w=5&off=give-up&note=chapter.2",
     "timeout=12ms&note=chapter.2",
     "do=21ms.write.B.latex&note=chapter.2",
+    "off=wait-for-r&note=chapter.2",
+    "workload=busy&r=1&w=1&note=chapter.2",
+    "workload=busy&r=2&w=3&note=chapter.2",
+    "do=0.drop.D-E.2&note=chapter.2",
+    "do=0.drop.A-B.1~0.hold.A-C.1~25ms.crash.D&note=chapter.2",
+    "do=0.pause.C&note=chapter.2",
+    "do=0.crash.B~0.crash.C~50ms.restart.B&note=chapter.2",
+    "do=26.411ms.split.D,E&note=chapter.2",
+    "do=20.411ms.crash.B&note=chapter.2",
+    "do=37.206ms.crash.D~37.206ms.restart.D&note=chapter.2",
+    "do=25ms.pause.D~1s.resume.D&note=chapter.2",
+    "do=25ms.pause.D~1s.crash.D&note=chapter.2",
+    "do=30ms.pause.D&note=chapter.2",
+    "skip=5&do=0.crash.A~26.411ms.read.D&note=chapter.2",
+    "n=1&off=save-first&do=1s.crash.A~2s.restart.A&note=chapter.2",
     "do=25ms.pause.D&note=chapter.2",
     "r=1&w=1&latency=constant&skip=all&do=0.drop.B-A.2~5ms.write.A.penicillin~30ms.write.B.latex~\
      60ms.read.D&note=chapter.2",

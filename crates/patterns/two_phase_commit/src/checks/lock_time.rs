@@ -6,6 +6,7 @@ use crate::engine::message::Note;
 use crate::engine::record::Tx;
 use crate::lesson::Shot;
 use crate::live::duration;
+use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Span};
 use std::fmt;
 
@@ -35,7 +36,9 @@ impl LockTime {
             let release = shot.notes().iter().find(|(_, by, note)| {
                 by == node && matches!(note, Note::Applied { .. }) && note.tx() == Some(tx)
             });
-            let end = release.map_or(shot.now(), |(event, ..)| time(*event));
+            let release = release.map(|(event, ..)| *event);
+            let end = erasure(shot, tx, *node, *event).into_iter().chain(release).min();
+            let end = end.map_or(shot.now(), time);
             all.nodes.push(*node);
             all.spans.push(end.since(time(*event)));
         }
@@ -45,6 +48,18 @@ impl LockTime {
     pub(crate) fn longest(&self) -> Span {
         self.spans.iter().copied().max().unwrap_or_default()
     }
+}
+
+/// Returns the crash that erases the lock which `node` took at the event `locked`. A node that
+/// votes or asks for the decision has kept its lock.
+fn erasure(shot: &Shot<'_, TwoPhaseCommit>, tx: Tx, node: NodeId, locked: u32) -> Option<u32> {
+    let mut own = shot.notes().iter().filter(|(_, by, note)| *by == node && note.tx() == Some(tx));
+    if own.any(|(.., note)| matches!(note, Note::Voted { .. } | Note::InDoubt { .. })) {
+        return None;
+    }
+    let mut later = shot.trace.stretches.iter().filter(|it| it.from >= locked);
+    let crash = later.find(|it| it.kind == StretchKind::Down(node))?.from;
+    (shot.trace.record(crash).time <= shot.now()).then_some(crash)
 }
 
 impl fmt::Display for LockTime {

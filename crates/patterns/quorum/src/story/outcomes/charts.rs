@@ -5,6 +5,7 @@ use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
+use crate::run::trace::StretchKind;
 use crate::story::Run;
 use crate::story::facts::{Clinics, Obstacles, Order, Request, Status, largest_group};
 use crate::story::phrases::{
@@ -86,16 +87,17 @@ fn why_stale(run: &Run, stale: Clinics, requests: &[Request]) -> String {
         (cut, format!("the cut kept the write from {}", named(cut))),
         (lost, format!("the write to {} was lost", named(lost))),
         (late, format!("the write to {} is held back", named(late))),
-        (paused, format!("{} paused", subject(paused, "is", "are"))),
+        (paused, format!("{} paused with the write unread", subject(paused, "is", "are"))),
         (unhindered, format!("{} did not keep the write", named(unhindered))),
         (down, format!("{} down when the write arrived", subject(down, "was", "were"))),
     ]);
     format!("{}.", capitalize(&why))
 }
 
-/// Explains why read repair has not helped the `stale` clinics, if there are any.
+/// Explains why read repair has not helped the `stale` clinics, if any of them is running.
 fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<String> {
-    if stale.is_empty() {
+    let last = run.trace.last();
+    if stale.iter().all(|id| run.stoppage(id, last).is_some()) {
         return None;
     }
     if !run.settings.is_enabled(Line::ReadRepair) {
@@ -105,6 +107,10 @@ fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<Str
     let Some(read) = later.find(|read| matches!(read.status, Status::Answered(_))) else {
         return Some("Read repair does not help, because no later read succeeds.".to_string());
     };
-    let why = why_silent(run, read, stale, run.trace.last());
+    let why = why_silent(run, read, stale, last);
+    let mut outages = run.trace.stretches.iter().filter(|it| it.from > read.begin);
+    if why.is_empty() && outages.any(|it| it.kind == StretchKind::Down(read.op.at)) {
+        return Some("The read’s coordinator crashes and forgets its read repair.".to_string());
+    }
     (!why.is_empty()).then(|| format!("Read repair fails, because {why}."))
 }

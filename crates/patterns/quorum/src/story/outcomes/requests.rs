@@ -134,7 +134,7 @@ fn why_seen(run: &Run, read: &Request) -> String {
     let unheard = read.at_end(run).old.without(read.quorum());
     if unheard.len() >= new.len() {
         let why = why_silent(run, read, unheard, read.end);
-        format!("{source} That is luck: enough old charts for a read exist, but {why}.")
+        format!("{source} That is luck: old charts alone could have answered, but {why}.")
     } else if !takes_newest(run.settings) && new != read.quorum() {
         "Only the first reply is used, and by luck it has the write.".to_string()
     } else {
@@ -166,6 +166,9 @@ pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
         |state: &str| format!("The doctor’s coordinator runs at {clinic}, which {state}.");
     let Some(request) = order.taken else {
         return match order.event {
+            Some(event) if Some(run.trace.record(event).time) > order.time => {
+                (event, stopped("is paused, and crashes before it takes the request"))
+            }
             Some(event) => (event, stopped("is down when the request arrives")),
             None => (order.waits_from(run), stopped("is paused and never takes the request")),
         };

@@ -7,11 +7,12 @@ use crate::checks::balances::{Banks, initial_total, total_money};
 use crate::checks::lock_time::LockTime;
 use crate::engine::message::{Note, Why};
 use crate::engine::record::{Task, account, money, node};
+use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
 use crate::live::duration;
 use crate::sim::NodeId;
 use crate::story::facts::Run;
-use crate::story::phrases::accounts;
+use crate::story::phrases::{accounts, by_count};
 
 pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome {
     wrong_total(run)
@@ -67,7 +68,7 @@ fn locks(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
 fn in_transit(run: &Run, banks: &Banks) -> Option<Outcome> {
     let balances: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
     let amount = Some(initial_total(run.settings) - balances).filter(|amount| *amount != 0)?;
-    let cell = format!("{} stuck", money(amount.abs()));
+    let cell = format!("{} {}", money(amount.abs()), if amount > 0 { "stuck" } else { "extra" });
     let result = format!("The balances add up to {} in the end.", money(balances));
     Some(row(run, &cell, &result, "The total stays wrong for as long as a transfer is half done."))
 }
@@ -85,7 +86,7 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
     let run = transaction.run;
     let time = LockTime::of(run.end, transaction.tx);
     let longest = Some(time.longest()).filter(|span| *span > run.settings.retry)?;
-    let release = transaction.notes().rev().find_map(|(.., note)| match *note {
+    let mut release = transaction.notes().rev().find_map(|(.., note)| match *note {
         Note::Applied { decision, why: Why::Told(source), .. } => Some(format!(
             "A waiting node unlocks only once it hears {decision} from {}.",
             node(source)
@@ -93,8 +94,12 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
         Note::Applied { .. } => Some("A waiting node decides by itself after a timeout.".into()),
         _ => None,
     })?;
-    let locked = accounts(run.settings, &time.nodes);
-    let result = format!("Locks block {locked} {time}.");
+    let locked = capitalize(&accounts(run.settings, &time.nodes));
+    let result = format!("{locked} {} locked {time}.", by_count(&time.nodes, "was", "were"));
+    if transaction.notes().any(|(.., note)| matches!(note, Note::InDoubt { .. })) {
+        release +=
+            &format!(" Until then, a running node asks every {}.", duration(run.settings.retry));
+    }
     let outcome = row(run, &format!("Free after {}", duration(longest)), &result, &release);
     // Only a further round of requests counts as a longer wait.
     Some(outcome.compared_as(&(longest.0 / run.settings.retry.0.max(1)).to_string()))

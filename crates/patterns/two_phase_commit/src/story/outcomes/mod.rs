@@ -92,10 +92,13 @@ impl Order<'_> {
     fn refusal(&self, run: &Run) -> (u32, String) {
         let cause = match self.act.event {
             None => "The coordinator is paused and never takes the request.",
-            Some(event) if run.trace.record(event).notes.is_empty() => {
-                "The coordinator is down when the request arrives."
+            Some(event) if !run.trace.record(event).notes.is_empty() => {
+                "It names the same account twice."
             }
-            Some(_) => "It names the same account twice.",
+            Some(event) if Some(run.trace.record(event).time) > self.act.time => {
+                "The coordinator is paused, and crashes before it takes the request."
+            }
+            Some(_) => "The coordinator is down when the request arrives.",
         };
         (self.act.event.unwrap_or(run.trace.last()), cause.to_string())
     }

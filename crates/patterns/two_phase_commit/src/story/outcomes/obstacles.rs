@@ -4,7 +4,7 @@ use super::{Transaction, sentences};
 use crate::engine::algorithm::{Line, first_skipped_line};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
-use crate::engine::record::{Task, node};
+use crate::engine::record::{Decision, node};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::algorithm::Named;
 use crate::lesson::telling::Obstacle;
@@ -64,7 +64,7 @@ impl<'r> Transaction<'r> {
         Some(match self.run.obstacle_of(message, event)? {
             Obstacle::Down(_) => format!("{title} is lost, because {to} is down."),
             Obstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
-            Obstacle::Cut(..) => format!("The cut keeps {title} away from {to}."),
+            Obstacle::Cut(..) => format!("{title} does not reach {to} across the cut."),
             Obstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
             Obstacle::Late(..) => format!("{title} is still on its way to {to}."),
         })
@@ -144,32 +144,64 @@ impl<'r> Transaction<'r> {
 
     /// Returns the event and the cause of a transaction that never finishes.
     pub(super) fn interruption(&self) -> (u32, String) {
+        if let Some(forgotten) = self.forgotten() {
+            return forgotten;
+        }
+        let last = self.run.trace.last();
+        if !self.run.settings.has_voting_phase() {
+            return (last, self.why_no_next_step());
+        }
+        let reason = match self.erasure() {
+            Some(erasure) => erasure,
+            None if self.history.is_committed() => {
+                "A node makes its change only once it gets COMMIT.".to_string()
+            }
+            None => String::new(),
+        };
+        (last, sentences(&reason, &self.why_waiting()))
+    }
+
+    /// Explains a transaction that no node knows of after the coordinator's crash.
+    fn forgotten(&self) -> Option<(u32, String)> {
         let run = self.run;
         let last = run.trace.last();
-        let is_logged = run.settings.has_voting_phase()
-            || (saves_plan(run.settings) && self.history.task == Task::Transfer);
-        let has_sent = !self.messages(last).is_empty();
-        let crash = Outage::find(run, self.begun).filter(|_| !is_logged || !has_sent);
-        if let Some(Outage { crash, .. }) = crash {
-            let obstacle = self.erasure().or_else(|| self.silence(last)).unwrap_or_default();
-            let forgets = "The coordinator crashes and forgets the request, which was only in its \
-                           memory.";
-            let losses = self.messages(last).into_iter().filter_map(|(it, _)| loss(it));
-            let changes = self.notes().map(|(event, ..)| *event);
-            return (losses.chain(changes).fold(crash, u32::max), sentences(&obstacle, forgets));
+        let crash = Outage::find(run, self.begun)?.crash;
+        let is_logged = run.at(crash, |shot| {
+            shot.world.node(COORDINATOR).wal().durable().any(|record| record.tx() == self.tx)
+        });
+        if is_logged || !self.in_doubt().is_empty() {
+            return None;
         }
-        if run.settings.has_voting_phase() {
-            return (last, sentences(&self.erasure().unwrap_or_default(), &self.why_waiting()));
+        let messages = self.messages(last);
+        let mut obstacles = messages.iter().filter_map(|(it, _)| run.obstacle_of(it, last));
+        let is_crash_first = obstacles.next() == Some(Obstacle::Down(COORDINATOR));
+        let earlier = self.erasure().or(self.silence(last).filter(|_| !is_crash_first));
+        let cause = sentences(
+            &earlier.unwrap_or_default(),
+            "The coordinator crashes and forgets the request, which was only in its memory.",
+        );
+        let losses = messages.iter().filter_map(|(message, _)| loss(message));
+        let changes = self.notes().map(|(event, ..)| *event);
+        Some((losses.chain(changes).fold(crash, u32::max), cause))
+    }
+
+    fn why_no_next_step(&self) -> String {
+        let run = self.run;
+        let last = run.trace.last();
+        if let Some(fault) = standstill(run, &[]) {
+            return format!("{fault} No other node can send the next step.");
         }
         let step = self.messages(last).into_iter().rfind(|(it, _)| it.name.from == COORDINATOR);
-        let cause = match (step, standstill(run, &self.participants())) {
-            (Some((step, _)), Some(fault)) if run.stoppage(COORDINATOR, last).is_none() => {
-                format!("{fault} The coordinator gets no answer to {}.", self.title(step))
-            }
-            (_, Some(fault)) => format!("{fault} Only the coordinator can send the next step."),
-            (_, None) => self.why_waiting(),
+        let Some(((step, _), fault)) = step.zip(standstill(run, &self.participants())) else {
+            return self.why_waiting();
         };
-        (last, cause)
+        let turn = match self.history.verdict {
+            Some((_, Decision::Abort)) => "turns the saga back, but ",
+            _ => "",
+        };
+        let cause =
+            format!("{fault} The coordinator {turn}gets no answer to {}.", self.title(step));
+        sentences(&cause, &skipped_rule(run))
     }
 
     /// Explains why the nodes that are in doubt never learn a decision.
@@ -177,7 +209,8 @@ impl<'r> Transaction<'r> {
         let run = self.run;
         let mut needed = self.in_doubt();
         if self.history.decisions.is_empty() {
-            needed = (1..run.trace.cast.len() as u16).map(NodeId).collect();
+            let backups = run.settings.participants + 1..run.trace.cast.len() as u16;
+            needed.extend(backups.map(NodeId));
         }
         let fault = standstill(run, &needed).or_else(|| self.silence(run.trace.last()));
         sentences(&fault.unwrap_or_default(), &skipped_rule(run))
@@ -185,13 +218,15 @@ impl<'r> Transaction<'r> {
 
     /// Says that a crash has taken back a change which a node had made, if one has.
     pub(super) fn erasure(&self) -> Option<String> {
-        let (_, id, _) = self.notes().find(|(_, id, note)| {
-            let is_change =
-                matches!(note, Note::Applied { .. } | Note::Moved { change: ..=-1 | 1.., .. });
-            let mut banks = self.banks.iter();
-            is_change && banks.any(|(own, bank)| own == id && !bank.done.contains_key(&self.tx))
-        })?;
-        Some(format!("{} crashes before its last step is on disk, which undoes it.", node(*id)))
+        self.notes().find_map(|(_, id, note)| {
+            let record = match note {
+                Note::Applied { decision, .. } => decision.to_string(),
+                Note::Moved { change, .. } if *change != 0 => "its new balance".to_string(),
+                _ => return None,
+            };
+            self.banks.iter().find(|(own, bank)| own == id && !bank.done.contains_key(&self.tx))?;
+            Some(format!("{} crashes before {record} is on disk, and so loses it.", node(*id)))
+        })
     }
 }
 

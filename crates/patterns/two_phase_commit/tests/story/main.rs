@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod rows;
+
 use lesson::lesson::Lesson;
 use lesson::lesson::telling::{AnyStory, Telling};
 use lesson::link::Link;
@@ -27,6 +29,27 @@ const SUBJECT: Subject = Subject {
         "do=38ms.crash.N1&note=chapter.2",
         "do=20ms.split.N2&note=chapter.2",
         "do=35ms.split.C&note=chapter.2",
+        "off=commit-point&note=chapter.2",
+        "off=all-votes&note=chapter.2",
+        "off=read-log&do=30ms.crash.C~1s.restart.C&note=chapter.2",
+        "do=0.pause.C&note=chapter.2",
+        "do=0.pause.C~1s.crash.C&note=chapter.2",
+        "do=0.pause.N1&note=chapter.2",
+        "do=0.hold.N1-C.1&note=chapter.2",
+        "do=19.544ms.crash.N1&note=chapter.2",
+        "do=48ms.crash.C&note=chapter.2",
+        "do=48ms.split.C~1s.heal&note=chapter.2",
+        "do=48ms.crash.N2~1s.restart.N2&note=chapter.2",
+        "do=48ms.pause.N2~1s.resume.N2&note=chapter.2",
+        "do=1s.transfer.C.N1.N1.5&note=chapter.2",
+        "do=30ms.crash.N2~1s.transfer.C.N1.N2.5~1010ms.transfer.C.N1.N2.6&note=chapter.2",
+        "concurrent=2&amount=100&vote_timeout=60ms&note=chapter.2",
+        "protocol=saga&do=70ms.split.N2&note=chapter.2",
+        "protocol=saga&do=65ms.crash.C&note=chapter.2",
+        "protocol=three-phase&do=50ms.split.N1&note=chapter.2",
+        "protocol=three-phase&do=70ms.split.N2&note=chapter.2",
+        "protocol=cooperative&do=0.drop.C-N2.1~30ms.crash.C&note=chapter.2",
+        "coordinators=3&do=1ms.crash.N3&note=chapter.2",
         "do=1ms.crash.C&note=chapter.2",
         "protocol=none&do=1ms.crash.N1&note=chapter.2",
         "protocol=saga&do=1ms.crash.N2&note=chapter.2",

@@ -1,0 +1,38 @@
+//! Tests the rows and causes of runs with faults.
+
+use lesson::lesson::Lesson;
+use lesson::lesson::telling::AnyStory;
+use lesson::link::Link;
+use quorum::{Quorum, guide};
+
+/// A query, the subject of a row, its cell, and a piece of its cause.
+const CASES: &[[&str; 4]] = &[
+    ["do=20.411ms.crash.B", "Doctor 2’s read", "Sees the allergy", "Clinics A, C, and D"],
+    ["skip=5&do=0.crash.A~26.411ms.read.D", "Doctor 1’s write", "No answer", "Clinic A"],
+    ["skip=5&do=0.crash.A~26.411ms.read.D", "Doctor 2’s read", "Misses the allergy", "No clinic"],
+    ["do=0.crash.B", "Doctor 1’s write", "Confirmed", "Clinics A, C, and D"],
+    ["do=0.crash.B~0.crash.C", "Doctor 1’s write", "Fails", "B, C, and E have crashed"],
+    ["do=26.411ms.split.D,E", "Doctor 2’s read", "No chart", "Clinics A, B, and C"],
+    ["do=26.411ms.split.D,E", "Up-to-date charts", "3 of 5", "cut"],
+    ["do=0.drop.D-E.2", "Up-to-date charts", "4 of 5", "Clinic E is lost"],
+    [
+        "do=1s.crash.A~1s.crash.B~1s.crash.C",
+        "Up-to-date charts",
+        "5 of 5, no quorum",
+        "two clinics",
+    ],
+    ["do=25ms.pause.D~1s.resume.D", "Doctor 2’s read", "Sees it late", "resumes"],
+    ["off=wait-for-w", "Doctor 1’s write", "Confirmed", "any ACK"],
+];
+
+#[test]
+fn a_row_has_the_result_and_the_cause_of_its_run() {
+    for [query, subject, cell, cause] in CASES {
+        let trace = guide::lesson().run(&Link::parse(&format!("quorum?{query}")));
+        let outcomes = Quorum::story().expect("a story").outcomes(&trace);
+        let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
+        assert_eq!(row.cell, *cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
+    }
+}

@@ -1,0 +1,32 @@
+//! Tests the rows and causes of runs with faults.
+
+use lesson::lesson::Lesson;
+use lesson::lesson::telling::AnyStory;
+use lesson::link::Link;
+use two_phase_commit::{TwoPhaseCommit, guide};
+
+/// A query, the subject of a row, its cell, and a piece of its cause.
+const CASES: &[[&str; 4]] = &[
+    ["do=29.544ms.crash.C", "The transfer", "Never ends", "coordinator stays down"],
+    ["do=29.544ms.crash.C", "The accounts", "Both locked", "may not decide alone"],
+    ["do=29.544ms.crash.C~1330ms.restart.C", "The transfer", "Canceled", "no COMMIT"],
+    ["do=48ms.split.C~1s.heal", "The transfer", "Goes through late", "later try"],
+    ["do=48ms.crash.N2", "The accounts", "B stays locked", "Node 2 stays down"],
+    ["do=0.drop.N2-C.1", "The transfer", "Canceled", "loses YES from Node 2"],
+    ["protocol=none&do=20ms.crash.C.0~0.split.C", "The transfer", "Never happens", "reach Node 1"],
+    ["protocol=saga&do=30ms.crash.C", "The accounts", "$1,000 stuck", "half done"],
+    ["protocol=saga&do=30ms.crash.N2", "The transfer", "Canceled", "Node 2 is down"],
+    ["protocol=three-phase&do=50ms.split.N1", "The transfer", "Half done", "no PRECOMMIT"],
+];
+
+#[test]
+fn a_row_has_the_result_and_the_cause_of_its_run() {
+    for [query, subject, cell, cause] in CASES {
+        let trace = guide::lesson().run(&Link::parse(&format!("two-phase-commit?{query}")));
+        let outcomes = TwoPhaseCommit::story().expect("a story").outcomes(&trace);
+        let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
+        assert_eq!(row.cell, *cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
+    }
+}

@@ -9,6 +9,9 @@ use crate::story::phrases::{
     all_clinics, counted, focus_on, form, setting, spelled, subject, why_too_few,
 };
 
+/// The longest cause of a failure that leaves room in its part for the consequence.
+const SHORT_CAUSE_WORDS: usize = 19;
+
 pub(super) fn begins(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {
     let (sent, _) = write.sent?;
     let title =
@@ -38,12 +41,14 @@ pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()
     let cluster = write.at_end(run);
     if !write.is_confirmed(run)? {
         let part = story.part("three-acks", write.end, label(format!("Waiting for {acks}")));
-        part.focus(focus_on(&["writer", "write-row"], "clinic", cluster.down)).say(format!(
-            "The write needs {acks} ({}), but {}. So the write fails, and [[Doctor 1]] cannot tell \
-             whether the allergy was saved.",
-            setting('W', w),
-            why_too_few(run, write)
-        ));
+        let why = why_too_few(run, write);
+        part.focus(focus_on(&["writer", "write-row"], "clinic", cluster.down));
+        part.say(format!("The write needs {acks} ({}), but {why}.", setting('W', w)));
+        part.say(if why.split(' ').count() > SHORT_CAUSE_WORDS {
+            "So the write fails."
+        } else {
+            "So the write fails, and [[Doctor 1]] cannot tell whether the allergy was saved."
+        });
         return Some(());
     }
     let title = format!("{} {} the write", capitalize(&acks), form(w, "confirms", "confirm"));

@@ -57,9 +57,15 @@ fn limit(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     same_quorums(run, story);
+    let told = write_and_reads(run, story);
+    // That run shows a problem of its own, however this one ends.
     if run.settings.n > 1 {
         story.offer(TWO_WRITES);
     }
+    told
+}
+
+fn write_and_reads(run: &Run, story: &mut Telling) -> Option<()> {
     let write = Request::find(run, OpKind::Write, 0)?;
     let down = write.at_begin(run).down;
     if run.settings.n > 1 {

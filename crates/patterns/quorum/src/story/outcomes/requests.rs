@@ -193,7 +193,9 @@ pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
 
 fn shortfall(run: &Run, request: &Request, had: u16, needs: u16) -> String {
     if had >= needs {
-        return "The chart is full.".to_string();
+        // An add to a full chart is rejected, and its note says so.
+        let note = run.trace.record(request.end).notes.last();
+        return note.map(|note| note.text.clone()).unwrap_or_default();
     }
     let why = why_too_few(run, request);
     if request.writes_back.is_some() {

@@ -121,12 +121,14 @@ impl<'s> Fleet<'s> {
         // overview.
         let suspects_all =
             detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
-        let framing =
-            match (shot.has_cue(cue::CLOSE_UP) && !suspects_all, shot.has_cue(cue::TRAFFIC)) {
-                (true, false) => Framing::Board,
-                (true, true) if room != Room::Narrow => Framing::Traffic,
-                _ => Framing::Overview,
-            };
+        // So does a part that follows no node, such as one about an added fault or its outcome.
+        let follows_node = shot.named().next().is_some() || shot.has_cue(cue::SPARED);
+        let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && !suspects_all;
+        let framing = match (is_close, shot.has_cue(cue::TRAFFIC)) {
+            (true, false) => Framing::Board,
+            (true, true) if room != Room::Narrow => Framing::Traffic,
+            _ => Framing::Overview,
+        };
         let layout = Layout::new(detector.services, room, framing)?;
         let rows = detector.watched().filter_map(|id| Row::new(detector, shot, id)).collect();
         Some(Fleet { detector, shot, layout, rows })

@@ -31,6 +31,7 @@ pub(super) use labels::seconds;
 pub(super) use monitor::phi_at;
 pub(super) use poster::poster;
 pub(super) use threshold_lines::threshold_lines;
+pub(super) use traffic::MIN_SHOWN_DOWNTIME;
 
 /// Cues: names with which a chapter of the story asks the scene to show something extra.
 ///

@@ -132,7 +132,7 @@ pub(super) fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
 }
 
 /// Minimum total wait that is still shown after a failover. Clients would not notice a shorter one.
-pub(super) const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
+pub(crate) const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
 
 /// Returns the label that says how long a service's clients have been waiting for answers. While
 /// the standby serves them, the label shows the total of their past waits, if there is room.

@@ -136,7 +136,7 @@ fn needless_restart(
     delay: &Delay,
     alarm: &Alarm,
 ) -> Option<()> {
-    let restart = facts.restart(S2, alarm.at)?;
+    let restart = facts.restart(S2, alarm.at).filter(|at| facts.is_prompt(alarm, *at))?;
     let has_finished = facts.run.span(restart, delay.arrived) >= facts.settings.start;
     let state = if delay.arrived < restart {
         "is about to be restarted"

@@ -1,7 +1,7 @@
 //! Chapter 3: no threshold for φ can tell a pause from a crash.
 
 use super::chapters::{BOTH, MONITOR};
-use super::facts::{Alarm, Facts, Outage, PauseEnd, Run, S2, Trouble};
+use super::facts::{Alarm, Cause, Facts, Outage, PauseEnd, Run, S2, S3, Trouble};
 use super::further_runs::{HIGHER_THRESHOLD, TIME_TO_OBJECT};
 use super::phrases::{NO_DETECTOR_CAN_TELL, exact, failover_settings, level};
 use super::{false_alarms, swim};
@@ -44,7 +44,18 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     (run.settings.services >= 3 && facts.fails_over_at_threshold()).then_some(())?;
     same_monitor(facts, story);
+    let fits = two_silences(facts, story);
+    let is_for_pause = |alarm: &Alarm| {
+        facts.cause(alarm) == Cause::Outage(Trouble::Pause)
+            && facts.trouble(S3, 0, alarm.at) == Some(Trouble::Pause)
+    };
+    if fits.is_none() && facts.alarm_about(S3, 0).is_some_and(|alarm| is_for_pause(&alarm)) {
+        offer_remedies(facts, story);
+    }
+    fits
+}
 
+fn two_silences(facts: &Facts, story: &mut Telling) -> Option<()> {
     let crash = facts.outage_at(S2, Trouble::Crash, FAULTS_AT)?;
     if let Some(first) = facts.impatient_alarm(&|alarm| alarm.at < crash.from) {
         return amid_false_alarms(facts, story, &first, &crash);
@@ -59,7 +70,7 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let crashed = facts.alarm_about(S2, 0).filter(is_for_crash)?;
     let paused = facts.pause_end(&pause, length)?;
     let spare = paused.limit().0.saturating_sub(length.0);
-    let is_luck = 0 < spare && spare < run.settings.heartbeat.0;
+    let is_luck = 0 < spare && spare < facts.settings.heartbeat.0;
     let silences = Silences { crash, pause, length, crashed, paused, is_luck };
     match paused {
         PauseEnd::DeclaredDead(alarm) => {
@@ -90,9 +101,8 @@ fn same_monitor(facts: &Facts, story: &mut Telling) {
     let part = story.part("same-monitor", 0, title);
     part.focus(MONITOR).cues(&[SERVICE_2, PREVIEW]).lasting().say(format!(
         "All {} services are running, and the [[monitor]] fails over {rule}. This time \
-         [[Service 2]] will crash, and [[Service 3]] {} pause.",
+         [[Service 2]] is due to crash, and [[Service 3]] only to pause.",
         spelled(settings.services.into()),
-        if facts.collection().is_some() { "will only" } else { "is due to" },
     ));
 }
 
@@ -178,18 +188,24 @@ fn both_dead(
 }
 
 /// Offers the remedies for the false alarm.
-fn more_patience(facts: &Facts, story: &mut Telling) {
+fn offer_remedies(facts: &Facts, story: &mut Telling) {
     let has_bell = matches!(facts.settings.model, Model::Normal | Model::Logistic);
     if has_bell && facts.settings.phi < OFFERED_THRESHOLD {
         story.offer(HIGHER_THRESHOLD);
-    } else {
+    }
+    story.offer(TIME_TO_OBJECT);
+}
+
+/// Offers the remedies, and weighs more patience in words if no run shows it.
+fn more_patience(facts: &Facts, story: &mut Telling) {
+    offer_remedies(facts, story);
+    if !story.offered.contains(&HIGHER_THRESHOLD) {
         let at = story.parts.last().map_or(0, |last| last.event);
         story.part("price", at, "Would more patience help?").focus(MONITOR).say(
             "A monitor that waits longer could outlast this pause. But the clients of \
              [[Service 2]] would wait longer too, and a longer pause would still count as a crash.",
         );
     }
-    story.offer(TIME_TO_OBJECT);
 }
 
 fn spared(facts: &Facts, story: &mut Telling, silences: &Silences, (gap, was): (Span, Level)) {
@@ -209,6 +225,7 @@ fn spared(facts: &Facts, story: &mut Telling, silences: &Silences, (gap, was): (
 
 fn price_of_patience(facts: &Facts, story: &mut Telling, silences: &Silences) -> Option<()> {
     let takeover = facts.takeover(silences.crash.from, &silences.crashed)?;
+    facts.is_prompt(&silences.crashed, takeover.at).then_some(())?;
     let at = takeover.at.max(silences.paused.at());
     let part = story.part("price", at, "What the patience costs");
     part.focus(&["standby"]).cues(&[TRAFFIC]).lasting().say(format!(

@@ -1,8 +1,9 @@
 //! The story: its chapters and their runs, the suggested experiments, the settings shown above the
 //! scene, and the color of each word that a text marks as `[[word]]`.
 
+use super::meaning::{NOUNS, meaning};
 use super::outcomes::outcomes;
-use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, further_runs};
+use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, further_runs, swim_script};
 use crate::FailureDetector;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
@@ -11,6 +12,9 @@ use crate::scene::cue::{CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC};
 use crate::text::STORY_SETTINGS;
 
 pub(crate) static STORY: Story<FailureDetector> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(NOUNS)
+    .requests(|run| swim_script::conditional_faults(run.settings))
     .settings(STORY_SETTINGS)
     .value_names(&[
         ("phi", "Monitor"),

@@ -70,6 +70,7 @@ pub(super) fn explain(facts: &Facts, part: &mut ToldPart, alarm: &Alarm) {
 pub(super) fn needless_restart(facts: &Facts, story: &mut Telling, alarm: &Alarm) -> Option<()> {
     let moved = facts.moved(alarm.service, Site::Standby, alarm.at)?;
     let restart = facts.restart(alarm.service, alarm.at)?;
+    facts.is_prompt(alarm, moved.max(restart)).then_some(())?;
     let cost = part(story, "needless-restart", moved.max(restart), "What a false alarm costs");
     cost.focus(&["standby"]).say(format!(
         "[[{}]] was answering its clients. Now it is restarted for nothing, and the [[gateway]] \

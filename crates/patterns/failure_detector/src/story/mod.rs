@@ -10,6 +10,7 @@ pub(crate) mod counterparts;
 mod facts;
 mod false_alarms;
 mod further_runs;
+mod meaning;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

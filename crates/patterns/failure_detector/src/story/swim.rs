@@ -65,7 +65,7 @@ pub(super) fn pattern(facts: &Facts, story: &mut Telling) -> Option<()> {
          it is luck which member notices first, and how soon."
     ));
     let suspicion = facts.suspicion(&crash).filter(|it| it.at < crash.to)?;
-    unanswered_ping(facts, story, &crash, &suspicion)?;
+    unanswered_ping(facts, story, &crash, &suspicion);
     let reason = "A slow member is as silent as a crashed one, so SWIM gives it time to answer.";
     let suspicious = part(story, "suspicious", suspicion.at, "The silence grows long");
     suspicious.say(format!("{} now suspects {name}.", marked(suspicion.by)));

@@ -5,7 +5,7 @@ use crate::engine::swim::member_status::State;
 use crate::engine::swim::message::Note;
 use crate::lesson::Cue;
 use crate::sim::{Fault, Intervention, NodeId, Span, Time};
-use crate::{FailureDetector, Workload};
+use crate::{Detector, FailureDetector, Workload};
 
 /// Number of SWIM protocol periods (rounds of pings) before the scripted crash.
 pub(crate) const CRASH_AFTER: u64 = 2;
@@ -49,6 +49,24 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
             fault(Fault::Resume(PAUSED_MEMBER)),
         ),
     ]
+}
+
+/// Returns the line and the link text of each fault of [`script`] that waits for a condition.
+pub(super) fn conditional_faults(protocol: &FailureDetector) -> Vec<(u32, String)> {
+    if protocol.detector != Detector::Swim {
+        return Vec::new();
+    }
+    let text = |(line, cue): (u32, Cue<FailureDetector>)| {
+        let Cue::Once(_, _, Intervention::Fault(fault)) = cue else { return None };
+        let (verb, id) = match fault {
+            Fault::Restart(id) => ("restart", id),
+            Fault::Pause(id) => ("pause", id),
+            Fault::Resume(id) => ("resume", id),
+            _ => return None,
+        };
+        Some((line, format!("{verb}.M{}", id.0 + 1)))
+    };
+    (1..).zip(script(protocol)).filter_map(text).collect()
 }
 
 /// Returns whether a member marked `who` as suspect, dead or left in this step.

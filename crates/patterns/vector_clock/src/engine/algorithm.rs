@@ -72,15 +72,15 @@ pub(crate) static RULES: [Rule; 10] = [
     rule(
         "merge-clock",
         ORDERED,
-        "Without it a message and its arrival look concurrent, and cause and effect cannot be told \
-         apart (Fidge 1988, Mattern 1989).",
+        "A second clock, which is not drawn, orders all events. Unless it is merged, a message and \
+         its arrival look concurrent (Fidge 1988, Mattern 1989).",
         "skip=all&do=10ms.like.S1.B~20ms.sync.S1",
     ),
     rule(
         "count-events",
         ORDERED,
-        "Two events with the same clock cannot be put in order. Counting every event is the first \
-         rule of logical clocks (Lamport 1978).",
+        "A second clock, which is not drawn, counts every event. Two events with the same clock \
+         cannot be put in order (Lamport 1978).",
         "skip=all&do=10ms.like.S1.B~12ms.like.S1.C",
     ),
     Rule {

@@ -22,18 +22,26 @@ pub(super) const SAFE_MERGE: &str = "safe-merge";
 const SETUP_LIKES_MAX: usize = 4;
 
 pub(super) fn limit(facts: &Facts, story: &mut Telling) -> Option<()> {
-    facts.run.settings.is_enabled(Line::KeepLarger).then_some(())?;
     setup(facts, story);
-    let first = facts.likes.first()?;
-    let told = first_copy(facts)?;
-    shared_like(facts, story, first, told);
-    let last = facts.last_like()?;
-    let copy = tested_copy(facts, told)?;
-    further_likes(facts, story, last.event.max(told.event));
-    let part = tested_merge(facts, story, "counted-twice", copy);
-    answer(facts, part, copy);
-    if copy.merged.count > facts.given() {
+    facts.run.settings.is_enabled(Line::KeepLarger).then_some(())?;
+    let accepted = i128::from(facts.run.end.world.history().likes());
+    if facts.arrivals.iter().any(|copy| copy.merged.count > accepted) {
         story.offer(SAFE_MERGE);
+    }
+    let first = facts.likes.first().filter(|like| like.server == S1)?;
+    let mut ready = first.event;
+    if let Some(told) = first_copy(facts) {
+        shared_like(facts, story, first, told);
+        ready = told.event;
+    }
+    ready = ready.max(facts.last_like()?.event);
+    further_likes(facts, story, first, ready);
+    let copy = tested_copy(facts)?;
+    let part = tested_merge(facts, story, "counted-twice", copy);
+    if facts.exchange(ready).is_some_and(|next| next.event == copy.event) {
+        answer(facts, part, copy);
+    }
+    if copy.merged.count > facts.given() {
         return Some(());
     }
     let end = after_exchange(facts, story, copy)?;
@@ -43,7 +51,7 @@ pub(super) fn limit(facts: &Facts, story: &mut Telling) -> Option<()> {
 
 /// Tells the further run, in which the reader can choose any rule.
 pub(super) fn safe_merge(facts: &Facts, story: &mut Telling) -> Option<()> {
-    let copy = tested_copy(facts, first_copy(facts)?)?;
+    let copy = tested_copy(facts)?;
     let count = copy.merged.count;
     let method = match facts.rule() {
         Merge::PerSlotMax => Some("Taking the maximum of each entry"),
@@ -87,12 +95,14 @@ fn first_copy<'f>(facts: &'f Facts) -> Option<&'f Arrival> {
 }
 
 /// Returns the copy that brings all likes together. It shares only the first with its receiver.
-fn tested_copy<'f>(facts: &'f Facts, told: &Arrival) -> Option<&'f Arrival> {
+fn tested_copy<'f>(facts: &'f Facts) -> Option<&'f Arrival> {
+    let first = facts.likes.first()?;
+    let told = facts.exchange(first.event)?;
     let copy = facts.exchange(facts.likes.last()?.event.max(told.event))?;
     let has_news = copy.merged.known != copy.mine.known || facts.given() == 1;
     let is_complete = copy.merged.known == facts.likers;
     let counts_once = copy.mine.count + copy.theirs.count == facts.given() + 1;
-    (has_news && is_complete && counts_once && copy.shared() == told.merged.known).then_some(copy)
+    (has_news && is_complete && counts_once && copy.shared() == first.version.known).then_some(copy)
 }
 
 fn setup(facts: &Facts, story: &mut Telling) {
@@ -101,7 +111,9 @@ fn setup(facts: &Facts, story: &mut Telling) {
         Merge::PerSlotMax => "The same clocks, another test",
         _ => "The same clocks, another merge",
     };
+    let merges = facts.run.settings.is_enabled(Line::KeepLarger);
     let method = match rule {
+        _ if !merges => "but a rule is switched off, so one copy replaces the other",
         Merge::PerSlotMax => "and merge two copies by taking the maximum of each entry",
         Merge::SetOfUsers => {
             "but each copy also lists who liked the post, and a merge joins the lists"
@@ -117,7 +129,7 @@ fn setup(facts: &Facts, story: &mut Telling) {
         "{} {subject} about to like the post. The servers still compare vector clocks, {method}.",
         opening_count(likers),
     ));
-    if rule == Merge::Add && likers <= SETUP_LIKES_MAX {
+    if merges && rule == Merge::Add && likers <= SETUP_LIKES_MAX {
         part.cues(&[cue::SETUP]);
     }
 }
@@ -126,25 +138,31 @@ fn shared_like(facts: &Facts, story: &mut Telling, like: &Like, told: &Arrival) 
     let title = if facts.is_pair() {
         "A like that both servers know"
     } else {
-        "A like that two servers know"
+        "A like that several servers know"
     };
     let part = story.part("shared-like", told.event, title);
     part.focus(inset(facts, told.receiver)).cues(&[cue::SEEN]).say(format!(
         "[[User {}]] likes the post, and {} tells {}. Both servers have now seen this like, and \
-         both show 1.",
+         both {} 1.",
         like.user,
         marked(told.sender),
         marked(told.receiver),
+        show_or_count(facts, told.event),
     ));
 }
 
-fn further_likes(facts: &Facts, story: &mut Telling, event: u32) {
+/// Returns the verb for the first two servers' totals. A server that is down shows nothing.
+fn show_or_count(facts: &Facts, event: u32) -> &'static str {
+    if facts.is_down(S1, event) || facts.is_down(S2, event) { "count" } else { "show" }
+}
+
+fn further_likes(facts: &Facts, story: &mut Telling, first: &Like, event: u32) {
     let later = facts.likes.get(1..).unwrap_or_default();
     let part = story.part("two-more", event, "No further likes").focus(inset(facts, S1));
     let Some(last) = later.last() else {
         part.cues(&[cue::SEEN]).say(
-            "With Users set to 2, no other user is left to like the post. [[Server 1]] will send \
-             its copy again anyway.",
+            "With Users set to 2, no other user is left to like the post. [[Server 1]] is due to \
+             send its copy again anyway.",
         );
         return;
     };
@@ -164,11 +182,17 @@ fn further_likes(facts: &Facts, story: &mut Telling, event: u32) {
         part.say(format!("{} writes last.", marked(last.server)));
     }
     let [one, two] = [S1, S2].map(|id| facts.version(id, event).count);
+    let verb = show_or_count(facts, event);
     part.say(if one == two && facts.is_pair() {
-        format!("Each server now shows {}.", likes(one))
+        format!("Each server now {verb}s {}.", likes(one))
     } else {
-        format!("Server 1 now shows {}, and Server 2 shows {two}.", likes(one))
+        format!("Server 1 now {verb}s {}, and Server 2 {verb}s {two}.", likes(one))
     });
+    let unheard = first.version.known.without(facts.version(S2, event).known);
+    if !unheard.is_empty() {
+        part.say(format!("Server 2 still lacks the earlier like from [[User {}]].", first.user));
+        return;
+    }
     part.say(format!("In all, {} people have liked the post.", spelled(facts.likes.len())));
 }
 

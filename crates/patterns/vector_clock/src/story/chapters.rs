@@ -2,8 +2,9 @@
 //! words and the suggested experiments.
 
 use super::facts::{Facts, Run};
+use super::meaning::meaning;
 use super::outcomes::outcomes;
-use super::{chapter_1, chapter_2, chapter_3, chapter_scripts};
+use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, script};
 use crate::VectorClocks;
 use crate::draw::Color;
 use crate::engine::slot::likes;
@@ -12,6 +13,8 @@ use crate::lesson::telling::{Further, Plot, Story, Telling};
 use crate::scene::cue::NO_CLOCKS;
 
 pub(crate) static STORY: Story<VectorClocks> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .requests(|run| script::conditional_syncs(run.settings))
     .settings(&[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")])
     .value_names(&[
         ("per-slot-max", "Max of each"),

@@ -8,6 +8,7 @@ mod chapter_scripts;
 pub(crate) mod chapters;
 mod endings;
 mod facts;
+mod meaning;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

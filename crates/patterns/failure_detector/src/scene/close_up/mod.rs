@@ -64,7 +64,7 @@ fn is_teaching(fleet: &Fleet<'_>, subject: &Row<'_>) -> bool {
     subject.alarm().is_none() && [cue::LEARNING, cue::SCALE].iter().any(|it| fleet.shot.has_cue(it))
 }
 
-/// Returns a node that the part is not about: its name in a plain outline.
+/// Returns a node that the part is not about: its name in an outline, which an outage colors.
 fn outline(fleet: &Fleet<'_>, key: &str, frame: Rect, id: NodeId) -> Item {
     let frame = Rect::around(frame.center(), frame.width, frame.height.min(OUTLINE_HEIGHT));
     let name = Shape::text(
@@ -72,10 +72,12 @@ fn outline(fleet: &Fleet<'_>, key: &str, frame: Rect, id: NodeId) -> Item {
         fleet.shot.trace.name(id),
         MIN_SIZE,
     );
-    Item::new(key, frame)
-        .shape(Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0))
-        .shape(name.anchor(Anchor::Middle).fill(Color::Soft))
-        .node(id)
+    let plate = Shape::rect(frame, 8.0);
+    let (plate, ink) = match things::outage(fleet.shot.status(id)) {
+        Some((_, color, _)) => (plate.tinted(color), color),
+        None => (plate.stroke(Color::Edge, 1.0), Color::Soft),
+    };
+    Item::new(key, frame).shape(plate).shape(name.anchor(Anchor::Middle).fill(ink)).node(id)
 }
 
 /// Adds the gateway, and the clients of the followed services with their requests.
@@ -165,7 +167,12 @@ fn add_heartbeat_track(fleet: &Fleet<'_>, row: &Row<'_>, scene: &mut Scene) {
         band.shapes = vec![track.trail(1.0, Color::Warn).stroke(Color::Warn.tint(), 16.0)];
         scene.add(band);
     }
-    scene.add(track.idle(format!("track-{}-{}", row.id.0, MONITOR.0)));
+    let key = format!("track-{}-{}", row.id.0, MONITOR.0);
+    if fleet.shot.is_cut(row.id, MONITOR) {
+        scene.add_cut(&key, &track);
+        return;
+    }
+    scene.add(track.idle(key));
     let is_second = row.id.0 == FIRST + 1;
     let (text, color) = match row.outage {
         _ if is_slow => ("slow network", Color::Warn),

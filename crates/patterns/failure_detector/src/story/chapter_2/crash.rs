@@ -3,7 +3,7 @@
 
 use crate::Model;
 use crate::draw::Color;
-use crate::engine::message::{GapHandling, Note, Site};
+use crate::engine::message::{self, GapHandling, Note, Site};
 use crate::lesson::telling::Telling;
 use crate::scene::cue::{OUTAGE, TIMELINE, TRAFFIC};
 use crate::scene::seconds;
@@ -11,20 +11,30 @@ use crate::story::chapters::{MONITOR, THIRD};
 use crate::story::facts::{Alarm, Delay, Facts, Reaction, S3, Takeover};
 use crate::story::phrases::{alert_settings, failover_settings, level};
 
-pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: &Delay) -> Option<()> {
+pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) -> Option<()> {
     let crash = facts.process_crash().filter(|crash| !facts.is_on_standby(S3, *crash))?;
     let part = story.part("real-crash", crash, "A real crash");
-    part.focus(THIRD).cues(&[TIMELINE, TRAFFIC]).lasting().say(
-        "[[Service 3]] crashes, and its clients get no answers. The monitor cannot see the crash. \
-         It only sees that no heartbeat arrives.",
-    );
+    part.focus(THIRD).cues(&[TIMELINE, TRAFFIC]).lasting();
+    part.say("[[Service 3]] crashes, and its clients get no answers.");
+    part.say(if facts.trouble(message::MONITOR, crash, crash).is_some() {
+        "Its heartbeats stop, but the monitor is out of action and cannot notice."
+    } else if facts.run.is_cut_off(S3, message::MONITOR, crash) {
+        "For the monitor nothing changes, because the cut already stops these heartbeats."
+    } else {
+        "The monitor cannot see the crash. It only sees that no heartbeat arrives."
+    });
+    facts.fails_over_at_threshold().then_some(())?;
     let alarm = facts.alarm_about(S3, crash).filter(|alarm| facts.is_punctual(alarm))?;
     sure_enough(facts, story, &alarm);
     let takeover = facts.takeover(crash, &alarm)?;
     standby_serves(facts, story, &alarm, &takeover);
     let back = facts.moved(S3, Site::Own, takeover.at)?;
     back_to_normal(facts, story, &alarm, back)?;
-    if let Some(text) = price(facts, delay, &alarm, &takeover) {
+    // Another fault would pass for the price of the settings.
+    let is_undisturbed =
+        facts.run.trace.stretches.is_empty() && facts.is_prompt(&alarm, takeover.at);
+    let delay = delay.filter(|_| is_undisturbed);
+    if let Some(text) = delay.and_then(|delay| price(facts, delay, &alarm, &takeover)) {
         story.part("price", back, "What it cost").focus(MONITOR).say(text);
     }
     Some(())
@@ -52,7 +62,10 @@ fn sure_enough(facts: &Facts, story: &mut Telling, alarm: &Alarm) {
 
 fn standby_serves(facts: &Facts, story: &mut Telling, alarm: &Alarm, takeover: &Takeover) {
     let asked = facts.first(alarm.at, &|_, note| matches!(note, Note::Wants { service: S3, .. }));
-    let starts = if asked.is_some_and(|asked| asked < takeover.at) {
+    let restarts = facts.restart(S3, alarm.at).is_some_and(|at| facts.is_prompt(alarm, at));
+    let starts = if !restarts {
+        "So far, nothing has started"
+    } else if asked.is_some_and(|asked| asked < takeover.at) {
         "Meanwhile, the orchestrator starts"
     } else {
         "The orchestrator has yet to start"
@@ -69,7 +82,9 @@ fn back_to_normal(facts: &Facts, story: &mut Telling, alarm: &Alarm, back: u32) 
     let (_, Note::Heard { learning, .. }) = facts.next_heartbeat_of(S3, alarm.at)? else {
         return None;
     };
-    let is_normal = facts.outages.iter().all(|it| back < it.from || it.to <= back);
+    let mut faults = facts.run.trace.stretches.iter();
+    let is_normal = facts.outages.iter().all(|it| back < it.from || it.to <= back)
+        && faults.all(|it| back < it.from || it.to.is_some_and(|to| to <= back));
     let title = if is_normal { "Back to normal" } else { "The clients move back" };
     let part = story.part("back-to-normal", back, title);
     part.focus(THIRD).cues(&[OUTAGE, TRAFFIC]).lasting().say(

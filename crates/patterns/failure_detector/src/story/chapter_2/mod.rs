@@ -8,7 +8,7 @@ mod crash;
 mod late_heartbeat;
 mod learning;
 
-use super::facts::{Alarm, Facts, NEVER, Run, S3};
+use super::facts::{Alarm, Delay, Facts, NEVER, Run, S3};
 use super::{chapter_1, false_alarms, swim};
 use crate::Detector;
 use crate::lesson::telling::Telling;
@@ -21,18 +21,25 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     (run.settings.services >= 2).then_some(())?;
     learning::introduce_model(facts, story);
 
-    let slowdown = facts.slowdown()?;
-    let sent = facts.slow_heartbeat(slowdown);
     let crash = facts.process_crash().unwrap_or(NEVER);
+    let slowdown = facts.slowdown().filter(|slowdown| *slowdown < crash);
+    let sent = slowdown.map_or(NEVER, |slowdown| facts.slow_heartbeat(slowdown));
     let is_in_the_way = |it: &Alarm| it.at < sent || (it.service == S3 && it.at < crash);
     if let Some(first) = facts.impatient_alarm(&is_in_the_way) {
         return amid_false_alarms(facts, story, &first);
     }
+    let delay = slowdown.and_then(|slowdown| slow_service(facts, story, slowdown));
+    crash::tell(facts, story, delay.as_ref())?;
+    delay.map(|_| ())
+}
+
+/// Tells the parts about Service 2. The crash of Service 3 does not depend on them.
+fn slow_service<'r>(facts: &Facts<'r>, story: &mut Telling, slowdown: u32) -> Option<Delay<'r>> {
     learning::learn(facts, story, slowdown)?;
     let delay = facts.delay(slowdown)?;
     chapter_1::slow_network(facts, story, "slow-again", &delay);
     late_heartbeat::tell(facts, story, &delay)?;
-    crash::tell(facts, story, &delay)
+    Some(delay)
 }
 
 fn amid_false_alarms(facts: &Facts, story: &mut Telling, first: &Alarm) -> Option<()> {

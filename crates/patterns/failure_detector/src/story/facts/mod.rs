@@ -49,6 +49,15 @@ pub(super) enum Trouble {
     Pause,
 }
 
+impl Trouble {
+    pub(super) fn state(self) -> &'static str {
+        match self {
+            Trouble::Crash => "down",
+            Trouble::Pause => "paused",
+        }
+    }
+}
+
 /// The monitor's decision to treat a service as dead.
 #[derive(Copy, Clone)]
 pub(super) struct Alarm<'r> {
@@ -229,6 +238,17 @@ impl<'r> Facts<'r> {
             Latency::Uniform => 1,
             Latency::Exponential | Latency::Pareto => 4,
         })
+    }
+
+    /// Returns whether `gap` is longer than random delays explain.
+    pub(super) fn is_long(&self, gap: Span) -> bool {
+        gap.0 > self.settings.heartbeat.0 * 5 / 4 + self.wobble().0
+    }
+
+    /// Returns whether an order that follows `alarm` takes effect at `event` without a holdup.
+    pub(super) fn is_prompt(&self, alarm: &Alarm, event: u32) -> bool {
+        let hop = self.settings.delay.0 + self.wobble().0;
+        self.run.span(alarm.at, event).0 <= 3 * hop + Span::ms(500).0
     }
 
     /// Returns the silence after which a service with these gaps counts as dead.

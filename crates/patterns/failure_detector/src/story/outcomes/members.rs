@@ -1,30 +1,18 @@
-//! The outcomes of a SWIM run: which members are declared dead, rightly or not, and which return.
+//! The outcomes of a SWIM run: which members are declared dead, rightly or not, and which remain.
 
-use super::{NAMED_MAX, network_trouble};
-use crate::engine::swim::Note;
+use super::{alarm_row, few, nodes_are};
+use crate::engine::algorithm::Line;
+use crate::engine::swim::{Note, Order};
 use crate::lesson::telling::Outcome;
 use crate::scene::seconds;
 use crate::sim::NodeId;
+use crate::story::adaptive::swim::members;
 use crate::story::facts::swim::{Report, declared_dead};
 use crate::story::facts::{Facts, NEVER, Outage, Trouble};
 use crate::text::swim::member;
 
 pub(super) fn outcomes(facts: &Facts) -> Vec<Outcome> {
-    let mut all = false_deaths(facts);
-    if all.len() > NAMED_MAX {
-        all.truncate(1);
-        all[0].result = "Several members are declared dead although they are alive.".to_string();
-    }
-    for outage in &facts.outages {
-        match outage.kind {
-            Trouble::Crash => all.extend(of_crash(facts, outage)),
-            Trouble::Pause => all.extend(of_pause(facts, outage)),
-        }
-    }
-    if all.is_empty() {
-        all.push(Outcome::new(facts.run.trace.last(), "No member is declared dead."));
-    }
-    all
+    vec![false_deaths(facts), crashes(facts), group(facts)]
 }
 
 /// Returns whether the instance that `death` is about has really crashed.
@@ -37,49 +25,113 @@ fn has_crashed(facts: &Facts, id: NodeId, death: &Report) -> bool {
     is_old || facts.trouble(id, death.at, death.at) == Some(Trouble::Crash)
 }
 
-/// Returns the first time that each member is declared dead although it is alive.
-fn false_deaths(facts: &Facts) -> Vec<Outcome> {
-    let mut hit = Vec::new();
-    let mut all = Vec::new();
+fn false_deaths(facts: &Facts) -> Outcome {
+    let mut victims = Vec::new();
+    let mut deaths = Vec::new();
     for death in facts.reports(0) {
         let Some(id) = declared_dead(death.note) else { continue };
-        if hit.contains(&id) || has_crashed(facts, id, &death) {
-            continue;
+        if !victims.contains(&id) && !has_crashed(facts, id, &death) {
+            victims.push(id);
+            deaths.push(death);
         }
-        let cause = match facts.trouble(id, 0, death.at) {
-            Some(Trouble::Pause) => "To the other members, a pause looks like a crash.",
-            _ => network_trouble(facts, 0, death.at),
+    }
+    let outcome = if let Some(latest) = deaths.last() {
+        let result = format!("{} wrongly declared dead.", nodes_are(facts, &victims, "member"));
+        let mut reasons = victims.iter().zip(&deaths).map(|(id, it)| why_dead(facts, *id, it));
+        Outcome::new(latest.at, result).because(few(&mut reasons))
+    } else {
+        let cause = match facts.report(0, &|_, note| matches!(note, Note::Refutes { .. })) {
+            Some(objection) => {
+                format!("{} is suspected, but objects in time.", member(objection.by))
+            }
+            None => "No live member stays silent for long enough.".to_string(),
         };
-        let result = format!("{} is declared dead although it is alive.", member(id));
-        hit.push(id);
-        all.push(Outcome::new(death.at, result).because(cause));
-        if all.len() > NAMED_MAX {
-            break;
-        }
-    }
-    all
+        Outcome::new(facts.run.trace.last(), "No live member is declared dead.").because(cause)
+    };
+    alarm_row(facts, outcome, &victims)
 }
 
-fn of_crash(facts: &Facts, crash: &Outage) -> Vec<Outcome> {
+fn why_dead(facts: &Facts, id: NodeId, death: &Report) -> String {
+    let settings = facts.settings;
+    let name = member(id);
+    let may_object = settings.swim.probe != Order::Everybody
+        && settings.is_enabled(Line::TimeToRefute)
+        && settings.is_enabled(Line::Refute);
+    let waited = death.time_to_object().unwrap_or(settings.swim.period);
+    let mut recent = (0..=death.at).rev().take_while(|at| facts.run.span(*at, death.at) <= waited);
+    if recent.any(|at| facts.run.is_cut_off(id, death.by, at)) {
+        "No answer crosses the cut, so members on its other side look crashed.".to_string()
+    } else if !may_object {
+        "With these rules, a silent member has no way to object.".to_string()
+    } else if facts.trouble(id, death.at, death.at).is_some() {
+        format!("{name} is paused, so it cannot object.")
+    } else {
+        format!("No objection from {name} reaches {} in time.", member(death.by))
+    }
+}
+
+/// Returns the first declaration that the instance which ends in `crash` is dead.
+fn detection<'r>(facts: &Facts<'r>, crash: &Outage) -> Option<Report<'r>> {
+    facts.death(crash.node, crash.from).filter(|death| has_crashed(facts, crash.node, death))
+}
+
+fn crashes(facts: &Facts) -> Outcome {
+    let last = facts.run.trace.last();
+    let all = || facts.outages.iter().filter(|outage| outage.kind == Trouble::Crash);
+    let found = all().filter_map(|crash| detection(facts, crash)).count();
+    let total = all().count();
+    let decided = all().map(|it| detection(facts, it).map_or(it.to.min(last), |death| death.at));
+    let Some(event) = decided.max() else {
+        let outcome =
+            Outcome::new(last, "No member crashes.").because("There is nothing to detect.");
+        return outcome.row("crashes", "Crashes detected", "No crash");
+    };
+    let share = if found == total { "Every" } else { "Not every" };
+    Outcome::new(event, format!("{share} crash is detected."))
+        .because(few(&mut all().rev().map(|crash| fate_of(facts, crash))))
+        .row("crashes", "Crashes detected", &format!("{found} of {total}"))
+}
+
+fn fate_of(facts: &Facts, crash: &Outage) -> String {
     let name = member(crash.node);
-    let mut all = Vec::new();
-    if let Some(death) = facts.death(crash.node, crash.from) {
+    if let Some(death) = detection(facts, crash) {
         let wait = seconds(facts.run.span(crash.from, death.at));
-        let outcome = Outcome::new(death.at, format!("The crashed {name} is declared dead."));
-        all.push(outcome.because(format!("This takes {wait}.")));
-    } else if crash.to == NEVER {
-        let result = format!("The run ends before the crashed {name} is declared dead.");
-        all.push(Outcome::new(facts.run.trace.last(), result));
+        format!("{} declares the silent {name} dead after {wait}.", member(death.by))
+    } else if crash.to != NEVER {
+        format!("{name} restarts before its crash is confirmed.")
+    } else if facts.death(crash.node, 0).is_some() {
+        format!("{name} was declared dead before this crash.")
+    } else {
+        format!("The run ends before {name} is declared dead.")
     }
-    if let Some(joined) = facts.rejoining(crash.node, crash.to) {
-        all.push(Outcome::new(joined, format!("{name} restarts, and joins the group again.")));
-    }
-    all
 }
 
-/// Returns the outcome of a pause that does not get its member declared dead.
-fn of_pause(facts: &Facts, pause: &Outage) -> Option<Outcome> {
-    let at = pause.to.min(facts.run.trace.last());
-    let result = format!("{} stays in the group despite its pause.", member(pause.node));
-    facts.death(pause.node, pause.from).is_none().then(|| Outcome::new(at, result))
+fn group(facts: &Facts) -> Outcome {
+    let run = facts.run;
+    let last = run.trace.last();
+    let total = facts.settings.swim.members;
+    let active: Vec<NodeId> = members(run.end.world).map(|(id, _)| id).collect();
+    let rift = members(run.end.world).find_map(|(id, state)| {
+        let living = state.living();
+        Some((id, *active.iter().find(|other| **other != id && !living.contains(other))?))
+    });
+    if let Some((id, other)) = rift {
+        let result = format!("{} is running, but {} counts it out.", member(other), member(id));
+        let cause = if run.is_cut_off(other, id, last) {
+            "Each side of the cut goes on as a group of its own."
+        } else {
+            "News of a new instance would correct that list, but none has arrived."
+        };
+        let outcome = Outcome::new(last, result).because(cause);
+        return outcome.row("group", "The group", "Divided").lasting();
+    }
+    let absent: Vec<NodeId> = (0..total).map(NodeId).filter(|id| !active.contains(id)).collect();
+    let cause = if absent.is_empty() {
+        "Every member is running, and none lists another as dead.".to_string()
+    } else {
+        format!("{} still out of action.", nodes_are(facts, &absent, "member"))
+    };
+    let cell = format!("{} of {total} members", active.len());
+    let outcome = Outcome::new(last, format!("The group ends with {cell}.")).because(cause);
+    outcome.row("group", "The group", &cell).lasting()
 }

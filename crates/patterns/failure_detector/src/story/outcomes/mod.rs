@@ -1,42 +1,79 @@
 //! What the clients and the on-call engineer notice in any run, or what becomes of a SWIM group's
 //! members. The session tells these for added faults, and when a run leaves its chapter.
 
+mod alarms;
+mod clients;
+mod final_state;
 mod members;
-mod services;
+mod orders;
 
 use super::facts::{Facts, Run};
 use crate::Detector;
+use crate::kit::words::listed;
 use crate::lesson::telling::Outcome;
-use crate::run::trace::{Ending, StretchKind};
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::sort_by_key;
+use crate::sim::NodeId;
 
-/// If more nodes than this share a fate, one outcome stands for all of them.
+/// Maximum number of nodes that a sentence names, and of reasons in a cause.
 const NAMED_MAX: usize = 2;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let facts = &Facts::find(run);
-    let mut all = match run.settings.detector {
-        Detector::Phi => services::outcomes(facts),
-        Detector::Swim => members::outcomes(facts),
-    };
-    sort_by_key(&mut all, |outcome| outcome.event);
+    if run.settings.detector == Detector::Swim {
+        return members::outcomes(facts);
+    }
+    let mut all = Vec::new();
+    let mut unharmed = Vec::new();
+    for service in run.settings.watched() {
+        match clients::harmed(facts, service) {
+            Some(outcome) => all.push(outcome),
+            None if facts.alarm_about(service, 0).is_some() => {
+                all.push(clients::unharmed(facts, service));
+            }
+            None => unharmed.push(clients::unharmed(facts, service)),
+        }
+    }
+    all.extend([
+        alarms::outcome(facts),
+        final_state::in_use(facts),
+        final_state::next_crash(facts),
+    ]);
+    all.extend(unharmed);
     all
 }
 
-/// Says what the network does to messages between two events, or returns an empty text.
-fn network_trouble(facts: &Facts, from: u32, to: u32) -> &'static str {
-    let trace = facts.run.trace;
-    let mut cuts = trace.stretches.iter().filter(|it| matches!(it.kind, StretchKind::Cut(_)));
-    let is_lost = |ending| match ending {
-        Ending::Lost(at, Loss::Weather | Loss::Dropped) => (from..=to).contains(&at),
-        _ => false,
-    };
-    if cuts.any(|cut| cut.from <= to && cut.to.is_none_or(|healed| from < healed)) {
-        "Part of the network is cut off."
-    } else if trace.letters.iter().any(|message| is_lost(message.ending)) {
-        "The network has lost a message."
-    } else {
-        ""
+/// Names a few nodes, or counts many of this `kind`. Returns them with "is" or "are".
+fn nodes_are(facts: &Facts, nodes: &[NodeId], kind: &str) -> String {
+    let ids = (0..).map(NodeId).take(facts.run.trace.cast.len());
+    let names: Vec<&str> =
+        ids.filter(|id| nodes.contains(id)).map(|id| facts.run.trace.name(id)).collect();
+    match names.len() {
+        1 => format!("{} is", names[0]),
+        count if count > NAMED_MAX => format!("{count} {kind}s are"),
+        _ => format!("{} are", listed(&names)),
     }
+}
+
+/// Returns the first few distinct `reasons` as one cause.
+fn few(reasons: &mut dyn Iterator<Item = String>) -> String {
+    let mut chosen: Vec<String> = Vec::new();
+    for reason in reasons {
+        if !chosen.contains(&reason) {
+            chosen.push(reason);
+        }
+        if chosen.len() == NAMED_MAX {
+            break;
+        }
+    }
+    chosen.join(" ")
+}
+
+/// Gives `outcome` the row for false alarms, with one entry in `victims` for each.
+fn alarm_row(facts: &Facts, outcome: Outcome, victims: &[NodeId]) -> Outcome {
+    let cell = match victims.len() {
+        0 => "None".to_string(),
+        1 => format!("1 ({})", facts.run.trace.name(victims[0])),
+        count @ 2..=4 => count.to_string(),
+        _ => "Many".to_string(),
+    };
+    outcome.row("false-alarms", "False alarms", &cell)
 }

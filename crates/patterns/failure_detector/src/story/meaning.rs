@@ -1,0 +1,78 @@
+//! The meaning of a fault that the reader adds to a chapter, and the nouns for the nodes.
+
+use super::facts::Run;
+use crate::Detector;
+use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
+use crate::lesson::telling::Disturbance::{self, Command, Crash, Pause, Restart, Split};
+use crate::sim::NodeId;
+
+pub(super) const NOUNS: &[(&str, &str)] = &[
+    ("Monitor", "the monitor"),
+    ("Gateway", "the gateway"),
+    ("Orchestrator", "the orchestrator"),
+    ("Standby", "the standby"),
+];
+
+/// Returns the name of `node` as it stands inside a sentence.
+pub(super) fn noun<'r>(run: &Run<'r>, node: NodeId) -> &'r str {
+    let name = run.trace.name(node);
+    NOUNS.iter().find(|(own, _)| *own == name).map_or(name, |(_, noun)| noun)
+}
+
+pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
+    let text = match run.settings.detector {
+        Detector::Phi => with_monitor(fault),
+        Detector::Swim => in_group(fault),
+    };
+    text.map(String::from)
+}
+
+fn with_monitor(fault: &Disturbance) -> Option<&'static str> {
+    Some(match fault {
+        Crash(MONITOR) | Pause(MONITOR) | Command(_, "freeze") => {
+            "No crash can be detected until the monitor is back. Clients do not need it to reach a \
+             running service."
+        }
+        Crash(GATEWAY) | Pause(GATEWAY) => {
+            "No client gets an answer until the gateway is back. The monitor watches only the \
+             services, so it does not notice."
+        }
+        Crash(ORCHESTRATOR) | Pause(ORCHESTRATOR) => {
+            "The orchestrator restarts services for the monitor. Until it is back, it cannot \
+             replace one that is declared dead."
+        }
+        Crash(STANDBY) | Pause(STANDBY) => {
+            "Until it is back, no spare machine can answer the clients of a failed service."
+        }
+        Crash(_) => {
+            "Its whole machine is down, so it sends no heartbeats, and the orchestrator cannot \
+             restart the service there."
+        }
+        Pause(_) | Command(_, "gc") => {
+            "While it is paused, it answers no clients and sends no heartbeats. To the monitor, \
+             that looks like a crash."
+        }
+        Command(_, "stop") => {
+            "Its process crashes, so its heartbeats stop. Its machine stays up, and can start the \
+             service again."
+        }
+        Restart(MONITOR) => {
+            "It remembers its unfinished orders, but no heartbeats, so it measures every silence \
+             anew."
+        }
+        Split(_) => {
+            "Any heartbeat or order that has to cross the cut is lost. The clients’ requests take \
+             another path, which is not cut."
+        }
+        _ => return None,
+    })
+}
+
+fn in_group(fault: &Disturbance) -> Option<&'static str> {
+    Some(match fault {
+        Crash(_) => "No other member is told, so the group can only find out from its silence.",
+        Restart(_) => "It has forgotten its list of members, and has to find the group again.",
+        Split(_) => "No message crosses the cut, so to each side the other one looks crashed.",
+        _ => return None,
+    })
+}

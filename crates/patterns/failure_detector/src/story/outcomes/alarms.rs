@@ -1,0 +1,81 @@
+//! The monitor's false alarms, and why it raises them or avoids them.
+
+use super::{alarm_row, few, nodes_are};
+use crate::Model;
+use crate::engine::message::{GapHandling, Level, MONITOR, Note, name};
+use crate::kit::words::counted;
+use crate::lesson::telling::Outcome;
+use crate::scene::seconds;
+use crate::sim::NodeId;
+use crate::story::facts::{Alarm, Cause, Facts, NEVER, Trouble};
+
+pub(super) fn outcome(facts: &Facts) -> Outcome {
+    let is_false = |alarm: &&Alarm| facts.cause(alarm) != Cause::Outage(Trouble::Crash);
+    // A short timeout raises alarms without end, so only the first rounds are read.
+    let most = 2 * usize::from(facts.settings.services) + 3;
+    let alarms: Vec<&Alarm> = facts.alarms.iter().filter(is_false).take(most).collect();
+    let Some(latest) = alarms.last() else {
+        let outcome = Outcome::new(facts.run.trace.last(), "No live service is declared dead.");
+        return alarm_row(facts, outcome.because(why_none(facts)), &[]);
+    };
+    let victims: Vec<NodeId> = alarms.iter().map(|alarm| alarm.service).collect();
+    let accounts = facts.run.end.world.history().accounts.values();
+    let cost = match accounts.map(|account| account.needless as usize).sum() {
+        0 => String::new(),
+        restarts => format!(", which costs {}", counted(restarts, "needless restart")),
+    };
+    let result = format!("{} wrongly declared dead{cost}.", nodes_are(facts, &victims, "service"));
+    let cause = few(&mut alarms.iter().map(|alarm| why_raised(facts, alarm)));
+    alarm_row(facts, Outcome::new(latest.at, result).because(cause), &victims)
+}
+
+fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
+    let Alarm { service, since, at, .. } = *alarm;
+    let name = name(service);
+    let is_cut = (since..=at).any(|event| facts.run.is_cut_off(service, MONITOR, event));
+    match facts.cause(alarm) {
+        _ if alarm.gaps.is_none() => "The monitor acts on a mere alert.".to_string(),
+        Cause::Impatience => "The monitor’s limit is too short for an ordinary gap.".to_string(),
+        Cause::Outage(_) => format!("To the monitor, the pause of {name} looks like a crash."),
+        _ if is_cut => "Every heartbeat across the cut is lost, which looks like a crash.".into(),
+        _ if facts.trouble(MONITOR, since, at) == Some(Trouble::Pause) => {
+            "The monitor hears no heartbeat during its own pause.".to_string()
+        }
+        Cause::LostHeartbeat => format!("A lost heartbeat makes {name} silent for too long."),
+        Cause::LateHeartbeat => format!("A delayed heartbeat makes {name} silent for too long."),
+        Cause::Unknown => format!("By the monitor’s clock, {name} is silent for too long."),
+    }
+}
+
+fn why_none(facts: &Facts) -> String {
+    if let Some(trouble) = facts.trouble(MONITOR, 0, NEVER) {
+        let state = trouble.state();
+        return format!("While the monitor is {state}, it raises no alarm at all, right or wrong.");
+    }
+    let gaps = facts.run.notes(0).iter().filter_map(|(at, _, note)| match *note {
+        Note::Heard { service, gap, learning: GapHandling::Learns, was, .. } => {
+            (was != Level::Suspected).then_some((gap, service, *at))
+        }
+        _ => None,
+    });
+    match gaps.max().filter(|(gap, ..)| facts.is_long(*gap)) {
+        Some((gap, service, at)) => format!(
+            "{} is silent for {}, which is still within the monitor’s limit.{}",
+            name(service),
+            seconds(gap),
+            learned_patience(facts, service, at),
+        ),
+        None if facts.alarms.is_empty() => "No silence reaches the monitor’s limit.".to_string(),
+        None => "Every service that the monitor declares dead has really crashed.".to_string(),
+    }
+}
+
+/// Returns a further sentence if a long gap before `until` has raised the limit for a service.
+pub(super) fn learned_patience(facts: &Facts, of: NodeId, until: u32) -> &'static str {
+    let long_gap = facts.last(until, &|_, note| {
+        matches!(note, Note::Heard { service, gap, learning: GapHandling::Learns, .. }
+            if *service == of && facts.is_long(*gap))
+    });
+    let learns = facts.settings.model != Model::Timeout;
+    if learns && long_gap.is_some() { " An earlier long gap has made it more patient." } else { "" }
+}

@@ -1,0 +1,167 @@
+//! How long the clients of each service go without answers, and why.
+
+use super::alarms::learned_patience;
+use super::orders::{Order, holdup, open_alarm};
+use crate::Action;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{GATEWAY, MONITOR, Note, STANDBY, Site, code, name};
+use crate::lesson::telling::Outcome;
+use crate::scene::{MIN_SHOWN_DOWNTIME, seconds};
+use crate::sim::{NodeId, Span};
+use crate::story::facts::{Facts, NEVER, Trouble};
+use crate::story::phrases::rounded;
+
+/// A time without answers for the clients of `service`.
+#[derive(Copy, Clone)]
+struct Wait {
+    service: NodeId,
+    from: u32,
+    /// The event that ends it, or [`NEVER`].
+    to: u32,
+}
+
+fn row(outcome: Outcome, service: NodeId, cell: &str) -> Outcome {
+    outcome.row(
+        &format!("clients-{}", code(service)),
+        &format!("{}’s clients", name(service)),
+        cell,
+    )
+}
+
+pub(super) fn unharmed(facts: &Facts, service: NodeId) -> Outcome {
+    let name = name(service);
+    let cause = if facts.moved(service, Site::Standby, 0).is_some() {
+        format!("After a false alarm, the standby takes over from {name} without a noticeable gap.")
+    } else {
+        format!("Their requests need only the gateway and {name}, not the monitor.")
+    };
+    let result = format!("The clients of {name} keep getting answers.");
+    row(Outcome::new(facts.run.trace.last(), result).because(cause), service, "Get answers")
+}
+
+/// Returns `None` if the clients of `service` notice no outage.
+pub(super) fn harmed(facts: &Facts, service: NodeId) -> Option<Outcome> {
+    let run = facts.run;
+    let name = name(service);
+    let mut waits = waits(facts, service);
+    let open = *waits.last()?;
+    if open.to == NEVER {
+        let result = format!("{}its clients are left without answers.", occasion(facts, open));
+        let outcome = Outcome::new(run.trace.last(), result).because(cause(facts, open));
+        return Some(row(outcome, service, "No answers"));
+    }
+    waits.retain(|wait| run.span(wait.from, wait.to) >= MIN_SHOWN_DOWNTIME);
+    let latest = *waits.last()?;
+    let total = Span(waits.iter().map(|wait| run.span(wait.from, wait.to).0).sum());
+    let time = seconds(total);
+    let result = if waits.len() > 1 {
+        format!("The clients of {name} wait {time} in all, in {} outages.", waits.len())
+    } else {
+        format!("{}its clients wait {time}, {}.", occasion(facts, latest), relief(facts, latest))
+    };
+    let cause = super::few(&mut waits.iter().map(|wait| cause(facts, *wait)));
+    let outcome = Outcome::new(latest.to, result).because(cause);
+    let roughly = rounded(rounded(total, Span::ms(10)), Span::seconds(1));
+    Some(row(outcome, service, &format!("Wait {time}")).compared_as(&seconds(roughly)))
+}
+
+fn waits(facts: &Facts, service: NodeId) -> Vec<Wait> {
+    let run = facts.run;
+    let mut all: Vec<Wait> = Vec::new();
+    let mut site = Site::Own;
+    let mut is_running = true;
+    let mut is_standby_ready = false;
+    let mut notes = run.notes(0).iter().peekable();
+    for event in 0..=run.trace.last() {
+        while let Some((_, by, note)) = notes.next_if(|(at, ..)| *at <= event) {
+            match note {
+                Note::Moved { service: moved, to } if *moved == service => site = *to,
+                Note::Ready { service: ready } if *ready == service => is_standby_ready = true,
+                _ if *by != service => {}
+                Note::Started { .. } | Note::Awake => is_running = true,
+                Note::Starting { .. } | Note::Stopped | Note::Collecting { .. } => {
+                    is_running = false;
+                }
+                _ => {}
+            }
+        }
+        let is_up = |node| run.stoppage(node, event).is_none();
+        let answers = match site {
+            Site::Own => is_running && is_up(service),
+            Site::Standby => is_standby_ready && is_up(STANDBY),
+        };
+        let is_served = answers && is_up(GATEWAY);
+        match all.last_mut().filter(|wait| wait.to == NEVER) {
+            Some(open) if is_served => open.to = event,
+            None if !is_served => all.push(Wait { service, from: event, to: NEVER }),
+            _ => {}
+        }
+    }
+    all
+}
+
+/// Returns the opening of a sentence about the service's clients, which says how `wait` begins.
+fn occasion(facts: &Facts, Wait { service, from, .. }: Wait) -> String {
+    let what = match facts.trouble(service, from, from) {
+        _ if facts.trouble(GATEWAY, from, from).is_some() => "cannot be reached",
+        _ if facts.is_on_standby(service, from + 1) => "has been failed over",
+        Some(Trouble::Crash) => "has crashed",
+        Some(Trouble::Pause) => "has paused",
+        None => "is restarted for nothing",
+    };
+    format!("{} {what}, and ", name(service))
+}
+
+fn relief(facts: &Facts, Wait { service, to, .. }: Wait) -> &'static str {
+    if facts.trouble(GATEWAY, to - 1, to - 1).is_some() {
+        "until the gateway is back"
+    } else if facts.is_on_standby(service, to + 1) {
+        "until the standby answers them"
+    } else {
+        "until it works again"
+    }
+}
+
+fn cause(facts: &Facts, wait: Wait) -> String {
+    let Wait { service, from, to } = wait;
+    // An outage that is over does not explain a wait that never ends.
+    let since = if to == NEVER { facts.run.trace.last() } else { from };
+    let state = |node| facts.trouble(node, since, to - 1).map(Trouble::state);
+    if let Some(state) = state(GATEWAY) {
+        return format!("Every request has to pass through the gateway, which is {state}.");
+    }
+    if let Some(state) = state(STANDBY).filter(|_| facts.is_on_standby(service, to)) {
+        return format!("The gateway sends them to the standby, which is {state} and unwatched.");
+    }
+    if facts.settings.action != Action::Failover {
+        return "The monitor is set to order no failover.".to_string();
+    }
+    slow_failover(facts, wait)
+}
+
+/// Says why the standby does not take over any sooner, or at all.
+fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
+    let alarm = open_alarm(facts, service, from).filter(|alarm| alarm.at <= to);
+    if let Some(holdup) = alarm.and_then(|alarm| holdup(facts, Order::Failover, &alarm, to)) {
+        let is_overcome = facts.moved(service, Site::Standby, from) == Some(to);
+        return holdup + if is_overcome { " The order gets through later." } else { "" };
+    }
+    let blindness = facts.trouble(MONITOR, from, alarm.map_or(to, |alarm| alarm.at));
+    let is_unknown = !facts.settings.is_enabled(Line::FirstHeartbeat)
+        && facts.last_heartbeat_of(service, from).is_none();
+    match (alarm, blindness.map(Trouble::state)) {
+        (Some(_), Some(state)) => {
+            format!("The monitor is {state} at first, and notices the silence only afterward.")
+        }
+        (None, Some(state)) => {
+            format!("The monitor is {state}, so it notices nothing and orders no failover.")
+        }
+        (Some(alarm), None) => format!(
+            "The monitor orders the failover after {} of silence.{}",
+            seconds(alarm.silence),
+            learned_patience(facts, service, alarm.at),
+        ),
+        _ if is_unknown => "The monitor ignores a service that it has never heard.".to_string(),
+        _ => "The silence does not reach the monitor’s limit for a failover.".to_string(),
+    }
+}

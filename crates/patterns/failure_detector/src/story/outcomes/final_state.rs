@@ -1,0 +1,98 @@
+//! The state in which a run with a monitor ends: which services are in use, and whether another
+//! crash would be handled.
+
+use super::orders::{Order, holdup};
+use super::{few, nodes_are};
+use crate::Action;
+use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
+use crate::kit::words::capitalize;
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::sim::NodeId;
+use crate::story::facts::{Facts, NEVER};
+use crate::story::meaning::noun;
+
+pub(super) fn in_use(facts: &Facts) -> Outcome {
+    let last = facts.run.trace.last();
+    let history = facts.run.end.world.history();
+    let is_unused = |service: &NodeId| {
+        history.accounts.get(service).is_some_and(|it| it.down.is_some() || it.site != Site::Own)
+    };
+    let unused: Vec<NodeId> = facts.settings.watched().filter(is_unused).collect();
+    let outcome = if unused.is_empty() {
+        Outcome::new(last, "In the end, every service answers its own clients.")
+            .because("All services are running, and no clients are left on the standby.")
+    } else {
+        let is_covered = unused.iter().all(|service| history.accounts[service].down.is_none());
+        let cover = if is_covered { ", so the standby has to keep filling in" } else { "" };
+        let result = format!("{} still out of use{cover}.", nodes_are(facts, &unused, "service"));
+        Outcome::new(last, result).because(few(&mut unused.iter().map(|it| why_unused(facts, *it))))
+    };
+    let total = usize::from(facts.settings.services);
+    let cell = format!("{} of {total}", total - unused.len());
+    outcome.row("in-use", "Services in use", &cell).lasting()
+}
+
+fn why_unused(facts: &Facts, service: NodeId) -> String {
+    let last = facts.run.trace.last();
+    let name = name(service);
+    if let Some(trouble) = facts.trouble(GATEWAY, last, last) {
+        return format!("No request reaches a service while the gateway is {}.", trouble.state());
+    }
+    if let Some(stoppage) = facts.run.stoppage(service, last) {
+        let state = if stoppage == Obstacle::Down(service) { "crashed" } else { "paused" };
+        return format!("Nothing can restart {name} on its {state} machine.");
+    }
+    let alarm = facts.alarms.iter().rfind(|alarm| alarm.service == service);
+    let holdup = alarm.and_then(|alarm| {
+        let is_restarted = facts.restart(service, alarm.at).is_some();
+        holdup(facts, if is_restarted { Order::Failback } else { Order::Restart }, alarm, NEVER)
+    });
+    if let Some(holdup) = holdup {
+        holdup
+    } else if let Some(trouble) = facts.trouble(MONITOR, last, last) {
+        format!("The monitor is {}, so it gives no order to bring {name} back.", trouble.state())
+    } else if facts.run.is_cut_off(service, MONITOR, last) {
+        "Clients move back only after a new heartbeat, and none crosses the cut.".to_string()
+    } else if facts.settings.action == Action::Alert {
+        "The monitor is set to order no restart.".to_string()
+    } else {
+        format!("The run ends before {name} is replaced.")
+    }
+}
+
+pub(super) fn next_crash(facts: &Facts) -> Outcome {
+    let action = facts.settings.action;
+    let each_service =
+        |check: &dyn Fn(NodeId) -> Option<String>| facts.settings.watched().find_map(check);
+    let hop = |from, to| halted(facts, to).or_else(|| cut(facts, from, to));
+    let failover = hop(MONITOR, GATEWAY).or_else(|| hop(GATEWAY, STANDBY));
+    let restart =
+        hop(MONITOR, ORCHESTRATOR).or_else(|| each_service(&|it| cut(facts, ORCHESTRATOR, it)));
+    let (cell, fate, cause) = if let Some(cause) = halted(facts, MONITOR) {
+        ("Goes unnoticed", "would go unnoticed", cause)
+    } else if let Some(cause) = failover.filter(|_| action == Action::Failover) {
+        ("Gets no failover", "would get no failover", cause)
+    } else if let Some(cause) = each_service(&|it| cut(facts, it, MONITOR)) {
+        ("May go unnoticed", "behind the cut would go unnoticed", cause)
+    } else if let Some(cause) = restart.filter(|_| action != Action::Alert) {
+        ("Gets no restart", "would be noticed, but get no restart", cause)
+    } else {
+        let cause = "The monitor is running, and its orders can get through.".to_string();
+        ("Is handled", "would be handled as usual", cause)
+    };
+    let outcome = Outcome::new(facts.run.trace.last(), format!("The next crash {fate}."));
+    outcome.because(cause).row("next-crash", "The next crash", cell).lasting()
+}
+
+fn halted(facts: &Facts, node: NodeId) -> Option<String> {
+    let last = facts.run.trace.last();
+    let state = facts.trouble(node, last, last)?.state();
+    let subject = capitalize(noun(facts.run, node));
+    Some(format!("{subject} is still {state}, and no other node does its job."))
+}
+
+fn cut(facts: &Facts, from: NodeId, to: NodeId) -> Option<String> {
+    let run = facts.run;
+    run.is_cut_off(from, to, run.trace.last())
+        .then(|| format!("The cut still separates {} from {}.", noun(run, from), noun(run, to)))
+}

@@ -1,0 +1,71 @@
+//! The outcomes of any run: the count on each phone, the likes that the servers accept, and the
+//! state in which the servers end. They also end the first chapter, so they do not mention clocks.
+
+mod copies;
+mod phones;
+mod taps;
+
+use super::facts::Run;
+use crate::engine::message::Note;
+use crate::engine::slot::server;
+use crate::lesson::telling::Outcome;
+use crate::sim::{NodeId, Span, Status};
+
+/// The shortest delay that a user notices.
+const NOTICED: Span = Span::ms(100);
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let taps = taps::find(run);
+    let mut all = Vec::from_iter(taps::outcome(run, &taps));
+    all.extend(run.settings.ids().map(|id| phones::outcome(run, &taps, id)));
+    all.push(servers(run));
+    all.extend(comments(run));
+    all
+}
+
+fn servers(run: &Run) -> Outcome {
+    let last = run.trace.last();
+    let row = |cell: &str, result: &str, cause: &str| {
+        Outcome::new(last, result).because(cause).row("servers", "The servers", cell).lasting()
+    };
+    let ids = || run.settings.ids();
+    let running = ids().filter(|id| run.end.status(*id) == Status::Up).count();
+    let total = ids().count();
+    if running == 0 {
+        let cause = "A like needs one running server.";
+        return row("None running", "No user can like the post any more.", cause);
+    }
+    if running < total {
+        return row(
+            &format!("{running} of {total} running"),
+            "Only some users can still like the post.",
+            "A running server accepts likes without waiting for any other server.",
+        );
+    }
+    if ids().any(|from| ids().any(|to| run.is_cut_off(from, to, last))) {
+        let cause = "Each side still accepts likes, but no copy can cross the cut.";
+        return row("Cut apart", "The servers stay cut apart.", cause);
+    }
+    let post = |id: NodeId| &run.end.world.node(id).feed.post;
+    if ids().all(|id| post(id) == post(NodeId(0))) {
+        let cause = "No server has a like that another could still learn of.";
+        return row("In sync", "All servers end with the same copy.", cause);
+    }
+    let lag = |id| Some(format!("{} is behind. {}", server(id), copies::why_behind(run, id)?));
+    let cause = phones::broken_rule(run).map(String::from).or_else(|| ids().find_map(lag));
+    let cause = cause.as_deref().unwrap_or("Their merges have produced different counts.");
+    row("Out of sync", "The servers end with different copies.", cause)
+}
+
+fn comments(run: &Run) -> Option<Outcome> {
+    let written = *run.events(|note| matches!(note, Note::Commented { .. })).last()?;
+    if let Some(event) = run.events(|note| note.fact() == "shows-early").first() {
+        let outcome = Outcome::new(*event, "A reply appears before the comment that it answers.")
+            .because("Causal delivery is off, so the reply does not wait.");
+        return Some(outcome.row("comments", "The comments", "Out of order"));
+    }
+    let shown = run.events(|note| matches!(note, Note::Shown { .. })).pop().unwrap_or(written);
+    let outcome = Outcome::new(shown.max(written), "The comments appear in order.")
+        .because("No server shows a reply before the comment that it answers.");
+    Some(outcome.row("comments", "The comments", "In order"))
+}

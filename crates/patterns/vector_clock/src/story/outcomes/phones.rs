@@ -1,0 +1,136 @@
+//! The count with which each phone ends, and the merge or the fault that explains it.
+
+use super::taps::{Tap, why_uncounted};
+use super::{NOTICED, copies};
+use crate::checks::history::expected_likes;
+use crate::engine::feed::VersionOrder;
+use crate::engine::message::{Comparison, MergeAction, Note};
+use crate::engine::slot::{likes, server};
+use crate::lesson::telling::Outcome;
+use crate::live::duration;
+use crate::run::trace::StretchKind;
+use crate::sim::{NodeId, Status};
+use crate::story::facts::Run;
+use crate::{Disk, Merge};
+
+/// The largest count that fits into a cell. Adding totals can go far beyond it.
+const COUNT_MAX: i128 = 999;
+
+pub(super) fn outcome(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
+    let (cell, outcome) =
+        if run.end.status(id) == Status::Up { connected(run, taps, id) } else { halted(run, id) };
+    outcome.row(&format!("phone-{}", id.0 + 1), &format!("Phone at {}", server(id)), &cell)
+}
+
+fn count(run: &Run, id: NodeId) -> i128 {
+    run.end.world.node(id).feed.post.likes.count()
+}
+
+fn halted(run: &Run, id: NodeId) -> (String, Outcome) {
+    let name = server(id);
+    let stored = likes(count(run, id));
+    let kinds = [StretchKind::Down(id), StretchKind::Paused(id)];
+    let outage = run.trace.stretches.iter().rfind(|it| kinds.contains(&it.kind));
+    let event = outage.map_or(0, |it| it.from);
+    if run.end.status(id) == Status::Paused {
+        let outcome = Outcome::new(event, format!("The phone at {name} is stuck at {stored}."))
+            .because(format!("{name} stays paused, so it handles neither likes nor copies."));
+        return ("Frozen".to_string(), outcome);
+    }
+    let cause = if run.settings.disk == Disk::Lost {
+        format!("{name} stays down, and its disk is lost.")
+    } else {
+        format!("{name} stays down, with a count of {stored} on its disk.")
+    };
+    let outcome = Outcome::new(event, format!("The phone at {name} cannot show any count."));
+    ("No connection".to_string(), outcome.because(cause))
+}
+
+fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
+    let count = count(run, id);
+    let right = expected_likes(run.settings, run.end.world);
+    let mut cell = if count > COUNT_MAX { "1,000+ likes".to_string() } else { likes(count) };
+    let mut result = format!("The phone at {} ends with {}", server(id), likes(count));
+    if count != right {
+        result += &format!(" instead of {right}");
+    }
+    let news = latest_news(run, id);
+    let detour = news.and_then(|(event, news)| copies::detour(run, id, event, news));
+    let tapped = taps.iter().map(|tap| tap.time).max().unwrap_or_default();
+    let wait = news.map(|(event, _)| run.trace.record(event).time.since(tapped));
+    let gap = copies::why_behind(run, id);
+    if let Some(wait) = wait.filter(|wait| *wait > NOTICED && detour.is_some() && gap.is_none()) {
+        cell += ", late";
+        result += &format!(", after a wait of {}", duration(wait));
+    }
+    let fault = match why_uncounted(taps) {
+        Some(uncounted) if !copies::is_kept_behind(run, id) => Some(uncounted),
+        _ => gap.or(detour),
+    };
+    let rule = broken_rule(run).filter(|_| count != right);
+    let cause = match (rule, fault, unsafe_merge(run, id)) {
+        (Some(rule), ..) | (None, None, Some(rule)) => rule.to_string(),
+        (None, Some(fault), Some(merge)) => format!("{fault} {merge}"),
+        (None, Some(fault), None) => fault,
+        (None, None, None) => format!("Every accepted like has reached {}.", server(id)),
+    };
+    let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
+    let event = if is_open { run.trace.last() } else { settling(run, id) };
+    (cell, Outcome::new(event, result + ".").because(cause))
+}
+
+/// Returns the last event at which server `id` counts a click, receives a copy or restarts.
+fn settling(run: &Run, id: NodeId) -> u32 {
+    let is_input = |note: &Note| !matches!(note, Note::Pushed { .. });
+    let input = run.notes(0).iter().rfind(|(_, by, note)| *by == id && is_input(note));
+    input.map_or(run.trace.last(), |(event, ..)| *event)
+}
+
+/// Returns the last copy that changes the one at server `id`.
+fn latest_news<'r>(run: &Run<'r>, id: NodeId) -> Option<(u32, &'r Comparison)> {
+    run.notes(0).iter().rev().find_map(|(event, by, note)| match note {
+        Note::Compared(it) if *by == id && it.clock != it.mine => Some((*event, it)),
+        _ => None,
+    })
+}
+
+/// Says what an unsafe merge rule has made of the likes that server `id` has heard of.
+fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
+    latest_news(run, id)?;
+    let clock = &run.end.world.node(id).feed.post.clock;
+    let steps = run.notes(0).iter().map(|(.., note)| match note {
+        Note::Liked(click) if copies::includes(clock, click) => 1,
+        Note::Unliked(click) if copies::includes(clock, click) => -1,
+        _ => 0,
+    });
+    let is_exact = count(run, id) == steps.sum::<i128>();
+    let is_skewed = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Skewed(_)));
+    Some(match run.settings.merge {
+        Merge::PerSlotMax | Merge::SetOfUsers => return None,
+        _ if is_exact && copies::why_behind(run, id).is_some() => return None,
+        Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",
+        Merge::Add => "Adding totals counts a like again if both copies include it.",
+        _ if is_exact => "By luck, no two writes compete, so none is thrown away.",
+        _ if is_skewed => "A merge keeps only the later count, even if its timestamp is wrong.",
+        _ => "A merge keeps only the count with the later timestamp.",
+    })
+}
+
+/// Returns the first harm that a rule which is switched off has done.
+pub(super) fn broken_rule(run: &Run) -> Option<&'static str> {
+    run.notes(0).iter().find_map(|(_, id, note)| match note {
+        Note::Liked(click) if click.slot.server != *id => {
+            Some("All servers count in one entry, so different likes look like the same one.")
+        }
+        Note::Compared(it) if it.theirs.relation(&it.mine).is_none() => match it.found {
+            VersionOrder::Same | VersionOrder::Older => {
+                Some("A server compares two copies only by their sums and overlooks a like.")
+            }
+            _ if it.merges == MergeAction::Replaces => {
+                Some("A server overwrites its own copy instead of merging the two.")
+            }
+            _ => None,
+        },
+        _ => None,
+    })
+}

@@ -1,0 +1,99 @@
+//! The likes that users try to give, and whether their servers accept them.
+
+use super::NOTICED;
+use crate::engine::message::{Command, Note};
+use crate::engine::slot::server;
+use crate::kit::words::listed;
+use crate::lesson::telling::Outcome;
+use crate::live::duration;
+use crate::run::trace::PlannedIntervention;
+use crate::settings::USERS;
+use crate::sim::{NodeId, Time};
+use crate::story::facts::Run;
+use crate::story::phrases::plural;
+
+/// A user's attempt to like the post.
+pub(super) struct Tap {
+    user: &'static str,
+    server: NodeId,
+    pub time: Time,
+    /// The event that decides its fate.
+    event: u32,
+    fate: Fate,
+}
+
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Fate {
+    Counted,
+    /// It is counted when its server resumes.
+    Delayed,
+    /// Its server is down.
+    Lost,
+    /// Its server is paused, and never gets to it.
+    Stuck,
+}
+
+pub(super) fn find(run: &Run) -> Vec<Tap> {
+    run.trace.acts.iter().filter(|act| !act.skipped).filter_map(|act| read(run, act)).collect()
+}
+
+/// A request that no server handles leaves only its description in the trace.
+fn read(run: &Run, act: &PlannedIntervention) -> Option<Tap> {
+    let time = act.time?;
+    let is_liker = |user: &&str| act.text.ends_with(&Command::Like(user.to_string()).to_string());
+    let user = USERS.iter().copied().find(is_liker)?;
+    // "Server 12" also starts with "Server 1".
+    let id = run.settings.ids().filter(|id| act.text.starts_with(&server(*id))).max()?;
+    let counted = run.notes(0).iter().find(|(event, node, note)| {
+        let is_theirs = matches!(note, Note::Liked(it) if it.user == user);
+        is_theirs && *node == id && run.trace.record(*event).time >= time
+    });
+    let (event, fate) = match (counted.filter(|_| act.void.is_none()), act.event) {
+        (Some((event, ..)), _) if run.trace.record(*event).time.since(time) > NOTICED => {
+            (*event, Fate::Delayed)
+        }
+        (Some((event, ..)), _) => (*event, Fate::Counted),
+        (None, Some(event)) => (event, Fate::Lost),
+        (None, None) => (run.trace.event_at(time), Fate::Stuck),
+    };
+    Some(Tap { user, server: id, time, event, fate })
+}
+
+impl Tap {
+    fn has_failed(&self) -> bool {
+        matches!(self.fate, Fate::Lost | Fate::Stuck)
+    }
+}
+
+/// Says why the first server that fails to count a like does so.
+pub(super) fn why_uncounted(taps: &[Tap]) -> Option<String> {
+    let first = taps.iter().find(|tap| tap.has_failed())?;
+    let alike = taps.iter().filter(|tap| (tap.server, tap.fate) == (first.server, first.fate));
+    let users: Vec<&str> = alike.map(|tap| tap.user).collect();
+    let ending = plural(users.len());
+    let state = if first.fate == Fate::Lost { "down" } else { "paused" };
+    Some(format!(
+        "{} never counts the like{ending} from User{ending} {}, because it is {state} at that \
+         time.",
+        server(first.server),
+        listed(&users),
+    ))
+}
+
+pub(super) fn outcome(run: &Run, taps: &[Tap]) -> Option<Outcome> {
+    let latest = taps.iter().map(|tap| tap.event).max()?;
+    let failed = || taps.iter().filter(|tap| tap.has_failed());
+    let mut cell = format!("{} of {}", taps.len() - failed().count(), taps.len());
+    let outcome = if let Some(event) = failed().map(|tap| tap.event).max() {
+        Outcome::new(event, "Not every like is accepted.").because(why_uncounted(taps)?)
+    } else if let Some(tap) = taps.iter().find(|tap| tap.fate == Fate::Delayed) {
+        let wait = duration(run.trace.record(tap.event).time.since(tap.time));
+        cell.push_str(", delayed");
+        Outcome::new(tap.event, format!("User {} waits {wait} for an answer.", tap.user))
+            .because(format!("{} counts the like only when it resumes.", server(tap.server)))
+    } else {
+        Outcome::new(latest, "Every like is accepted.")
+            .because("A server counts a like without asking any other server.")
+    };
+    Some(outcome.row("likes", "Likes accepted", &cell))
+}

@@ -6,6 +6,28 @@ use lesson::run::Trace;
 use lesson::run::trace::{Ending, StretchKind};
 use testing::stories::{Asked, CatalogEntry, Subject};
 
+/// Returns a query for the first chapter's run with further interventions.
+macro_rules! problem_with {
+    ($acts:literal) => {
+        concat!(
+            "model=timeout&timeout=1.5s&latency=constant&workload=empty&",
+            "note=chapter.1&do=2.1s.slow.S2~",
+            $acts
+        )
+    };
+}
+
+/// Returns a query for the third chapter's run with further interventions.
+macro_rules! limit_with {
+    ($acts:literal) => {
+        concat!(
+            "latency=constant&workload=empty&note=chapter.3&",
+            "do=3.7s.crash.S2~3.7s.gc.S3.2000~",
+            $acts
+        )
+    };
+}
+
 const SUBJECT: Subject = Subject {
     entry: || {
         CatalogEntry::lazy::<failure_detector::FailureDetector>(failure_detector::guide::lesson)
@@ -59,6 +81,25 @@ const SUBJECT: Subject = Subject {
         "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000~0.delay.S3-M.2.100ms&\
          note=chapter.3",
         "detector=swim&do=1s.split.M1&note=chapter.2",
+        limit_with!("0.split.S3"),
+        limit_with!("1s.pause.B"),
+        limit_with!("7s.crash.S3"),
+        limit_with!("5.6s.split.S3"),
+        problem_with!("1s.crash.O~8s.restart.O"),
+        problem_with!("3s.crash.M~8s.restart.M"),
+        problem_with!("1s.crash.S2"),
+        problem_with!("0.stop.S1&off=first-heartbeat"),
+        problem_with!("0.pause.S4"),
+        limit_with!("0.drop.M-G.1&off=repeat-orders"),
+        "do=3.5s.split.M&note=chapter.2",
+        "do=8s.crash.M~9s.restart.M&note=chapter.2",
+        "do=5.1s.crash.S2&note=chapter.2",
+        "off=own-pause&do=2s.freeze.M.3000&note=chapter.2",
+        "do=2s.clock.M.0,300%&note=chapter.2",
+        "workload=empty&note=chapter.2",
+        "detector=swim&members=4&do=1s.crash.M1~2s.restart.M1&note=chapter.2",
+        "detector=swim&members=4&off=look-again&do=1s.split.M1~30s.heal&note=chapter.2",
+        "detector=swim&members=4&loss=50%&note=chapter.2",
     ],
     is_true,
     has_problem,
@@ -217,4 +258,34 @@ fn a_service_that_was_called_lucky_is_replaced_if_it_pauses_before_a_heartbeat()
     assert!(part(&telling, "still-uncertain").text.contains("lucky") && telling.offered.is_empty());
     let (trace, _) = told(2, &format!("{query}~4.62s.gc.S3.2000"));
     assert!(has_problem(&trace, ""));
+}
+
+#[test]
+fn a_row_names_the_cause_in_its_own_run() {
+    let lesson = failure_detector::guide::lesson();
+    for (query, key, cell, cause) in [
+        ("do=3.5s.split.M&note=chapter.2", "false-alarms", "4", "Every heartbeat across the cut"),
+        (
+            "do=3.5s.split.M&note=chapter.2",
+            "clients-S3",
+            "No answers",
+            "the monitor and the gateway",
+        ),
+        ("do=4.4s.crash.G&note=chapter.2", "clients-S1", "No answers", "gateway"),
+        ("do=4.4s.split.O,B&note=chapter.2", "clients-S3", "No answers", "the standby"),
+        ("do=0.drop.S2-M.5&note=chapter.2", "false-alarms", "1 (Service 2)", "lost heartbeat"),
+        ("do=12s.crash.M&note=chapter.2", "next-crash", "Goes unnoticed", "monitor"),
+        (problem_with!("1s.crash.O~8s.restart.O"), "in-use", "4 of 4, late", "orchestrator"),
+        (limit_with!("3.7s.split.B"), "clients-S2", "No answers", "the standby"),
+        (limit_with!("450ms.crash.O"), "false-alarms", "1 (Service 3)", "pause"),
+        (limit_with!("450ms.crash.O"), "in-use", "2 of 4", "orchestrator"),
+        ("detector=swim&members=4&do=1s.split.M1&note=chapter.2", "group", "Divided", "cut"),
+    ] {
+        let trace = lesson.run(&Link::parse(&format!("failure-detector?{query}")));
+        let outcomes = lesson.story().expect("a story").outcomes(&trace);
+        let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.key == key).expect(key);
+        assert_eq!(row.cell, cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
+    }
 }

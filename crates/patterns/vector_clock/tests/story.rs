@@ -19,6 +19,17 @@ macro_rules! problem_with {
     };
 }
 
+/// Returns a query for the third chapter's run with further interventions.
+macro_rules! limit_with {
+    ($acts:literal) => {
+        concat!(
+            "merge=add&users=4&gossip=off&skip=all&note=chapter.3&",
+            "do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~42ms.like.S2.C~60ms.sync.S1~",
+            $acts
+        )
+    };
+}
+
 const SUBJECT: Subject = Subject {
     entry: || CatalogEntry::lazy::<VectorClocks>(vector_clock::guide::lesson),
     folder: env!("CARGO_MANIFEST_DIR"),
@@ -46,6 +57,16 @@ const SUBJECT: Subject = Subject {
         "off=keep-larger&note=chapter.2",
         "servers=3&causal=off&note=chapter.2&\
          do=0.delay.S1-S3.1.30ms~1ms.comment.S1.B.Where?~20ms.comment.S2.C.Paris!",
+        limit_with!("20ms.delay.S1-S2.1.35ms"),
+        limit_with!("0.dup.S1-S2.1&off=keep-larger"),
+        problem_with!("11ms.crash.S1~11ms.crash.S2"),
+        "do=5ms.pause.S2~1s.resume.S2&note=chapter.2",
+        "do=50ms.pause.S1~1s.resume.S1&note=chapter.2",
+        "do=20ms.crash.S1~1s.restart.S1&note=chapter.2",
+        "do=20ms.split.S1~1s.crash.S1&note=chapter.2",
+        "disk=lost&do=20ms.crash.S2&note=chapter.2",
+        "do=1ms.comment.S1.B.Where?&note=chapter.2",
+        "merge=last-writer-wins&skip=2&do=200ms.like.S2.C&note=chapter.2",
     ],
     is_true,
     has_problem,
@@ -190,4 +211,39 @@ fn the_trade_off_card_keeps_the_vector_that_the_scene_shows() {
         let rows = subject.rows("servers=3&users=5", "merge", from, to).join(" ");
         assert!(rows.contains("one timestamped total") && rows.contains("beside the vector"));
     }
+}
+
+#[test]
+fn a_row_names_the_cause_in_its_own_run() {
+    let lesson = vector_clock::guide::lesson();
+    for (query, key, cell, cause) in [
+        ("do=11ms.crash.S1&note=chapter.2", "phone-2", "1 like", "Server 1 crashes"),
+        (
+            "do=11ms.crash.S1~5s.restart.S1&note=chapter.2",
+            "phone-2",
+            "2 likes, late",
+            "when it is back",
+        ),
+        ("do=5ms.crash.S2&note=chapter.2", "likes", "1 of 2", "User C"),
+        ("do=20ms.split.S1&note=chapter.2", "phone-1", "1 like", "cut"),
+        ("do=1s.split.S1&note=chapter.2", "servers", "Cut apart", "cut"),
+        (limit_with!("66ms.crash.S2"), "phone-2", "No connection", "4 likes"),
+        (limit_with!("0.drop.S1-S2.1"), "phone-2", "3 likes", "luck"),
+    ] {
+        let trace = lesson.run(&Link::parse(&format!("vector-clock?{query}")));
+        let outcomes = lesson.story().expect("a story").outcomes(&trace);
+        let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.key == key).expect(key);
+        assert_eq!(row.cell, cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
+    }
+}
+
+#[test]
+fn a_late_first_copy_keeps_the_double_count_and_its_remedy() {
+    let lesson = vector_clock::guide::lesson();
+    let link = Link::parse(concat!("vector-clock?", limit_with!("0.delay.S1-S2.1.35ms")));
+    let telling = lesson.story().expect("a story").tell((2, None), &lesson.run(&link));
+    assert!(telling.parts.iter().any(|part| part.id == "counted-twice"));
+    assert_eq!(telling.offered, ["safe-merge"]);
 }

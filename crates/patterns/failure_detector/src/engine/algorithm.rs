@@ -130,7 +130,8 @@ pub(crate) static RULES: [Rule; 21] = [
         ..rule(
             "newer-only",
             NEWER,
-            "A copy of a heartbeat shows that the network works, not that the service does.",
+            "A repeated or outdated heartbeat shows that the network works, not that the service \
+             does.",
             "dup=5%",
         )
     },

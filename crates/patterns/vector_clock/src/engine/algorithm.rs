@@ -97,8 +97,8 @@ pub(crate) static RULES: [Rule; 10] = [
     rule(
         "count-apart",
         SAME,
-        "A merge keeps the larger number, so a count that goes down comes back with the next one \
-         (Shapiro and others 2011, PN-counter).",
+        "A merge keeps the larger number, so a removed like comes back unless removals are counted \
+         apart (Shapiro and others 2011, PN-counter).",
         "skip=all&do=10ms.like.S1.B~2s.unlike.S1.B",
     ),
     Rule {
@@ -128,8 +128,8 @@ pub(crate) static RULES: [Rule; 10] = [
         ..rule(
             "keep-larger",
             GROWS,
-            "The larger number of each entry comes out the same in any order, however often copies \
-             are merged (Shapiro and others 2011).",
+            "A copy that replaces another erases its likes. The larger number of each entry keeps \
+             them all, in any order of merging (Shapiro and others 2011).",
             TWO_LIKES,
         )
     },

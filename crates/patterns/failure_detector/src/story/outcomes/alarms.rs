@@ -21,11 +21,11 @@ pub(super) fn outcome(facts: &Facts) -> Outcome {
     let victims: Vec<NodeId> = alarms.iter().map(|alarm| alarm.service).collect();
     let accounts = facts.run.end.world.history().accounts.values();
     let cost = match accounts.map(|account| account.needless as usize).sum() {
-        0 => String::new(),
+        0 => ", but no restart follows".to_string(),
         restarts => format!(", which costs {}", counted(restarts, "needless restart")),
     };
     let result = format!("{} wrongly declared dead{cost}.", nodes_are(facts, &victims, "service"));
-    let cause = few(&mut alarms.iter().map(|alarm| why_raised(facts, alarm)));
+    let cause = few(&mut alarms.iter().rev().map(|alarm| why_raised(facts, alarm)));
     alarm_row(facts, Outcome::new(latest.at, result).because(cause), &victims)
 }
 
@@ -50,7 +50,10 @@ fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
 fn why_none(facts: &Facts) -> String {
     if let Some(trouble) = facts.trouble(MONITOR, 0, NEVER) {
         let state = trouble.state();
-        return format!("While the monitor is {state}, it raises no alarm at all, right or wrong.");
+        return format!(
+            "While the monitor is {state}, it judges no silence, so a slow service is spared \
+             only by luck."
+        );
     }
     let gaps = facts.run.notes(0).iter().filter_map(|(at, _, note)| match *note {
         Note::Heard { service, gap, learning: GapHandling::Learns, was, .. } => {

@@ -8,7 +8,7 @@ use crate::engine::message::{GATEWAY, MONITOR, Note, STANDBY, Site, code, name};
 use crate::lesson::telling::Outcome;
 use crate::scene::{MIN_SHOWN_DOWNTIME, seconds};
 use crate::sim::{NodeId, Span};
-use crate::story::facts::{Facts, NEVER, Trouble};
+use crate::story::facts::{Alarm, Facts, NEVER, Trouble};
 use crate::story::phrases::rounded;
 
 /// A time without answers for the clients of `service`.
@@ -30,7 +30,10 @@ fn row(outcome: Outcome, service: NodeId, cell: &str) -> Outcome {
 
 pub(super) fn unharmed(facts: &Facts, service: NodeId) -> Outcome {
     let name = name(service);
-    let cause = if facts.moved(service, Site::Standby, 0).is_some() {
+    let moved = facts.moved(service, Site::Standby, 0);
+    let cause = if moved.is_some_and(|at| facts.trouble(service, at, NEVER).is_some()) {
+        format!("By luck, a false alarm has moved them to the standby before {name} stops.")
+    } else if moved.is_some() {
         format!("After a false alarm, the standby takes over from {name} without a noticeable gap.")
     } else {
         format!("Their requests need only the gateway and {name}, not the monitor.")
@@ -59,7 +62,7 @@ pub(super) fn harmed(facts: &Facts, service: NodeId) -> Option<Outcome> {
     } else {
         format!("{}its clients wait {time}, {}.", occasion(facts, latest), relief(facts, latest))
     };
-    let cause = super::few(&mut waits.iter().map(|wait| cause(facts, *wait)));
+    let cause = if waits.len() > 1 { several_causes(facts, &waits) } else { cause(facts, latest) };
     let outcome = Outcome::new(latest.to, result).because(cause);
     let roughly = rounded(rounded(total, Span::ms(10)), Span::seconds(1));
     Some(row(outcome, service, &format!("Wait {time}")).compared_as(&seconds(roughly)))
@@ -103,7 +106,7 @@ fn waits(facts: &Facts, service: NodeId) -> Vec<Wait> {
 /// Returns the opening of a sentence about the service's clients, which says how `wait` begins.
 fn occasion(facts: &Facts, Wait { service, from, .. }: Wait) -> String {
     let what = match facts.trouble(service, from, from) {
-        _ if facts.trouble(GATEWAY, from, from).is_some() => "cannot be reached",
+        _ if facts.trouble(GATEWAY, from, from).is_some() => "is out of reach, like every service",
         _ if facts.is_on_standby(service, from + 1) => "has been failed over",
         Some(Trouble::Crash) => "has crashed",
         Some(Trouble::Pause) => "has paused",
@@ -122,6 +125,22 @@ fn relief(facts: &Facts, Wait { service, to, .. }: Wait) -> &'static str {
     }
 }
 
+fn several_causes(facts: &Facts, waits: &[Wait]) -> String {
+    // A wait for the detector is the ordinary kind, and needs the fewest words.
+    let has_other_cause = |wait: &&Wait| {
+        [GATEWAY, STANDBY, MONITOR]
+            .iter()
+            .any(|it| facts.trouble(*it, wait.from, wait.to).is_some())
+    };
+    match waits.iter().rfind(has_other_cause) {
+        Some(wait) => format!("A further fault adds to their wait. {}", cause(facts, *wait)),
+        None => format!(
+            "{} stops more than once, and each time they wait for a failover or for its return.",
+            name(waits[0].service),
+        ),
+    }
+}
+
 fn cause(facts: &Facts, wait: Wait) -> String {
     let Wait { service, from, to } = wait;
     // An outage that is over does not explain a wait that never ends.
@@ -131,12 +150,22 @@ fn cause(facts: &Facts, wait: Wait) -> String {
         return format!("Every request has to pass through the gateway, which is {state}.");
     }
     if let Some(state) = state(STANDBY).filter(|_| facts.is_on_standby(service, to)) {
-        return format!("The gateway sends them to the standby, which is {state} and unwatched.");
+        return format!("The gateway sends them to the standby, which is {state} itself.");
     }
     if facts.settings.action != Action::Failover {
         return "The monitor is set to order no failover.".to_string();
     }
     slow_failover(facts, wait)
+}
+
+fn silence_start(facts: &Facts, alarm: &Alarm, outage: u32) -> String {
+    if alarm.since == 0 || facts.trouble(MONITOR, alarm.since, alarm.at) == Some(Trouble::Crash) {
+        "when a first heartbeat was due".to_string()
+    } else if alarm.since < outage {
+        format!("a heartbeat {} before the outage", seconds(facts.run.span(alarm.since, outage)))
+    } else {
+        "the last heartbeat".to_string()
+    }
 }
 
 /// Says why the standby does not take over any sooner, or at all.
@@ -151,14 +180,15 @@ fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
         && facts.last_heartbeat_of(service, from).is_none();
     match (alarm, blindness.map(Trouble::state)) {
         (Some(_), Some(state)) => {
-            format!("The monitor is {state} at first, and notices the silence only afterward.")
+            format!("The monitor is {state} for a while, and can act only once it is back.")
         }
         (None, Some(state)) => {
             format!("The monitor is {state}, so it notices nothing and orders no failover.")
         }
         (Some(alarm), None) => format!(
-            "The monitor orders the failover after {} of silence.{}",
+            "The monitor acts after {} of silence, counted from {}.{}",
             seconds(alarm.silence),
+            silence_start(facts, &alarm, from),
             learned_patience(facts, service, alarm.at),
         ),
         _ if is_unknown => "The monitor ignores a service that it has never heard.".to_string(),

@@ -7,7 +7,9 @@ use crate::Action;
 use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
+use crate::scene::seconds;
 use crate::sim::NodeId;
+use crate::sim::sorted::sort_by_key;
 use crate::story::facts::{Facts, NEVER};
 use crate::story::meaning::noun;
 
@@ -17,8 +19,17 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
     let is_unused = |service: &NodeId| {
         history.accounts.get(service).is_some_and(|it| it.down.is_some() || it.site != Site::Own)
     };
-    let unused: Vec<NodeId> = facts.settings.watched().filter(is_unused).collect();
-    let outcome = if unused.is_empty() {
+    let mut unused: Vec<NodeId> = facts.settings.watched().filter(is_unused).collect();
+    // A machine that has stopped is plain to see, so the other reasons come first.
+    sort_by_key(&mut unused, |it| u32::from(facts.run.stoppage(*it, last).is_some()));
+    let total = usize::from(facts.settings.services);
+    let mut cell = format!("{} of {total}", total - unused.len());
+    let recovery = facts.settings.watched().find_map(|service| late_recovery(facts, service));
+    let outcome = if let Some(recovery) = recovery.filter(|it| has_no_later_fault(facts, it.event))
+    {
+        cell += ", late";
+        recovery
+    } else if unused.is_empty() {
         Outcome::new(last, "In the end, every service answers its own clients.")
             .because("All services are running, and no clients are left on the standby.")
     } else {
@@ -27,9 +38,28 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
         let result = format!("{} still out of use{cover}.", nodes_are(facts, &unused, "service"));
         Outcome::new(last, result).because(few(&mut unused.iter().map(|it| why_unused(facts, *it))))
     };
-    let total = usize::from(facts.settings.services);
-    let cell = format!("{} of {total}", total - unused.len());
     outcome.row("in-use", "Services in use", &cell).lasting()
+}
+
+fn has_no_later_fault(facts: &Facts, event: u32) -> bool {
+    facts.run.trace.stretches.iter().all(|fault| fault.from < event)
+}
+
+/// Returns the last failback of `service`, if a fault has delayed it.
+fn late_recovery(facts: &Facts, service: NodeId) -> Option<Outcome> {
+    let settings = facts.settings;
+    let alarm = facts.alarms.iter().rfind(|alarm| alarm.service == service)?;
+    let back = facts.moved(service, Site::Own, alarm.at)?;
+    let time = facts.run.span(alarm.at, back);
+    let usual = settings.start.0 + settings.slow.0 + settings.heartbeat.0 + settings.delay.0 * 10;
+    (time.0 > usual).then_some(())?;
+    let mut orders = [Order::Restart, Order::Failback].into_iter();
+    let cause = match orders.find_map(|order| holdup(facts, order, alarm, back)) {
+        Some(holdup) => holdup + " Later, the replacement is completed, and the clients move back.",
+        None => "Clients move back only once the monitor hears the restarted service.".to_string(),
+    };
+    let result = format!("{} is back in use, but only after {}.", name(service), seconds(time));
+    Some(Outcome::new(back, result).because(cause))
 }
 
 fn why_unused(facts: &Facts, service: NodeId) -> String {
@@ -93,6 +123,7 @@ fn halted(facts: &Facts, node: NodeId) -> Option<String> {
 
 fn cut(facts: &Facts, from: NodeId, to: NodeId) -> Option<String> {
     let run = facts.run;
-    run.is_cut_off(from, to, run.trace.last())
-        .then(|| format!("The cut still separates {} from {}.", noun(run, from), noun(run, to)))
+    run.is_cut_off(from, to, run.trace.last()).then(|| {
+        format!("No message from {} can cross the cut to {}.", noun(run, from), noun(run, to))
+    })
 }

@@ -99,10 +99,8 @@ fn fate_of(facts: &Facts, crash: &Outage) -> String {
         format!("{} declares the silent {name} dead after {wait}.", member(death.by))
     } else if crash.to != NEVER {
         format!("{name} restarts before its crash is confirmed.")
-    } else if facts.death(crash.node, 0).is_some() {
-        format!("{name} was declared dead before this crash.")
     } else {
-        format!("The run ends before {name} is declared dead.")
+        format!("No member declares {name} dead after this crash.")
     }
 }
 
@@ -116,7 +114,8 @@ fn group(facts: &Facts) -> Outcome {
         Some((id, *active.iter().find(|other| **other != id && !living.contains(other))?))
     });
     if let Some((id, other)) = rift {
-        let result = format!("{} is running, but {} counts it out.", member(other), member(id));
+        let result =
+            format!("{} is running, but not in the group of {}.", member(other), member(id));
         let cause = if run.is_cut_off(other, id, last) {
             "Each side of the cut goes on as a group of its own."
         } else {
@@ -127,7 +126,7 @@ fn group(facts: &Facts) -> Outcome {
     }
     let absent: Vec<NodeId> = (0..total).map(NodeId).filter(|id| !active.contains(id)).collect();
     let cause = if absent.is_empty() {
-        "Every member is running, and none lists another as dead.".to_string()
+        "All are running, and any that was declared dead has joined again.".to_string()
     } else {
         format!("{} still out of action.", nodes_are(facts, &absent, "member"))
     };

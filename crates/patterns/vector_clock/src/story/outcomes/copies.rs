@@ -68,17 +68,24 @@ fn silent_origin(run: &Run, change: &Change, until: u32) -> Option<String> {
 /// Says why server `id` ends without some like. Returns `None` if it has heard of all.
 pub(super) fn why_behind(run: &Run, id: NodeId) -> Option<String> {
     let change = first_missing(run, id)?;
-    let has_gossip = run.settings.gossip_period().is_some();
     Some(match fault_behind(run, &change, id) {
         Some(fault) => fault,
-        None if has_gossip => "The run ends before gossip brings it every like.".to_string(),
-        None => format!("No sync brings it the latest copy from {}.", server(change.origin)),
+        None => {
+            format!("{} is never sent the latest copy of {}.", server(id), server(change.origin))
+        }
     })
 }
 
 /// Whether a fault keeps some like from server `id` until the end.
 pub(super) fn is_kept_behind(run: &Run, id: NodeId) -> bool {
     first_missing(run, id).is_some_and(|change| fault_behind(run, &change, id).is_some())
+}
+
+/// Whether server `id` ends without some like because no copy with that like has arrived.
+pub(super) fn lacks_copy(run: &Run, id: NodeId) -> bool {
+    let is_stopped = |copy: &&Message| run.obstacle_of(copy, run.trace.last()).is_some();
+    first_missing(run, id)
+        .is_some_and(|it| it.origin != id && carriers(run, &it, id).iter().all(is_stopped))
 }
 
 fn first_missing<'r>(run: &Run<'r>, id: NodeId) -> Option<Change<'r>> {
@@ -100,7 +107,7 @@ fn fault_behind(run: &Run, change: &Change, id: NodeId) -> Option<String> {
             Obstacle::Paused(_) | Obstacle::Late(..) => "",
             _ if run.stoppage(copy.name.from, last).is_some() => " Its sender has stopped since.",
             _ if has_gossip => " Every retry fails too.",
-            _ => " It is not sent again.",
+            _ => " These servers never retry by themselves.",
         };
         return Some(describe(copy, obstacle) + retry);
     }
@@ -124,6 +131,13 @@ pub(super) fn detour(run: &Run, id: NodeId, event: u32, news: &Comparison) -> Op
         return Some(format!(
             "{outage} It still has that copy when it is back, and sends it then."
         ));
+    }
+    // The default script answers a copy with a copy, so a loss also delays the other direction.
+    let opening = run.trace.letters.first().filter(|it| it.name.from == id);
+    if let Some(opening) = opening.filter(|it| run.span(it.sent_by, first.sent_by) > NOTICED)
+        && let Some(obstacle) = run.obstacle_of(opening, first.sent_by)
+    {
+        return Some(describe(opening, obstacle) + " That stalls the exchange in both directions.");
     }
     let is_slow = run.span(first.sent_by, event) > NOTICED.max(run.settings.delay.times(5));
     let is_pause = |it: &Obstacle| matches!(it, Obstacle::Paused(_));

@@ -6,6 +6,7 @@ mod phones;
 mod taps;
 
 use super::facts::Run;
+use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::engine::slot::server;
 use crate::lesson::telling::Outcome;
@@ -36,11 +37,14 @@ fn servers(run: &Run) -> Outcome {
         return row("None running", "No user can like the post any more.", cause);
     }
     if running < total {
-        return row(
+        let mut outcome = row(
             &format!("{running} of {total} running"),
             "Only some users can still like the post.",
             "A running server accepts likes without waiting for any other server.",
         );
+        let turns = run.trace.stretches.iter().map(|fault| fault.to.unwrap_or(fault.from));
+        outcome.event = turns.max().unwrap_or(last);
+        return outcome;
     }
     if ids().any(|from| ids().any(|to| run.is_cut_off(from, to, last))) {
         let cause = "Each side still accepts likes, but no copy can cross the cut.";
@@ -48,12 +52,18 @@ fn servers(run: &Run) -> Outcome {
     }
     let post = |id: NodeId| &run.end.world.node(id).feed.post;
     if ids().all(|id| post(id) == post(NodeId(0))) {
+        if post(NodeId(0)).likes.count() != expected_likes(run.settings, run.end.world) {
+            let cause = "All servers have the same wrong count, so no exchange can correct it.";
+            return row("Equal, but wrong", "The error is there to stay.", cause);
+        }
         let cause = "No server has a like that another could still learn of.";
         return row("In sync", "All servers end with the same copy.", cause);
     }
     let lag = |id| Some(format!("{} is behind. {}", server(id), copies::why_behind(run, id)?));
-    let cause = phones::broken_rule(run).map(String::from).or_else(|| ids().find_map(lag));
-    let cause = cause.as_deref().unwrap_or("Their merges have produced different counts.");
+    let hindered = ids().filter(|id| copies::is_kept_behind(run, *id));
+    let cause =
+        phones::broken_rule(run).map(String::from).or_else(|| hindered.chain(ids()).find_map(lag));
+    let cause = cause.as_deref().unwrap_or("Their counts differ.");
     row("Out of sync", "The servers end with different copies.", cause)
 }
 

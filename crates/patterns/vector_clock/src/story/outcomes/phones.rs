@@ -63,16 +63,18 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
         cell += ", late";
         result += &format!(", after a wait of {}", duration(wait));
     }
+    let rule = broken_rule(run).filter(|_| count != right && !copies::lacks_copy(run, id));
     let fault = match why_uncounted(taps) {
         Some(uncounted) if !copies::is_kept_behind(run, id) => Some(uncounted),
         _ => gap.or(detour),
     };
-    let rule = broken_rule(run).filter(|_| count != right);
     let cause = match (rule, fault, unsafe_merge(run, id)) {
         (Some(rule), ..) | (None, None, Some(rule)) => rule.to_string(),
         (None, Some(fault), Some(merge)) => format!("{fault} {merge}"),
         (None, Some(fault), None) => fault,
-        (None, None, None) => format!("Every accepted like has reached {}.", server(id)),
+        (None, None, None) => {
+            format!("Every accepted like has reached {}, and counts only once.", server(id))
+        }
     };
     let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
     let event = if is_open { run.trace.last() } else { settling(run, id) };
@@ -96,7 +98,7 @@ fn latest_news<'r>(run: &Run<'r>, id: NodeId) -> Option<(u32, &'r Comparison)> {
 
 /// Says what an unsafe merge rule has made of the likes that server `id` has heard of.
 fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
-    latest_news(run, id)?;
+    let (_, news) = latest_news(run, id)?;
     let clock = &run.end.world.node(id).feed.post.clock;
     let steps = run.notes(0).iter().map(|(.., note)| match note {
         Note::Liked(click) if copies::includes(clock, click) => 1,
@@ -107,7 +109,7 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
     let is_skewed = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Skewed(_)));
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
-        _ if is_exact && copies::why_behind(run, id).is_some() => return None,
+        _ if is_exact && (news.had == 0 || copies::why_behind(run, id).is_some()) => return None,
         Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",
         Merge::Add => "Adding totals counts a like again if both copies include it.",
         _ if is_exact => "By luck, no two writes compete, so none is thrown away.",

@@ -31,6 +31,12 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("strictest-level", "failed at B; before dooms; holds serializable", &["Cycle prevented"]),
     ("locks-instead", "sold-out at B; wait_ms = 300; aborts = 0", &["sold out"]),
     ("new-rows", "committed at B; before waits; breaks serializable", &["dogs", "2 too many"]),
+    ("both-read", "waits at D; D adults = 3", &[]),
+    ("between-reads", "committed at B; before saw at A; D kids = 3", &[]),
+    ("two-moments", "saw at A; D adults = 1; D kids = 3; read_sum = 6", &[]),
+    ("same-query", "saw at A; before committed at B; D adults = 4; D dogs = 1; read_sum = 10", &[]),
+    ("opposite-orders", "waits at D; before saved at A; before saved at B", &[]),
+    ("wait-cycle", "saved at A; before failed at B; deadlocks = 1", &[]),
     ("idempotent", "repeat at D; parcels = 2; holds once", &["Ana 1"]),
     (
         "at-least-once",
@@ -44,6 +50,18 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ),
     ("keep-first", "counted at M; B is down; never painted", &["The vote is split."]),
     ("with-backoff", "painted at M; before adopted at M; purple_halves = 2", &["one color"]),
+    (
+        "lone-vote",
+        "A accepted = gold in ballot 1; B accepted = none; C accepted = none",
+        &["nothing is chosen"],
+    ),
+    (
+        "two-colors",
+        "promised at C; A accepted = gold in ballot 1; B accepted = purple in ballot 2",
+        &["purple is chosen"],
+    ),
+    ("highest-ballot", "compared at M; adopted at M", &["gold in ballot 1", "purple in ballot 2"]),
+    ("mia-paints", "painted at M; purple_halves = 2; holds agreement", &["one color"]),
     ("copy-or-split", "cache-hit at R; unanswered = 0", &["The cache answers the fans"]),
     ("safe-merge", "finds-concurrent at S2; S2 likes = 3; holds no_more", &["D counts once"]),
     (
@@ -90,7 +108,11 @@ impl Case {
         self.chapter.parts[self.index].id
     }
 
-    /// Opens the chapter's own run at the part with this index.
+    fn starts_its_run(&self) -> bool {
+        self.chapter.last_of_run(self.index - 1) < self.index
+    }
+
+    /// Opens the part with this index, in the chapter's own run if it has a place there.
     fn own_run_at(&self, index: usize) -> Session {
         open(self.chapter.part_link(&self.link.pattern, index))
     }
@@ -140,7 +162,7 @@ fn every_further_run_shows_what_its_part_claims() {
 }
 
 #[test]
-fn a_further_run_is_no_chapter_or_experiment_and_answers_no_question() {
+fn a_further_run_is_no_chapter_or_experiment_and_answers_only_its_own_questions() {
     let catalog = catalog();
     for case in cases() {
         let (id, pattern) = (case.id(), &case.link.pattern);
@@ -148,8 +170,9 @@ fn a_further_run_is_no_chapter_or_experiment_and_answers_no_question() {
         assert_eq!(lesson.storyboard().and_then(|it| it.chapter_of(&case.link)), None, "{id}");
         let mut experiments = lesson.presets().iter().map(|preset| preset.opening(pattern));
         assert!(!experiments.any(|link| link.same_run_in_any_order(&case.link)), "{id}");
-        let parts = &case.chapter.parts[case.index - 1..=case.index];
-        assert!(parts.iter().all(|part| part.quiz.is_none()), "{id}");
+        let parts = case.chapter.parts;
+        assert!(!case.starts_its_run() || parts[case.index - 1].quiz.is_none(), "{id}");
+        assert!(parts[case.chapter.last_of_run(case.index)].quiz.is_none(), "{id}");
     }
 }
 
@@ -160,15 +183,19 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
         let (id, old_link) = (case.id(), case.own_run_at(case.index));
         assert_eq!(part_id(&old_link), Some(id));
         let part = &ToldPart::from(&case.chapter.parts[case.index]);
-        assert_eq!(old_link.offered_runs(part), part.runs);
         let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::Onward);
-        let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));
-        assert_eq!(by_next.link, by_button.link);
+        if case.chapter.parts[case.index].has_place() {
+            assert_eq!(old_link.offered_runs(part), part.runs);
+            let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));
+            assert_eq!((part_id(&by_button), by_button.playing), (Some(id), true));
+            assert_eq!(by_next.link == by_button.link, case.starts_its_run());
+        }
         let mut session = by_next;
         assert!(session.playing && session.previous.is_none(), "{id}");
         assert_eq!(session.offered_runs(part), &part.runs[1..]);
         while session.playing {
-            assert_eq!(session.place_in_story(), old_link.place_in_story(), "{id}");
+            assert_eq!(session.page().number, case.index + 1, "{id}");
+            assert_eq!(session.starts_over(), case.starts_its_run(), "{id}");
             assert_eq!(session.page().parts[0].name, id);
             assert_eq!(session.listed_stops().len(), case.chapter.parts.len());
             for room in Room::ALL {
@@ -178,6 +205,7 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
             session = session.update(&catalog, Action::Tick);
         }
         assert_eq!(session.cursor, case.event, "{id}");
+        assert_eq!(session.place_in_story(), old_link.place_in_story(), "{id}");
         let first = session.link_to_part(case.chapter.parts[0].id).expect("a link");
         let first = session.update(&catalog, Action::Open(Box::new(first)));
         assert_eq!(part_id(&first), Some(case.chapter.parts[0].id));
@@ -191,6 +219,8 @@ fn reading_a_further_run_bookmarks_its_part_in_the_chapter() {
         (0..case.index).for_each(|index| progress.record_position(&case.own_run_at(index)));
         progress.record_position(&open(case.link.clone()));
         let link = &progress.bookmark(&case.link.pattern).expect("a bookmark").link;
-        assert_eq!(*link, case.chapter.part_link(&case.link.pattern, case.index).to_string());
+        let own = case.chapter.part_link(&case.link.pattern, case.index);
+        assert_eq!(Link::parse(link).with_origin(None), own.with_origin(None));
+        assert_eq!(part_id(&open(Link::parse(link))), Some(case.id()));
     }
 }

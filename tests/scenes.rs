@@ -246,12 +246,14 @@ fn parts_are_short_and_their_words_and_runs_exist() {
             let trace = lesson.run(&chapter.link(lesson.about().name));
             assert_eq!(trace.complaints, []);
             assert!(chapter.parts.len() <= 10 && chapter.parts[0].event == trace.opening);
-            assert!(chapter.parts.is_sorted_by_key(|part| part.event));
+            let placed = chapter.parts.iter().filter(|part| part.has_place());
+            assert!(placed.is_sorted_by_key(|part| part.event));
             assert!(chapter.parts.last().is_some_and(|part| part.quiz.is_none()));
             for part in chapter.parts {
                 assert!(!ids.contains(&part.id), "{}", part.id);
                 ids.push(part.id);
-                assert!(part.event <= trace.last() && part.title.chars().count() <= 45);
+                assert!(part.event <= trace.last() || !part.has_place());
+                assert!(part.title.chars().count() <= 45);
                 assert!(part.text.split(' ').count() <= 35, "{} is too long", part.id);
                 for (word, _) in part.pieces().filter(|(_, is_marked)| *is_marked) {
                     let node = storyboard.word(word).unwrap_or_else(|| panic!("{word}")).node;
@@ -311,8 +313,8 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
                 let Some(quiz) = part.quiz else { continue };
                 right_answers.push(quiz.answer);
                 let seen_all = stop.update(&catalog, Action::End);
-                let back = seen_all.update(&catalog, Action::Go(part.event));
-                assert_eq!(back.until(), Some(part.event), "{}", part.id);
+                let back = seen_all.update(&catalog, Action::Go(stop.cursor));
+                assert_eq!(back.until(), Some(stop.cursor), "{}", part.id);
                 for option in 0..quiz.options.len() {
                     let guessed =
                         stop.update(&catalog, Action::Guess(part.id, Guess::Chose(option)));

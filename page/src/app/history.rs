@@ -106,7 +106,7 @@ impl App {
         self.play.is_waiting &= !next.playing && next.live.is_some();
         let (has_changed, next) = (next != *before, Rc::new(next));
         self.route = Route::Lesson(next.clone());
-        if matches!(action, Action::Tick | Action::Advance(_) | Action::Hover(_)) {
+        if matches!(action, Action::Tick | Action::Jump | Action::Advance(_) | Action::Hover(_)) {
             address::follow(&next);
             if before.playing && !next.playing {
                 address::write_soon();

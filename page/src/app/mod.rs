@@ -121,7 +121,7 @@ impl Component for App {
         events::listen(link.callback(|msg| msg), &memory);
         let arrival = address::enter();
         let route = Route::open(&catalog, code::completed(Link::parse(&arrival.text)));
-        let player = Player::new(link.callback(|()| Msg::Do(Action::Tick)));
+        let player = Player::new(link.callback(Msg::Do));
         let go_history = link.callback(Msg::GoHistory);
         let send = link.callback(Msg::Do);
         let keys = shortcuts::listen(send.clone(), go_history.clone());

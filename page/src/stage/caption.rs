@@ -30,10 +30,11 @@ pub fn caption(panel: &Panel) -> Html {
     // List the cut connections as text, because a scene draws only some of the connections.
     let cuts = panel.session.storyboard().map(|_| describe_cuts(trace, panel.session.cursor));
     let cuts = cuts.unwrap_or_default().join("; ");
+    let skipped = panel.session.is_fast_forwarding().then_some("fast-forwarded");
     html! {
         <section class="caption" aria-label="What happened">
             <p class="time" aria-hidden="true">{ text::time(record.time) }</p>
-            <p class={classes!("sentence", is_long.then_some("long"))} data-test="caption"
+            <p class={classes!("sentence", is_long.then_some("long"), skipped)} data-test="caption"
                 tabindex={if is_long { "0" } else { "-1" }}>
                 if !cuts.is_empty() {
                     <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>

@@ -44,12 +44,13 @@ pub fn Command(props: &Props) -> Html {
     let Props { session, send, spec, .. } = props;
     let trace = &session.trace;
     let chosen = use_state(|| None::<NodeId>);
+    let form = (*spec, props.to);
     // The text in each argument's field. A number field is `None` until the user edits it. Until
     // then its suggested value is recomputed on every render, as the run changes.
-    let stored = use_state(|| (*spec, defaults(session, spec, props.to)));
-    // In another run, a command with the same verb may have other arguments.
-    let typed =
-        if stored.0 == *spec { stored.1.clone() } else { defaults(session, spec, props.to) };
+    let stored = use_state(|| (form, defaults(session, spec, props.to)));
+    // In another run, a command with the same verb may have other arguments, and another node may
+    // have other defaults.
+    let typed = if stored.0 == form { stored.1.clone() } else { defaults(session, spec, props.to) };
     let fits = |node: &NodeId| trace.cast.get(node.index()).is_some_and(|a| a.kind == spec.to);
     let first = nodes(trace).find(|node| fits(node));
     let Some(to) = props.to.or_else(|| chosen.filter(fits)).or(first) else {
@@ -60,11 +61,11 @@ pub fn Command(props: &Props) -> Html {
         Callback::from(move |node| chosen.set(Some(node)))
     };
     let set = |at: usize| {
-        let (stored, spec, typed) = (stored.setter(), *spec, typed.clone());
+        let (stored, typed) = (stored.setter(), typed.clone());
         Callback::from(move |text: String| {
             let mut next = typed.clone();
             next[at] = Some(text);
-            stored.set((spec, next));
+            stored.set((form, next));
         })
     };
     let options: Vec<Vec<RowOption>> =
@@ -177,7 +178,11 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
     let lesson = patternscope::patterns::catalog().get(trace.pattern);
     let suggested = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
     let suggested = suggested.map(|node| &trace.cast[node.index()]);
+    let word = lesson.zip(to).and_then(|(lesson, to)| lesson.usual_word(to));
     let default = |arg: &ArgSpec| match arg.kind {
+        ArgKind::Word(words) if let Some(word) = word.filter(|it| words.contains(it)) => {
+            word.to_string()
+        }
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(..) | ArgKind::Row(..) => String::new(),
         ArgKind::Node(kind) if let Some(actor) = suggested.filter(|it| it.kind == kind) => {

@@ -109,9 +109,11 @@ pub fn Stage(props: &Props) -> Html {
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
     let rooms = scene::rooms(undivided, props.text_px);
-    let scene = use_memo((moment, session.direction(), rooms), |(.., rooms)| {
-        rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
-    });
+    let fast_forward = session.fast_forward_label();
+    let scene =
+        use_memo((moment, fast_forward.is_some(), session.direction(), rooms), |(.., rooms)| {
+            rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
+        });
     let fit = |scene| Fitted::new(scene, (width, height), props.text_px);
     let fitted = (*scene).clone().filter(|_| measured).map(fit);
     let ring = scene.is_none().then(Ring::get).flatten();
@@ -194,6 +196,9 @@ pub fn Stage(props: &Props) -> Html {
             }
             if let Some(line) = cut_line {
                 { draw_line(line, (options.width, options.height)) }
+            }
+            if let Some(label) = fast_forward {
+                <p class="fast-forward" role="status" data-test="fast-forward">{ label }</p>
             }
         </section>
         if let Some(cut_line) = cut_line {

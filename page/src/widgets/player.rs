@@ -10,7 +10,7 @@ use crate::browser::window;
 use crate::deferred_redraw;
 use crate::widgets::dom;
 use patternscope::run::Trace;
-use patternscope::session::{Session, Time};
+use patternscope::session::{Action, Session, Time};
 use patternscope::view::number;
 use patternscope::view::{Dial, Motion};
 use std::cell::{Cell, RefCell};
@@ -22,6 +22,8 @@ use yew::Callback;
 
 /// Duration of the animation when the user steps by one event, in ms.
 const STEP_MS: f64 = 300.0;
+/// Time to read the label of a fast-forward that reduced motion replaces by a jump, in ms.
+const JUMP_MS: f64 = 2_000.0;
 
 /// The drawings that have animated elements. The player keeps a separate list for each.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -78,6 +80,8 @@ impl Mover {
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum TweenKind {
     Playback,
+    /// The wait before playback jumps over a fast-forward.
+    Jump,
     Step,
 }
 
@@ -88,9 +92,8 @@ struct Tween {
     /// The timestamp of the first animation frame. It is negative until that frame runs.
     start_ms: f64,
     duration_ms: f64,
-    /// Whether this is playback, so that reaching the end calls `tick` to advance to the next
-    /// event.
-    is_playback: bool,
+    /// The action that advances playback at the end. A single step has none.
+    advance: Option<Action>,
     /// Whether the elements stay in place until the end, because the user prefers reduced motion.
     is_frozen: bool,
 }
@@ -109,7 +112,7 @@ struct Inner {
     frame: Closure<dyn FnMut(f64)>,
     /// Whether an animation frame is pending. A second request would start a second loop.
     is_requested: Cell<bool>,
-    tick: Callback<()>,
+    tick: Callback<Action>,
 }
 
 /// Animates the registered elements, and reports when playback reaches the next event.
@@ -124,7 +127,7 @@ impl PartialEq for Player {
 
 impl Player {
     /// Creates a player that calls `tick` whenever playback reaches the next event.
-    pub fn new(tick: Callback<()>) -> Player {
+    pub fn new(tick: Callback<Action>) -> Player {
         Player(Rc::new_cyclic(|me: &Weak<Inner>| {
             let me = me.clone();
             Inner {
@@ -166,7 +169,7 @@ impl Player {
         // Free play has its own clock, except in an embedded run.
         let is_playing = session.playing && (session.live.is_none() || session.embedded());
         if is_playing && cursor < trace.last() {
-            if is_same_event && state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
+            if is_same_event && state.tween.as_ref().is_some_and(|tween| tween.advance.is_some()) {
                 return;
             }
             let from_us = if is_same_event { state.now_us } else { here_us };
@@ -174,11 +177,15 @@ impl Player {
             let gap_us = (to_us - here_us).max(1.0);
             let fraction_left =
                 if is_same_event { ((to_us - from_us) / gap_us).max(0.1) } else { 1.0 };
-            state.start(from_us, to_us, session.gap_ms() * fraction_left, TweenKind::Playback);
+            if session.is_fast_forwarding() && reduced_motion() {
+                state.start(from_us, to_us, JUMP_MS, TweenKind::Jump);
+            } else {
+                state.start(from_us, to_us, session.gap_ms() * fraction_left, TweenKind::Playback);
+            }
         } else if is_same_event {
             // If playback was just paused, freeze the picture where it is between two events, as a
             // video player does.
-            if state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
+            if state.tween.as_ref().is_some_and(|tween| tween.advance.is_some()) {
                 state.tween = None;
             }
             state.place();
@@ -225,25 +232,30 @@ impl Inner {
             self.request();
             return deferred_redraw::redraw_next();
         }
-        let is_playback = tween.is_playback;
+        let advance = tween.advance.take();
         state.now_us = tween.to_us;
         state.tween = None;
         state.place();
         drop(state);
         deferred_redraw::skip_frame();
-        if is_playback {
-            self.tick.emit(());
+        if let Some(action) = advance {
+            self.tick.emit(action);
         }
     }
 }
 
 impl State {
     fn start(&mut self, from_us: f64, to_us: f64, duration_ms: f64, kind: TweenKind) {
-        let is_playback = kind == TweenKind::Playback;
+        let advance = match kind {
+            TweenKind::Playback => Some(Action::Tick),
+            TweenKind::Jump => Some(Action::Jump),
+            TweenKind::Step => None,
+        };
         self.now_us = from_us;
-        let (duration_ms, is_frozen) = (duration_ms.max(1.0), is_playback && reduced_motion());
+        let (duration_ms, is_frozen) =
+            (duration_ms.max(1.0), advance.is_some() && reduced_motion());
         self.tween =
-            Some(Tween { from_us, to_us, start_ms: -1.0, duration_ms, is_playback, is_frozen });
+            Some(Tween { from_us, to_us, start_ms: -1.0, duration_ms, advance, is_frozen });
     }
 
     /// Positions every element at the current time.

@@ -41,6 +41,10 @@ impl Entry {
     /// start link belongs to the first chapter. The default run is always the second chapter. Any
     /// other link counts as the last chapter.
     pub(in crate::guide) fn chapter(&self, link: &Link) -> usize {
+        let named = link.origin().and_then(|note| note.split('.').nth(1)?.parse::<usize>().ok());
+        if let Some(number) = named {
+            return number.clamp(1, self.chapters) - 1;
+        }
         let sorted = |mut link: Link| {
             sort_by_key(&mut link.params, |(name, _)| name.clone());
             link

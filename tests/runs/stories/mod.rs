@@ -4,8 +4,10 @@
 
 mod changes;
 mod failure_detector;
+mod fast_forward;
 mod federated_query;
 mod idempotency;
+mod inserted_parts;
 mod kept_place;
 mod leader_follower;
 mod lease;

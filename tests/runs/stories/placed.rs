@@ -169,7 +169,9 @@ fn in_its_own_run_every_part_is_retold_word_for_word() {
             assert_eq!(own.chapter().unwrap().1.parts.len(), chapter.parts.len(), "{}", own.link);
             for (position, written) in (1..).zip(chapter.parts) {
                 let (session, event) = match written.further_run(pattern) {
-                    Some((link, at)) => (open_as(link, format!("chapter.{number}.{position}")), at),
+                    Some((link, at)) => {
+                        (open_as(link, format!("chapter.{number}.{}", written.id)), at)
+                    }
                     None => (own.clone(), written.event),
                 };
                 let part = &session.chapter().unwrap().1.parts[position - 1];

@@ -221,10 +221,15 @@ impl Capsule {
             Item::new(format!("message-{}", self.flight.id), self.bounds()).shape(outline);
         if self.form != Form::Dot {
             let ink = if is_filled { Color::On } else { color };
-            let tip = (!self.has_arrived()).then(|| self.tip_shape());
+            let tip = (!self.has_arrived() && !self.says_lost()).then(|| self.tip_shape());
             item = item.shapes(tip).shapes(self.content_shapes(body, ink));
         }
         Item { subject: Some(Subject::Message(self.flight.id)), opacity: self.opacity, ..item }
+    }
+
+    /// Whether even the short label reports the message's loss, so that it needs no cross.
+    fn says_lost(&self) -> bool {
+        self.flight.progress == Progress::Lost && self.content.short.ends_with(" lost")
     }
 
     fn is_stopped(&self) -> bool {

@@ -125,6 +125,11 @@ pub trait AnyLesson: Sync {
     fn usual_node(&self, _values: &Values, _verb: &str) -> Option<NodeId> {
         None
     }
+    /// Returns the [default word argument](Lesson::usual_word) of the commands for `node`.
+    #[doc(hidden)]
+    fn usual_word(&self, _node: NodeId) -> Option<&'static str> {
+        None
+    }
     /// Returns the [theoretical values](Lesson::theory) of the metrics for the settings `values`.
     fn theory(&self, values: &Values) -> Vec<Theory>;
     /// Returns the pattern's [sweeps](Lesson::sweeps).
@@ -352,6 +357,10 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn usual_node(&self, values: &Values, verb: &str) -> Option<NodeId> {
         L::new(values).usual_node(verb)
+    }
+
+    fn usual_word(&self, node: NodeId) -> Option<&'static str> {
+        L::usual_word(node)
     }
 
     fn theory(&self, values: &Values) -> Vec<Theory> {

@@ -414,6 +414,13 @@ pub trait Lesson: Protocol {
         None
     }
 
+    /// Returns the word that a command's form suggests at `node`, if its argument lists that word.
+    /// With `None`, the form suggests the first of the list.
+    #[doc(hidden)]
+    fn usual_word(_node: NodeId) -> Option<&'static str> {
+        None
+    }
+
     /// Returns the largest numeric argument of the command `verb` that `node` would accept in its
     /// current state, or `None` if the state sets no limit. The command's form suggests no more
     /// than that.

@@ -76,7 +76,8 @@ pub struct Chapter {
 pub struct Part {
     /// An id that is unique in the storyboard.
     pub id: &'static str,
-    /// The event at which the part is shown.
+    /// The event at which the part is shown, or `u32::MAX` if only its [further run](Part::runs)
+    /// shows it.
     pub event: u32,
     /// The title.
     pub title: &'static str,
@@ -166,6 +167,12 @@ impl Part {
         Part { runs, ..self }
     }
 
+    /// Whether the chapter's own run shows the part. Numbers in links count only these parts.
+    #[doc(hidden)]
+    pub fn has_place(&self) -> bool {
+        self.event != telling::ELSEWHERE
+    }
+
     /// Returns the link of the part's [further run](Part::runs), and the event that it shows.
     #[doc(hidden)]
     pub fn further_run(&self, pattern: &str) -> Option<(Link, u32)> {
@@ -211,9 +218,22 @@ impl Chapter {
         Link::parse(&format!("{pattern}?{}", self.query))
     }
 
-    /// Returns the link to the part with this index, in the chapter's own run.
+    /// Returns the link to the part with this index, in the chapter's own run if it has a place
+    /// there.
     #[doc(hidden)]
     pub fn part_link(&self, pattern: &str, index: usize) -> Link {
-        Link { at: Some(Telling::from(self).moment_of(index)), ..self.link(pattern) }
+        let part = &self.parts[index];
+        match part.further_run(pattern).filter(|_| !part.has_place()) {
+            Some((link, _)) => link,
+            None => Link { at: Some(Telling::from(self).moment_of(index)), ..self.link(pattern) },
+        }
+    }
+
+    /// Returns the index of the last part of the further run that has the part with this index.
+    #[doc(hidden)]
+    pub fn last_of_run(&self, index: usize) -> usize {
+        let run = |part: &Part| part.runs.first().and_then(|(_, query)| query.split("&at=").next());
+        let continues = |pair: &&[Part]| !pair[0].has_place() && run(&pair[0]) == run(&pair[1]);
+        index + self.parts[index..].windows(2).take_while(continues).count()
     }
 }

@@ -24,6 +24,8 @@ const OTHER_RUNS: &[&str] = &[
     "off=first-wins&note=chapter.2",
     "level=serializable&off=first-wins&note=chapter.2",
     write_skew!("level=serializable&off=pivot", ""),
+    "off=first-wins&skip=all&do=100ms.sell.A.adults.2~200ms.sell.B.adults.2~300ms.commit.A\
+     ~400ms.commit.B&note=chapter.1.both-read",
     // Faults
     "do=0.crash.B&note=chapter.2",
     "do=350ms.crash.A&note=chapter.2",
@@ -64,6 +66,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
             [Some(3.0), Some(3.0)] => "Only Ana's",
             _ => "another result",
         },
+        "both-read" => return option == format!("{} adults", metric(trace, "adults").unwrap()),
+        "between-reads" => {
+            let mut replies = trace.letters.iter().filter(|it| Some(it.name.to) == trace.node("A"));
+            return replies.find(|it| it.label.contains("kid")).unwrap().label.contains(option);
+        }
         part => panic!("no oracle for the question of {part}"),
     };
     option == answer
@@ -78,9 +85,11 @@ fn reply_to_ben(trace: &Trace, event: u32) -> &str {
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
     match further_run {
         "one-level-up" => *property_status(trace, "no_dirty_read") != PropertyStatus::Held,
-        // This is no remedy. It shows a second use of the snapshot that has caused an abort.
-        "one-moment" => metric(trace, "aborts") > Some(0.0),
-        "strictest-level" | "locks-instead" | "new-rows" => metric(trace, "overbooked") > Some(0.0),
+        // These are no remedies. They show other uses of the snapshot that has caused an abort.
+        "one-moment" | "two-moments" | "same-query" => metric(trace, "aborts") > Some(0.0),
+        "strictest-level" | "locks-instead" | "new-rows" | "wait-cycle" => {
+            metric(trace, "overbooked") > Some(0.0)
+        }
         _ => panic!("no oracle for {further_run}"),
     }
 }

@@ -98,6 +98,10 @@ impl Lesson for Paxos {
         Vec::new()
     }
 
+    fn usual_word(node: NodeId) -> Option<&'static str> {
+        (node == engine::cast::TOM).then_some(engine::ballot::Paint::Purple.name())
+    }
+
     fn story() -> Option<&'static Story<Self>> {
         Some(&story::chapters::STORY)
     }

@@ -32,6 +32,12 @@ const OTHER_RUNS: &[&str] = &[
     "off=check-accept&note=chapter.2",
     changed!("3", "130ms", "off=check-accept", ""),
     changed!("3", "130ms", "off=adopt&backoff=on", ""),
+    changed!(
+        "3.lone-vote",
+        "300ms",
+        "off=highest",
+        "~0.drop.M-B.2~0.drop.M-C.2~0.drop.T-A.1~0.drop.T-A.2"
+    ),
     // Faults that the chapters have words for
     "do=0.drop.M-C.1&note=chapter.2",
     "q1=1&do=200ms.deliver.M-C.2&note=chapter.2",
@@ -65,12 +71,16 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "mia-asks" => toms_first(trace, "painted").contains(&option.to_lowercase()),
         "accept" => {
             let is_final = metric(trace, "purple_halves") == Some(0.0);
-            is_final && option.contains(&format!("by {} ", holders_when_chosen(trace)))
+            is_final && option.contains(&format!("When {} ", holders_when_chosen(trace)))
         }
         "tom-starts" | "late-accept" => toms_first(trace, "asked").contains(&option.to_lowercase()),
         "between-phases" => {
             let is_rejected = trace.letters.iter().any(|it| it.label.starts_with("Reject 2 "));
             is_rejected == option.contains("rejected")
+        }
+        "two-colors" => {
+            let notes = &trace.record(asked.decided).notes;
+            notes.iter().any(|note| note.fact == "compared") == option.contains("compares")
         }
         part => panic!("no oracle for the question of {part}"),
     }
@@ -82,6 +92,8 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
             ["gold_halves", "purple_halves"].map(|it| metric(trace, it)) == [Some(1.0); 2]
         }
         "with-backoff" => times_of(trace, "rejected").len() > 2,
+        // This is no remedy. It shows what a failed ballot can leave behind.
+        "mia-paints" => !times_of(trace, "abandoned").is_empty(),
         _ => panic!("no oracle for {further_run}"),
     }
 }

@@ -14,7 +14,13 @@ impl Session {
                 let scene = self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue)?;
                 Some(stage::with_faults(scene, &self.trace, self.cursor))
             }
-            None => stage::scene(&self.trace, self.cursor, room, &self.direction()),
+            None => {
+                let mut scene = stage::scene(&self.trace, self.cursor, room, &self.direction())?;
+                if self.is_fast_forwarding() {
+                    scene.capsules.clear();
+                }
+                Some(scene)
+            }
         }
     }
 
@@ -35,14 +41,15 @@ impl Session {
     }
 
     /// Whether the story has just left one run for another: at the opening of a later chapter, or
-    /// anywhere in a part's further run.
+    /// in the first part of a further run.
     #[doc(hidden)]
     pub fn starts_over(&self) -> bool {
         let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
             return false;
         };
         let is_opening = part.id == chapter.parts[0].id && part.event == self.cursor;
-        self.is_further_run() || (index > 0 && is_opening)
+        let first = self.place.further_run().map(|run| chapter.parts[run.part].id);
+        first == Some(part.id) || (index > 0 && is_opening)
     }
 
     /// Returns the scene at this moment as a standalone SVG file. `css` is the text of

@@ -17,7 +17,6 @@ use crate::sim::sorted::SortedMap;
 use crate::story::further_run::FurtherRun;
 use crate::story::origin::Origin;
 use crate::story::place::{StoryPlace, ToldChapter};
-use crate::story::tour::ELSEWHERE;
 use crate::story::{changed, experiments};
 use crate::teaching::exercise::progress::Authorship;
 use crate::teaching::notes;
@@ -194,7 +193,8 @@ fn tell_chapter(
     });
     let Placed { telling, narrated } = told.unwrap_or_else(|| {
         let telling = Telling::from(written);
-        let narrated = further.map_or_else(|| telling.narrated(), |run| run.narrated(&telling));
+        let narrated =
+            further.map_or_else(|| telling.narrated(), |run| run.narrated(written, &telling));
         Placed { telling, narrated }
     });
     trace.beats = narrated;
@@ -220,10 +220,7 @@ fn tell_changed(
         add_narrator(trace);
         return (on_demand::later().place)(lesson, origin, link, trace);
     };
-    let mut narrated = telling.narrated();
-    for part in &mut narrated {
-        part.at.take_if(|event| *event == ELSEWHERE);
-    }
+    let narrated = telling.narrated();
     Some(Placed { telling, narrated })
 }
 

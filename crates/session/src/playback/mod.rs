@@ -2,6 +2,7 @@
 //! closing page. Pressing Play skips an unanswered question. Pressing it at the end of a run starts
 //! over. `pace.rs` computes how long playback stays on each event.
 
+mod fast_forward;
 pub(crate) mod pace;
 pub(crate) mod result_playback;
 
@@ -58,11 +59,15 @@ impl Session {
         self
     }
 
-    pub(super) fn tick(mut self) -> Session {
+    pub(super) fn tick(self) -> Session {
         if !self.playing {
             return self;
         }
-        let next = self.cursor + 1;
+        let next = self.fast_forward().map_or(self.cursor + 1, |fast| fast.after(self.cursor));
+        self.played_to(next)
+    }
+
+    fn played_to(mut self, next: u32) -> Session {
         self = self.with_cursor(next).at_first_part();
         if self.cursor == self.trace.last()
             || self.follows() && self.stops_at(self.cursor)

@@ -47,7 +47,7 @@ impl Pace {
     }
 
     /// Returns the screen time from event `at` to the next event at 1×, without reading time.
-    fn gap_ms(self, trace: &Trace, at: u32) -> f64 {
+    pub(super) fn gap_ms(self, trace: &Trace, at: u32) -> f64 {
         match trace.record(at + 1).time.since(trace.record(at).time).0 {
             0 => SAME_TIME_MS,
             gap => (gap as f64 * TYPICAL_MS / self.typical_us as f64).clamp(120.0, 1200.0),
@@ -96,8 +96,12 @@ impl Session {
     /// reading time. Story parts get no reading time, because playback stops there.
     pub fn gap_ms(&self) -> f64 {
         let at_speed = |ms: f64, speed: u16| ms * 100.0 / f64::from(speed.max(1));
+        let reading_speed = self.speed.min(READING_SPEED_MAX);
+        if let Some(fast) = self.fast_forward() {
+            return at_speed(fast.gap_ms(self.cursor), reading_speed);
+        }
         at_speed(self.pace.gap_ms(&self.trace, self.cursor), self.speed)
-            + at_speed(self.reading_ms(), self.speed.min(READING_SPEED_MAX))
+            + at_speed(self.reading_ms(self.cursor) * self.reading_share(), reading_speed)
     }
 
     /// Estimates the minutes needed to play and read the story, with a pause for each part and each
@@ -107,7 +111,8 @@ impl Session {
         const QUESTION_MS: f64 = 10_000.0;
         let at = |cursor| Session { cursor, ..self.clone() }.gap_ms();
         let played: f64 = (0..self.trace.last()).map(at).sum();
-        let parts = self.trace.beats.iter().filter(|part| part.at.is_some());
+        let parts =
+            self.trace.beats.iter().filter(|part| part.at.is_some() || self.place.is_in_chapter());
         let read = parts.map(|part| {
             let words = part.text.split_whitespace().count() as f64;
             let question_ms = if part.predict.is_some() { QUESTION_MS } else { 0.0 };
@@ -126,11 +131,11 @@ impl Session {
         if chosen { self.speed } else { next.speed }
     }
 
-    /// Returns the extra time for reading the current event's caption. It is 0 if the reader is not
+    /// Returns the extra time for reading the caption of `event`. It is 0 if the reader is not
     /// following the story, or if playback stops at this event anyway.
-    fn reading_ms(&self) -> f64 {
-        if self.follows() && !self.stops_at(self.cursor) {
-            caption_ms(&self.trace, self.cursor) * self.pace.reading_fraction
+    pub(super) fn reading_ms(&self, event: u32) -> f64 {
+        if self.follows() && !self.stops_at(event) {
+            caption_ms(&self.trace, event) * self.pace.reading_fraction
         } else {
             0.0
         }

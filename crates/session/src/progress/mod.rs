@@ -27,6 +27,7 @@
 //!
 //! Fields are only ever added, so later versions can read this format. Unknown fields are kept.
 
+mod added_parts;
 mod attempts;
 mod merge;
 mod position;
@@ -157,6 +158,9 @@ impl Progress {
         let known = progress.text();
         if known != text {
             progress.unknown = UnknownFields::find(&parse(text)?, &parse(&known)?, IDS);
+        }
+        for Bookmark { pattern, part, of, .. } in &mut progress.bookmarks {
+            (*part, *of) = added_parts::renumbered(pattern, *part, *of);
         }
         Some(progress)
     }

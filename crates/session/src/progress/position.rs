@@ -4,10 +4,12 @@
 //! page downloads later. The line has the pattern, the part, the number of parts, the kind, the
 //! chapter that ends there or `-`, and the link: `quorum 6 20 inside - /quorum?at=2`.
 
+use super::added_parts::renumbered;
 use super::{Bookmark, Progress};
 use crate::Session;
 use crate::link::Link;
 use crate::sim::sorted::sort_by_key;
+use crate::story::origin::Origin;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Kind {
@@ -64,9 +66,8 @@ impl Position<'_> {
         } else {
             Kind::Inside
         };
-        // The home page knows a chapter only by the link of its own run.
         let is_own = !session.is_further_run() && !session.place.has_changed_parts();
-        let link = match session.written_part_link().filter(|_| !is_own) {
+        let link = match bookmarked_link(session).filter(|_| !is_own) {
             Some(link) => link,
             None => Link { at: session.link.at.clone(), ..session.link.experiment() },
         };
@@ -112,15 +113,28 @@ impl Position<'_> {
     pub(crate) fn parse(line: &str) -> Option<Position<'_>> {
         let words: Vec<&str> = line.split(' ').collect();
         let [pattern, part, of, kind, ends, link] = words[..] else { return None };
+        let (part, of) = renumbered(pattern, part.parse().ok()?, of.parse().ok()?);
         Some(Position {
             pattern,
-            part: part.parse().ok()?,
-            of: of.parse().ok()?,
+            part,
+            of,
             kind: Kind::ALL.into_iter().find(|it| it.name() == kind)?,
             ends: ends.parse().ok(),
             link: link.to_string(),
         })
     }
+}
+
+/// Returns the link to the reader's part in the unchanged chapter. The home page knows a chapter
+/// only by its own run, or by a note.
+fn bookmarked_link(session: &Session) -> Option<Link> {
+    let lesson = session.lesson?;
+    let link = session.written_part_link()?;
+    if session.written_chapter()?.parts[session.written_part()].has_place() {
+        return Some(link);
+    }
+    let note = Origin::of(lesson, &link)?.note(lesson);
+    Some(link.with_origin(note))
 }
 
 impl Progress {

@@ -45,6 +45,8 @@ pub enum Action {
     Onward,
     /// Advance to the next event during playback.
     Tick,
+    /// Advance to the end of the events that playback is fast-forwarding.
+    Jump,
     /// Play at this speed, in percent.
     Speed(u16),
     /// Set or clear the selection.

@@ -90,6 +90,7 @@ impl Action {
                 | Action::TogglePlay
                 | Action::Onward
                 | Action::Tick
+                | Action::Jump
                 | Action::Speed(_)
                 | Action::Select(_)
                 | Action::Hover(_)

@@ -58,6 +58,7 @@ impl Session {
             Action::Onward if self.has_told_run() => self.clone().closed(),
             Action::Onward => self.clone().toggle_play(),
             Action::Tick => self.clone().tick(),
+            Action::Jump => self.clone().jump(),
             Action::Speed(speed) => Session { speed, ..self.clone() },
             Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
             Action::Hover(hovered) => Session { hovered, ..self.clone() },

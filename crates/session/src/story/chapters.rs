@@ -5,6 +5,7 @@
 //! an event of the run. Several parts can share an event, and are then shown one after another. In
 //! a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
 
+use super::place::StoryPlace;
 use crate::lesson::Direction;
 use crate::lesson::storyboard::{Chapter, Storyboard};
 use crate::lesson::telling::{Telling, ToldPart};
@@ -42,7 +43,7 @@ impl Session {
         }
     }
 
-    /// Returns the link to the reader's place in the chapter's own run.
+    /// Returns the link to the reader's place in the unchanged chapter.
     #[doc(hidden)]
     pub fn written_part_link(&self) -> Option<Link> {
         Some(self.written_chapter()?.part_link(&self.link.pattern, self.written_part()))
@@ -100,13 +101,21 @@ impl Session {
 
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
-        let is_last = |(_, chapter): (usize, &Telling)| self.parts_shown() == chapter.parts.len();
-        if self.place.further_run().is_some_and(|run| self.cursor < run.event) {
+        if self.is_entering_further_run() {
             return false;
         }
         // Going to the next chapter opens another link, which drops the notes that a teacher
         // attached to this one. So the chapter does not end until all notes have been shown.
-        self.follows() && self.chapter().is_some_and(is_last) && self.next_note().is_none()
+        self.follows() && self.is_at_last_part() && self.next_note().is_none()
+    }
+
+    fn is_at_last_part(&self) -> bool {
+        let later = &self.trace.beats[self.parts_shown()..];
+        // A teacher's notes keep the reader in the chapter's own run.
+        if !self.notes.is_empty() && matches!(self.place, StoryPlace::Chapter(_)) {
+            return later.iter().all(|part| part.at.is_none());
+        }
+        self.place.is_in_chapter() && later.is_empty()
     }
 
     /// Returns whether another part follows at the current event before the run continues.
@@ -123,7 +132,9 @@ impl Session {
         if let Some(link) = self.link_to_other_run(index) {
             return Some(link);
         }
-        let at = Some(chapter.moment_of(index)).filter(|at| split_part(at).is_some())?;
+        let event = self.trace.beats[index].at?;
+        let number = self.trace.beats[..=index].iter().filter(|it| it.at == Some(event)).count();
+        let at = (number < self.parts_at(event)).then(|| format!("{event}.{number}"))?;
         Some(Link { at: Some(at), ..self.link.clone() })
     }
 
@@ -143,7 +154,11 @@ impl Session {
             return Direction::default();
         };
         let (direction, shown) = match self.place.further_run() {
-            Some(run) => (run.direction(storyboard, chapter, event), chapter.parts.get(run.part)),
+            Some(run) => {
+                let shown = run.part_at(&self.trace, event, part);
+                let direction = run.direction(storyboard, chapter, &self.trace, shown, event);
+                (direction, chapter.parts.get(shown.place as usize))
+            }
             None => (chapter.direction(storyboard, event, part), chapter.part_at(event, part)),
         };
         match shown.filter(|_| self.is_changed()) {
@@ -213,11 +228,10 @@ impl Session {
 
     /// Returns the number of the chapter's parts up to and including the current one.
     pub(crate) fn parts_shown(&self) -> usize {
-        if let Some(run) = self.place.further_run() {
-            return run.part + 1;
+        match self.beat_now().filter(|_| self.place.is_in_chapter()) {
+            Some(part) => part.place as usize + 1,
+            None => self.place.further_run().map_or(0, |run| run.part + 1),
         }
-        let parts = self.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
-        parts.iter().filter(|part| part.event <= self.cursor).count() - self.pending_parts
     }
 }
 

@@ -23,7 +23,7 @@ impl Session {
     /// that stop could give away the answer to a question that the reader has taken a guess at.
     pub(crate) fn coming_stop(&self) -> Option<usize> {
         let is_under_way = self.playing || self.is_paused_midway;
-        if !is_under_way || !self.follows() || self.is_further_run() {
+        if !is_under_way || !self.follows() || self.is_entering_further_run() {
             return None;
         }
         let event = self.next_stop();

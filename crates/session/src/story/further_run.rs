@@ -2,11 +2,12 @@
 //! Decides when **Next part** and **Back** change between that run and the chapter's own.
 //!
 //! A further run is an ordinary link. A session that opens it belongs to the chapter, and shows the
-//! one part at every event. In the chapter's own run, the same part offers the run as a button.
+//! run's parts from the one that the link stands for. That part is also shown before its event. A
+//! part that has a place in the chapter's own run offers its further run there as a button.
 
 use super::place::{StoryPlace, ToldChapter};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
-use crate::lesson::telling::{Telling, ToldPart};
+use crate::lesson::telling::{ELSEWHERE, Telling, ToldPart};
 use crate::lesson::{AnyLesson, Direction};
 use crate::link::Link;
 use crate::run::Trace;
@@ -15,30 +16,35 @@ use crate::{Action, Session, first_difference};
 use course::catalog::Catalog;
 use std::rc::Rc;
 
-/// The largest number of events that are played before the part's picture.
+/// The largest number of events that are played before the first part's picture.
 const PLAYED_EVENTS_MAX: u32 = 32;
 
 /// The place of a further run in its story.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(crate) struct FurtherRun {
-    /// The index of the part in the chapter.
+    /// The index of its first part in the chapter.
     pub part: usize,
     /// Its index in the unchanged chapter.
     pub written_part: usize,
     /// The event at which playback starts.
     pub start: u32,
-    /// The event that shows the part's picture.
+    /// The event that shows the first part's picture.
     pub event: u32,
 }
 
 impl FurtherRun {
-    /// Returns the indexes of the chapter and the part whose further run is `link`.
+    /// Returns the indexes of the chapter and the part whose further run is `link`. Of several
+    /// parts, it is the one with a place in the chapter's own run, or else the first.
     pub fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<(usize, usize)> {
         let has_run = |part: &Part| {
             part.further_run(&link.pattern).is_some_and(|(own, _)| own.same_run_in_any_order(link))
         };
         let mut chapters = lesson.storyboard()?.chapters.iter().enumerate();
-        chapters.find_map(|(index, it)| Some((index, it.parts.iter().position(has_run)?)))
+        chapters.find_map(|(index, chapter)| {
+            let first = chapter.parts.iter().position(has_run)?;
+            let last = chapter.last_of_run(first);
+            Some((index, if chapter.parts[last].has_place() { last } else { first }))
+        })
     }
 
     /// Places the run `trace`, which shows a part of `chapter` at `event`.
@@ -54,22 +60,42 @@ impl FurtherRun {
         FurtherRun { part, written_part: part, start, event }
     }
 
-    /// Returns the chapter's parts. Only the run's own part has an event.
-    pub fn narrated(self, chapter: &Telling) -> Vec<NarratedPart> {
-        let place = |part: NarratedPart| {
-            let at = (part.place as usize == self.part).then_some(self.event);
-            NarratedPart { at, predict: None, ..part }
-        };
-        chapter.narrated().into_iter().map(place).collect()
+    /// Returns the parts of `chapter` in the unchanged further run. Only its own have an event.
+    pub fn narrated(self, written: &Chapter, chapter: &Telling) -> Vec<NarratedPart> {
+        let own = self.written_part..=written.last_of_run(self.written_part);
+        let mut placed = chapter.clone();
+        for part in &mut placed.parts {
+            let origin = part.origin.filter(|index| own.contains(index));
+            let run = origin.and_then(|index| written.parts[index].further_run(""));
+            part.event = run.map_or(ELSEWHERE, |(_, event)| event);
+        }
+        placed.narrated()
     }
 
-    /// Returns the scene's display options at `event`.
-    pub fn direction(self, storyboard: &Storyboard, chapter: &Telling, event: u32) -> Direction {
-        let part = &chapter.parts[self.part];
+    /// Returns the part of `trace` that is shown at `event`. Of several there, it is the one with
+    /// this `id`.
+    pub fn part_at<'t>(self, trace: &'t Trace, event: u32, id: &str) -> &'t NarratedPart {
+        let mut reached = trace.beats.iter().filter(|part| part.at.is_some_and(|at| at <= event));
+        let named = reached.clone().find(|part| part.at == Some(event) && part.name == id);
+        named.or(reached.next_back()).unwrap_or(&trace.beats[self.part])
+    }
+
+    /// Returns the scene's display options at `event`, under the part `shown`.
+    pub fn direction(
+        self,
+        storyboard: &Storyboard,
+        chapter: &Telling,
+        trace: &Trace,
+        shown: &NarratedPart,
+        event: u32,
+    ) -> Direction {
+        let part = &chapter.parts[shown.place as usize];
         let own = chapter.direction(storyboard, part.event, part.id);
-        let has_cues = event == self.event || part.is_lasting;
+        let has_cues = shown.at == Some(event) || part.is_lasting;
         let cues = if has_cues { own.cues.clone() } else { chapter.cues.to_vec() };
-        Direction { cues, losses_after: Some(self.start), ..own }
+        let earlier = trace.beats.iter().filter_map(|part| part.at).rfind(|at| *at < event);
+        let previous = earlier.filter(|_| trace.beats.iter().any(|part| part.at >= Some(event)));
+        Direction { cues, losses_after: Some(previous.unwrap_or(self.start)), ..own }
     }
 }
 
@@ -78,6 +104,11 @@ impl Session {
     #[doc(hidden)]
     pub fn is_further_run(&self) -> bool {
         self.place.further_run().is_some()
+    }
+
+    /// Whether a further run shows its first part before that part's event.
+    pub(crate) fn is_entering_further_run(&self) -> bool {
+        self.place.further_run().is_some_and(|run| self.cursor < run.event)
     }
 
     /// Returns whether **Next part** opens another run of this chapter.
@@ -96,9 +127,11 @@ impl Session {
     /// chapter.
     pub(crate) fn part_elsewhere(&self, action: &Action) -> Option<Link> {
         // Another link would drop the notes that a teacher attached to this one.
-        let (_, chapter) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
+        if !self.follows() || !self.notes.is_empty() {
+            return None;
+        }
         let current = self.parts_shown().checked_sub(1)?;
-        let event = self.place.further_run().map_or(chapter.parts[current].event, |run| run.event);
+        let event = self.trace.beats[current].at?;
         let index = match action {
             Action::Onward if self.playing => return None,
             Action::Onward | Action::Beat(1..) if self.cursor >= event => current + 1,
@@ -112,6 +145,9 @@ impl Session {
     pub(crate) fn link_to_other_run(&self, index: usize) -> Option<Link> {
         let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
         let further = chapter.parts.get(index)?.further_run(pattern);
+        if self.is_further_run() && self.trace.beats[index].at.is_some() {
+            return None;
+        }
         let link = match (further, &self.place) {
             (Some((link, _)), _) => link,
             (None, StoryPlace::Chapter(_)) => return None,
@@ -134,11 +170,11 @@ impl Session {
             let left = left.filter(|left| left.link.same_experiment(&self.link));
             left.and_then(|left| left.place.changed_chapter())
         };
-        let Some(chapter) = changed else { return self };
+        let Some((chapter, written)) = changed.zip(self.written_chapter()) else { return self };
         let part = chapter.telling.parts.iter().position(|it| it.origin == Some(run.written_part));
         if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
             let run = FurtherRun { part, ..run };
-            trace.beats = run.narrated(&chapter.telling);
+            trace.beats = run.narrated(written, &chapter.telling);
             self.place = StoryPlace::Further(chapter.clone(), run);
         }
         self

@@ -1,10 +1,14 @@
 //! The chapter or experiment that a run belongs to. A changed run names it in its link, as in
 //! `note=chapter.2`, `note=chapter.3.6` for a part's further run, or `note=experiment.sloppy`. That
 //! outranks any other chapter or experiment with the same run.
+//!
+//! A part's number counts only the parts that have a place in the chapter's own run. The others are
+//! named by their ids, as in `note=chapter.2.same-query`, so adding one moves no stored link.
 
 use super::experiments;
 use super::further_run::FurtherRun;
 use crate::Session;
+use crate::lesson::storyboard::Part;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
 use crate::live::is_live;
@@ -12,7 +16,7 @@ use crate::teaching::notes;
 
 #[derive(Copy, Clone)]
 pub(crate) enum Origin {
-    /// The index of a chapter, and that of a part if the run is its further run.
+    /// The index of a chapter, and for a further run that of the first part that it shows.
     Chapter(usize, Option<usize>),
     Experiment(&'static Preset),
 }
@@ -31,7 +35,15 @@ impl Origin {
         let origin = match note.split('.').collect::<Vec<_>>()[..] {
             ["experiment", id] => Origin::Experiment(lesson.experiment(id)?),
             ["chapter", chapter] => Origin::Chapter(index(chapter)?, None),
-            ["chapter", chapter, part] => Origin::Chapter(index(chapter)?, Some(index(part)?)),
+            ["chapter", chapter, part] => {
+                let parts = lesson.storyboard()?.chapters.get(index(chapter)?)?.parts;
+                let mut placed = (0..parts.len()).filter(|it| parts[*it].has_place());
+                let part = match index(part) {
+                    Some(position) => placed.nth(position)?,
+                    None => parts.iter().position(|it| it.id == part)?,
+                };
+                Origin::Chapter(index(chapter)?, Some(part))
+            }
             _ => return None,
         };
         origin.link(lesson).map(|_| origin)
@@ -65,10 +77,13 @@ impl Origin {
         self.link(lesson).is_none_or(|own| !own.same_run_in_any_order(link))
     }
 
-    fn note(self, lesson: &dyn AnyLesson) -> Option<String> {
+    pub fn note(self, lesson: &dyn AnyLesson) -> Option<String> {
         Some(match self {
             Origin::Chapter(index, None) => format!("chapter.{}", index + 1),
-            Origin::Chapter(index, Some(part)) => format!("chapter.{}.{}", index + 1, part + 1),
+            Origin::Chapter(index, Some(part)) => {
+                let parts = lesson.storyboard()?.chapters[index].parts;
+                format!("chapter.{}.{}", index + 1, name_of(parts, part))
+            }
             Origin::Experiment(preset) => {
                 format!("experiment.{}", experiments::id_of(lesson, preset)?)
             }
@@ -76,15 +91,25 @@ impl Origin {
     }
 }
 
+/// Returns the number or the id by which a note names the part with this index.
+fn name_of(parts: &[Part], index: usize) -> String {
+    if !parts[index].has_place() {
+        return parts[index].id.to_string();
+    }
+    parts[..=index].iter().filter(|part| part.has_place()).count().to_string()
+}
+
 impl Session {
     /// Returns `link`, an edit of this run, with the note that keeps it in this run's chapter or
-    /// experiment. It needs none if the edit restores their own run.
+    /// experiment. An edit that restores their own run needs one only if their own link has one.
     pub(crate) fn with_own_origin(&self, link: Link) -> Link {
         let (Some(lesson), Some(origin)) = (self.lesson, self.place.origin()) else { return link };
         let is_story = self.exercise.is_none() && !self.hides_story() && !is_live(&link);
         let is_chapter = || self.storyboard.is_some_and(|it| it.chapter_of(&link).is_some());
         let is_outranked = matches!(origin, Origin::Experiment(_)) && is_chapter();
-        let is_needed = is_story && (is_outranked || origin.is_changed_in(lesson, &link));
+        let is_always_named =
+            is_outranked || origin.link(lesson).is_some_and(|own| own.origin().is_some());
+        let is_needed = is_story && (is_always_named || origin.is_changed_in(lesson, &link));
         link.with_origin(origin.note(lesson).filter(|_| is_needed))
     }
 

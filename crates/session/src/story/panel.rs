@@ -50,8 +50,10 @@ impl Session {
     pub fn page(&self) -> Page<'_> {
         let mut page = self.page_at_rest();
         if let Some(index) = self.coming_stop() {
-            page.number = index + 1;
             page.parts = self.stops().swap_remove(index).parts;
+            let listed =
+                if self.place.is_in_chapter() { page.parts[0].place as usize } else { index };
+            page.number = listed + 1;
             page.earlier.append(&mut page.judged);
             page.question.take_if(|question| question.guess.is_none());
         }
@@ -61,8 +63,7 @@ impl Session {
     fn page_at_rest(&self) -> Page<'_> {
         let stops = self.listed_stops();
         let reached = stops.iter().take_while(|stop| stop.at <= self.cursor).count();
-        let number =
-            self.place.further_run().map_or(reached - self.pending_parts, |run| run.part + 1);
+        let number = if self.place.is_in_chapter() { self.parts_shown() } else { reached };
         let here = number.checked_sub(1).map(|at| &stops[at]);
         let since = here.map_or(0, |stop| stop.at);
         let mut page = Page {

@@ -23,7 +23,7 @@ pub(crate) enum StoryPlace {
     Chapter(ToldChapter),
     /// An unchanged further run. It keeps the chapter as the run before it told it.
     Further(ToldChapter, FurtherRun),
-    /// A changed further run, which tells its own part of the chapter with this index.
+    /// A changed further run, which tells its own parts of the chapter with this index.
     ChangedFurther {
         index: usize,
         telling: Rc<Telling>,

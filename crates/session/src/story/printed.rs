@@ -1,8 +1,7 @@
 //! Prints a story as text, for `--story` and the golden files of the chapters' branches.
 
-use super::tour::ELSEWHERE;
 use crate::Session;
-use crate::lesson::telling::ToldPart;
+use crate::lesson::telling::{ELSEWHERE, ToldPart};
 
 impl Session {
     /// Returns the link, and then each part with its id, event, text, question and other runs.
@@ -11,10 +10,10 @@ impl Session {
     pub fn printed_story(&self) -> String {
         let mut lines = vec![self.link.address().trim_start_matches('/').to_string()];
         if let Some((_, chapter)) = self.chapter() {
-            let is_shown =
-                |index: &usize| self.place.further_run().is_none_or(|run| run.part == *index);
-            for index in (0..chapter.parts.len()).filter(is_shown) {
-                lines.extend(self.printed_part(&chapter.parts[index]));
+            for (part, narrated) in chapter.parts.iter().zip(&self.trace.beats) {
+                if narrated.at.is_some() || !self.is_further_run() {
+                    lines.extend(self.printed_part(part, narrated.at.unwrap_or(ELSEWHERE)));
+                }
             }
         } else {
             for part in self.stops().into_iter().flat_map(|stop| stop.parts) {
@@ -32,13 +31,12 @@ impl Session {
         lines.join("\n") + "\n"
     }
 
-    fn printed_part(&self, part: &ToldPart) -> Vec<String> {
+    fn printed_part(&self, part: &ToldPart, event: u32) -> Vec<String> {
         let ToldPart { id, title, text, detail, .. } = part;
-        let is_elsewhere = part.event == ELSEWHERE || part.further_run("").is_some();
+        let is_elsewhere = event == ELSEWHERE || part.further_run("").is_some();
         if is_elsewhere && !self.is_further_run() {
             return vec![format!("[{id}] further run: {title}"), self.printed_run(part.runs[0])];
         }
-        let event = self.place.further_run().map_or(part.event, |run| run.event);
         let mut lines = vec![format!("[{id}] event {event}: {title}"), format!("  {text}")];
         if !detail.is_empty() {
             lines.push(format!("  Detail: {detail}"));

@@ -7,6 +7,7 @@
 //! reader has answered, playback also stops at the event that decides the question. The page then
 //! shows whether the answer was right and why.
 
+use crate::lesson::telling::ELSEWHERE;
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
 use crate::{Guess, Session};
@@ -15,9 +16,6 @@ pub use super::panel::{GradedAnswer, Page};
 
 #[doc(hidden)]
 pub use crate::compat::renamed::session_tour::*;
-
-/// The event of a part that is shown only in another run.
-pub(crate) const ELSEWHERE: u32 = u32::MAX;
 
 /// A stop of the tour: one or more story parts at the same event.
 #[derive(Clone, Debug)]
@@ -69,7 +67,7 @@ impl Session {
         if !self.place.is_in_chapter() {
             return self.stops();
         }
-        let at = |part: &NarratedPart| self.place.further_run().map(|run| run.event).or(part.at);
+        let at = |part: &NarratedPart| part.at.or(self.place.further_run().map(|run| run.event));
         let stop = |part| Stop { at: at(part).unwrap_or(ELSEWHERE), parts: vec![part] };
         self.trace.beats.iter().map(stop).collect()
     }

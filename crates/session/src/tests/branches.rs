@@ -19,7 +19,7 @@ fn a_branch_at_any_part_has_the_past_of_the_story_and_none_of_its_future() {
         let pattern = lesson.about().name;
         for chapter in lesson.storyboard().iter().flat_map(|storyboard| storyboard.chapters) {
             let story = Session::open(&catalog, chapter.link(pattern)).expect("a session");
-            for part in chapter.parts {
+            for part in chapter.parts.iter().filter(|part| part.has_place()) {
                 let link = story.live_until(part.event);
                 let (trace, now) = (lesson.run(&link), story.trace.record(part.event).time);
                 assert_eq!(trace.complaints, [], "{link}");

@@ -140,7 +140,10 @@ impl Subject {
         }
         let recorded = self.recorded();
         assert!(recorded == *text, "{} differs: run with UPDATE=1, and read it", path.display());
-        let reached = text.to_lowercase();
+        // `tests/runs/stories/fast_forward.rs` checks that playback reaches these labels.
+        let repetitions = self.lesson().story().expect("a story").repetitions();
+        let labels: Vec<&str> = repetitions.iter().map(|(.., label)| *label).collect();
+        let reached = format!("{text}{}", labels.join("\n")).to_lowercase();
         let mut sentences = literals::sentences(&self.path("src/story"));
         assert!(!sentences.is_empty());
         sentences.retain(|sentence| !reached.contains(&sentence.to_lowercase()));

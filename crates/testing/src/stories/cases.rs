@@ -21,7 +21,9 @@ impl Subject {
         let mut all = Vec::new();
         for chapter in self.lesson().storyboard().expect("a storyboard").chapters {
             all.push(self.open(chapter.link(self.name())));
-            let further = chapter.parts.iter().filter_map(|part| part.further_run(self.name()));
+            let parts = chapter.parts;
+            let firsts = (1..parts.len()).filter(|index| chapter.last_of_run(index - 1) < *index);
+            let further = firsts.filter_map(|index| parts[index].further_run(self.name()));
             all.extend(further.map(|(link, _)| self.open(link)));
         }
         all
@@ -101,7 +103,7 @@ fn origin_note(start: &Session) -> String {
     if !start.is_further_run() {
         return format!("chapter.{}", index + 1);
     }
-    format!("chapter.{}.{}", index + 1, start.page().number)
+    format!("chapter.{}.{}", index + 1, start.page().parts[0].name)
 }
 
 /// Appends to `grid` each way to continue `chosen` with values for `names`.

@@ -22,7 +22,9 @@ impl Subject {
         let story = lesson.story().expect("a story");
         for (index, chapter) in story.chapters().iter().enumerate() {
             let telling = story.tell((index, None), &lesson.run(&chapter.link(name)));
-            let further = chapter.parts.iter().filter(|part| part.further_run(name).is_some());
+            let lasts = (0..chapter.parts.len()).filter(|it| chapter.last_of_run(*it) == *it);
+            let further =
+                lasts.map(|it| &chapter.parts[it]).filter(|part| part.further_run(name).is_some());
             assert!(telling.fits, "{}", chapter.title);
             assert_eq!(telling.offered, further.map(|part| part.id).collect::<Vec<_>>());
         }
@@ -41,8 +43,9 @@ fn chapter_lines(chapter: &Chapter) -> Vec<String> {
 
 fn part_lines(part: &Part) -> Vec<String> {
     let Part { id, event, title, text, focus, cues, is_lasting, quiz, detail, runs } = part;
+    let place = if part.has_place() { format!("event {event}") } else { "unplaced".to_string() };
     let mut lines = vec![
-        format!("[{id}] event {event}: {title}"),
+        format!("[{id}] {place}: {title}"),
         format!("  {text}"),
         format!("  focus {focus:?}, cues {cues:?}, lasting {is_lasting}"),
     ];

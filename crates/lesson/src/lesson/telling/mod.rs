@@ -15,6 +15,7 @@
 //! 8. Predict nothing. A part stays when the reader adds a fault after it.
 
 mod faults;
+mod further;
 mod label;
 mod outcome;
 mod part;
@@ -24,6 +25,7 @@ mod story;
 pub use faults::Disturbance;
 #[doc(hidden)]
 pub use faults::Obstacle;
+pub use further::Further;
 pub use label::{label, labels};
 pub use outcome::Outcome;
 #[doc(hidden)]
@@ -33,8 +35,8 @@ pub use part::ToldQuiz;
 pub use part::{Question, ToldPart};
 pub use run::Run;
 #[doc(hidden)]
-pub use story::AnyStory;
-pub use story::{Further, Plot, Script, Story, Tell};
+pub use story::{AnyStory, Repetition};
+pub use story::{Plot, Script, Story, Tell};
 
 pub(super) use part::pieces;
 
@@ -47,6 +49,10 @@ use crate::run::trace::{self, NarratedPart};
 /// question and its answer.
 #[doc(hidden)]
 pub const ADDED_FAULTS: &str = "fault-added";
+
+/// The event of a part that is shown only in another run.
+#[doc(hidden)]
+pub const ELSEWHERE: u32 = u32::MAX;
 
 /// A chapter as one run tells it. The fields are those of [`Chapter`].
 #[derive(Clone, Debug, PartialEq)]
@@ -108,7 +114,7 @@ impl Telling {
     #[doc(hidden)]
     pub fn moment_of(&self, index: usize) -> String {
         let event = self.parts[index].event;
-        if self.parts.get(index + 1).is_none_or(|next| next.event != event) {
+        if self.parts[index + 1..].iter().all(|later| later.event != event) {
             return event.to_string();
         }
         let number = self.parts[..=index].iter().filter(|other| other.event == event).count();
@@ -164,13 +170,15 @@ impl Telling {
             name: part.id,
             title: part.title,
             text: part.pieces().map(|(piece, _)| piece).collect(),
-            at: Some(part.event),
+            at: (part.event != ELSEWHERE).then_some(part.event),
             place: index as u32,
-            predict: part.quiz.as_ref().map(|quiz| trace::Question {
-                question: quiz.question,
-                options: quiz.options,
-                answer: self.answering(index).map(|next| (quiz.answer, self.parts[next].event)),
-                elsewhere: Vec::new(),
+            predict: part.quiz.as_ref().filter(|_| part.event != ELSEWHERE).map(|quiz| {
+                trace::Question {
+                    question: quiz.question,
+                    options: quiz.options,
+                    answer: self.answering(index).map(|next| (quiz.answer, self.parts[next].event)),
+                    elsewhere: Vec::new(),
+                }
             }),
         };
         self.parts.iter().enumerate().map(narrate).collect()

@@ -1,6 +1,6 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
-use super::{Disturbance, Outcome, Run, Telling, ToldPart, label};
+use super::{Disturbance, Further, Outcome, Run, Telling, ToldPart};
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
 use crate::lesson::{Lesson, Values};
@@ -8,6 +8,7 @@ use crate::link::Link;
 use crate::run::Trace;
 use crate::run::limits::EVENTS_MAX;
 use crate::run::recorder::derive_with;
+use std::ops::Range;
 use std::sync::OnceLock;
 
 type Texts = &'static [&'static str];
@@ -22,6 +23,10 @@ pub type Script<L> = fn(&L) -> Option<String>;
 
 type Meaning<L> = fn(&Run<'_, L>, &Disturbance, u32) -> Option<String>;
 type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
+
+/// Events that only repeat what the reader has seen: the id of the part that they lead to, their
+/// numbers in its unchanged run, and a clause that says what happens in them.
+pub type Repetition = (&'static str, Range<u32>, &'static str);
 
 /// A chapter: its prepared run, and the function that tells it or any change of it.
 pub struct Plot<L: Lesson> {
@@ -82,37 +87,18 @@ impl<L: Lesson> Plot<L> {
         telling
     }
 
-    fn further_run(&self, id: &str) -> Option<&Further<L>> {
-        self.further.iter().find(|further| further.id == id)
-    }
-
     /// Tells the chapter's own run and its further runs.
-    fn derive(&self) -> Chapter {
+    fn derive(&self, number: usize) -> Chapter {
         let told = |tell: Tell<L>, query: &str| {
             let link = Link::parse(&format!("{}?{query}", L::about().name));
             self.told(tell, &derive_with::<L>(&link, EVENTS_MAX, None).finish())
         };
         let mut telling = told(self.tell, self.chapter.query);
         for further in self.further {
-            let (button, event) = ((further.button, further.query), further.event);
-            append_further(&mut telling, told(further.tell, further.query), button, event);
+            further.entry.append(&mut telling, number, told(further.tell, further.entry.query));
         }
         into_chapter(telling)
     }
-}
-
-/// Appends the part of the further run `told` at `event`, with the button that opens that run.
-fn append_further(
-    chapter: &mut Telling,
-    mut told: Telling,
-    button: (&'static str, &str),
-    event: u32,
-) {
-    let mut part = told.parts.pop().expect("a further run tells its own link");
-    let (text, query) = button;
-    part.runs.insert(0, (text, label(format!("{query}&at={}", part.event))));
-    part.event = event;
-    chapter.parts.push(part);
 }
 
 /// Returns `telling` for a storyboard. Its memory is never freed.
@@ -120,35 +106,6 @@ fn into_chapter(telling: Telling) -> Chapter {
     let Telling { title, query, cues, hidden_settings, hides_mechanism, parts, .. } = telling;
     let parts: Vec<Part> = parts.into_iter().map(ToldPart::into_static).collect();
     Chapter { title, query, cues, hidden_settings, hides_mechanism, parts: parts.leak() }
-}
-
-/// A part that is shown in a run of its own, such as the remedy for its chapter's problem.
-pub struct Further<L: Lesson> {
-    id: &'static str,
-    event: u32,
-    button: &'static str,
-    query: &'static str,
-    tell: Tell<L>,
-    scripts: &'static [Script<L>],
-}
-
-impl<L: Lesson> Further<L> {
-    /// Creates a further run, whose function writes one part with this `id`. `event` is the part's
-    /// place in the chapter's own run, which bookmarks store.
-    pub const fn new(
-        id: &'static str,
-        event: u32,
-        button: &'static str,
-        query: &'static str,
-        tell: Tell<L>,
-    ) -> Self {
-        Further { id, event, button, query, tell, scripts: &[] }
-    }
-
-    /// Sets the [scripts for other settings](Plot::scripts).
-    pub const fn scripts(self, scripts: &'static [Script<L>]) -> Self {
-        Further { scripts, ..self }
-    }
 }
 
 /// The chapters of a pattern, and the settings that are shown above its scene.
@@ -161,6 +118,7 @@ pub struct Story<L: Lesson> {
     /// The storyboard without its chapters.
     storyboard: Storyboard,
     layout_cues: Texts,
+    repetitions: &'static [Repetition],
     chapters: OnceLock<Storyboard>,
 }
 
@@ -182,6 +140,7 @@ impl<L: Lesson> Story<L> {
             nouns: &[],
             storyboard,
             layout_cues: &[],
+            repetitions: &[],
             chapters: OnceLock::new(),
         }
     }
@@ -239,12 +198,27 @@ impl<L: Lesson> Story<L> {
         self
     }
 
+    /// Sets the events that playback fast-forwards.
+    #[doc(hidden)]
+    pub const fn fast_forwarding(mut self, repetitions: &'static [Repetition]) -> Self {
+        self.repetitions = repetitions;
+        self
+    }
+
     /// Returns the unchanged chapters. The first call simulates their runs.
     pub fn storyboard(&self) -> &Storyboard {
         self.chapters.get_or_init(|| {
-            let chapters: Vec<Chapter> = self.plots.iter().map(Plot::derive).collect();
+            let plots = self.plots.iter().zip(1..);
+            let chapters: Vec<Chapter> = plots.map(|(plot, number)| plot.derive(number)).collect();
             Storyboard { chapters: chapters.leak(), ..self.storyboard }
         })
+    }
+
+    fn further_run(&self, (index, part): Place) -> Option<&Further<L>> {
+        let id = part?;
+        let chapter = &self.storyboard().chapters[index];
+        let last = chapter.last_of_run(chapter.parts.iter().position(|part| part.id == id)?);
+        self.plots[index].further.iter().find(|further| further.id == chapter.parts[last].id)
     }
 
     /// Answers the released [`Lesson::retellings`], by swapping whole texts.
@@ -269,7 +243,7 @@ fn retell(story: &dyn AnyStory, id: &str, trace: &Trace, event: u32) -> Option<R
     Some(retold)
 }
 
-/// The index of a chapter, and the id of one of its further runs if that run is meant.
+/// The index of a chapter, and the id of a part if its further run is meant.
 type Place = (usize, Option<&'static str>);
 
 /// A type-erased [`Story`].
@@ -286,6 +260,8 @@ pub trait AnyStory: Sync {
     fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)>;
     /// Returns the [noun](Story::nouns) for the node with this name, if it needs one.
     fn noun_of(&self, name: &str) -> Option<&'static str>;
+    /// Returns the events that playback [fast-forwards](Story::fast_forwarding).
+    fn repetitions(&self) -> &'static [Repetition];
     /// Returns the [scripts](Plot::scripts) of `place` under these settings.
     fn scripts(&self, place: Place, values: &Values) -> Vec<Option<String>>;
 }
@@ -297,7 +273,7 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn tell(&self, (chapter, further): Place, trace: &Trace) -> Telling {
         let plot = &self.plots[chapter];
-        let further = further.and_then(|id| plot.further_run(id));
+        let further = self.further_run((chapter, further));
         plot.told(further.map_or(plot.tell, |further| further.tell), trace)
     }
 
@@ -317,9 +293,13 @@ impl<L: Lesson> AnyStory for Story<L> {
         self.nouns.iter().find(|(own, _)| *own == name).map(|(_, noun)| *noun)
     }
 
+    fn repetitions(&self) -> &'static [Repetition] {
+        self.repetitions
+    }
+
     fn scripts(&self, (chapter, further): Place, values: &Values) -> Vec<Option<String>> {
         let plot = &self.plots[chapter];
-        let further = further.and_then(|id| plot.further_run(id));
+        let further = self.further_run((chapter, further));
         let settings = L::new(values);
         let scripts = further.map_or(plot.scripts, |further| further.scripts);
         scripts.iter().map(|script| script(&settings)).collect()

@@ -42,6 +42,11 @@ pub(crate) static STORY: Story<FailureDetector> = Story::new(&[PROBLEM, PATTERN,
         Word::new("crashed", Color::Bad),
         Word::new("paused", Color::Warn),
     ])
+    .fast_forwarding(&[
+        ("learn-normal", 12..26, "the heartbeats keep coming"),
+        ("real-crash", 52..72, "the heartbeats keep coming"),
+        ("crash-and-pause", 4..29, "the heartbeats keep coming"),
+    ])
     .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
     .layout_cues(&[CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
 

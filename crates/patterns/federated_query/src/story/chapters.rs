@@ -21,6 +21,7 @@ pub(crate) static STORY: Story<Federation> = Story::new(&[PROBLEM, PATTERN, LIMI
     ])
     .value_names(&[("parallel", "In parallel"), ("sequential", "One by one")])
     .words(WORDS)
+    .fast_forwarding(&[("behind-again", 33..43, "the replica of Feed B misses more updates")])
     .suggested(&["fail-over", "changed-unit", "pushdown"])
     .layout_cues(&[CLOSE_UP, FEED, RESULT]);
 

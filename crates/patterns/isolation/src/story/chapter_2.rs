@@ -2,7 +2,7 @@
 
 use super::Run;
 use super::facts::{Attempt, Race, RaceResult};
-use super::further_runs::{AFTER_PATTERN, ONE_MOMENT};
+use super::two_reads::{AFTER_PATTERN, ONE_MOMENT, SAME_QUERY, TWO_MOMENTS};
 use super::two_sales::{self, NEXT_STEP, with_level};
 use crate::Isolation;
 use crate::engine::protocol::{ANA, BEN};
@@ -19,8 +19,8 @@ const BENS_WRITE: Question = Question {
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     story.part("two-clerks", 0, "Two clerks, two free seats").focus(&["view-A", "view-B"]).say(
-        "[[Ana]] and [[Ben]] each expect 2 adults who want the last 2 seats. Each bubble will \
-         show the boat as that clerk's transaction reads it.",
+        "[[Ana]] and [[Ben]] each expect 2 adults who want the last 2 seats. Each window will \
+         show that clerk's SQL statements and their results.",
     );
     let ana = Attempt::first(run, ANA);
     let ben = Attempt::first(run, BEN);
@@ -35,6 +35,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if race.is_aborted() {
         two_sales::next_step(run, story, "next-step")?;
         story.offer(ONE_MOMENT);
+        story.offer(TWO_MOMENTS);
+        story.offer(SAME_QUERY);
     }
     Some(())
 }
@@ -60,6 +62,9 @@ fn same_sales(run: &Run, story: &mut Telling, ana: &Attempt, ben: &Attempt) -> O
     } else {
         part.say(format!("{}, a transaction gets no snapshot,", with_level(run)))
             .say("so the database does not remember which versions it began with.");
+    }
+    if run.settings.0.level == Level::Snapshot {
+        part.say("PostgreSQL calls this repeatable read.");
     }
     part.say("Both clerks see 2 free seats.");
     Some(())

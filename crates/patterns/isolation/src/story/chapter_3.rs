@@ -1,5 +1,6 @@
 //! Chapter 3: two sales write different rows, so snapshots let both commit (write skew).
 
+use super::deadlock::WAIT_CYCLE;
 use super::facts::{Attempt, Race, RaceResult};
 use super::further_runs::{AFTER_LIMIT, LOCKS_INSTEAD, NEW_ROWS, STRICTEST_LEVEL};
 use super::{Run, two_sales};
@@ -35,6 +36,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         story.offer(STRICTEST_LEVEL);
         story.offer(LOCKS_INSTEAD);
         story.offer(NEW_ROWS);
+        story.offer(WAIT_CYCLE);
         return Some(());
     }
     part.answers(SALES, "Only Ana's", "She commits first, and then the boat is full.");

@@ -17,6 +17,7 @@ pub(crate) static STORY: Story<Isolation> = Story::new(&[PROBLEM, PATTERN, LIMIT
     .value_names(&[
         ("read-uncommitted", Level::ReadUncommitted.name()),
         ("read-committed", Level::ReadCommitted.name()),
+        ("snapshot", "snapshot (repeatable read)"),
     ])
     .words(&[Word::node("Ana", color_of(ANA), "A"), Word::node("Ben", color_of(BEN), "B")])
     .suggested(&["read-skew", "phantom", "deadlock"]);

@@ -17,6 +17,8 @@ pub(super) struct Attempt {
     /// The clerk has the reply to its last read.
     pub saw: Option<u32>,
     pub seen: Counts,
+    /// The reply to each read.
+    pub reads: Vec<(u32, Counts)>,
     /// Whether it read a version that was not committed.
     pub is_dirty: bool,
     /// A read begins to wait for a lock.
@@ -50,6 +52,7 @@ impl Attempt {
             Step::Saw(counts) => {
                 self.saw = Some(event);
                 self.seen.update(counts);
+                self.reads.push((event, counts));
             }
             Step::Read(reading) => {
                 self.is_dirty |= reading.iter().any(|(_, version)| version.committed.is_none());

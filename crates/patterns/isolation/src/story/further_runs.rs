@@ -1,18 +1,14 @@
-//! The runs that follow the chapters: a lost update, a snapshot without read skew, the two remedies
-//! for write skew, and a phantom. The reader can change their settings too.
+//! The runs that follow chapters 1 and 3: a lost update, the two remedies for write skew, and a
+//! phantom. The reader can change their settings too.
 
-use super::Run;
 use super::facts::{Attempt, Race, RaceResult, Reaction};
-use super::two_sales::{self, with_level};
+use super::{Run, deadlock, two_sales};
 use crate::Isolation;
-use crate::engine::note::End;
 use crate::engine::protocol::{ANA, BEN};
-use crate::engine::rows::Row;
-use crate::lesson::telling::{Further, Telling};
+use crate::lesson::telling::{Further, Question, Telling};
 use crate::settings::Level;
 
 pub(super) const ONE_LEVEL_UP: &str = "one-level-up";
-pub(super) const ONE_MOMENT: &str = "one-moment";
 pub(super) const STRICTEST_LEVEL: &str = "strictest-level";
 pub(super) const LOCKS_INSTEAD: &str = "locks-instead";
 pub(super) const NEW_ROWS: &str = "new-rows";
@@ -25,20 +21,6 @@ pub(super) const AFTER_PROBLEM: &[Further<Isolation>] = &[Further::new(
      &do=100ms.sell.A.adults.2~200ms.sell.B.adults.2~300ms.commit.A~400ms.commit.B",
     one_level_up,
 )];
-
-pub(super) const AFTER_PATTERN: &[Further<Isolation>] = &[Further::new(
-    ONE_MOMENT,
-    17,
-    "See two reads of one snapshot",
-    "skip=all&do=100ms.read.A.adults~200ms.add.B.adults.-2~300ms.add.B.kids.2~400ms.commit.B\
-     ~500ms.read.A.kids~600ms.commit.A",
-    one_moment,
-)];
-
-/// The run of [`ONE_MOMENT`] at read committed, at Ana's second read.
-const READ_SKEW: &str = "level=read-committed&skip=all\
-    &do=100ms.read.A.adults~200ms.add.B.adults.-2~300ms.add.B.kids.2~400ms.commit.B\
-    ~500ms.read.A.kids~600ms.commit.A&note=chapter.2.6&at=15";
 
 pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
     Further::new(
@@ -65,11 +47,42 @@ pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
          ~300ms.sell.A.dogs.2~400ms.sell.B.cats.2~500ms.commit.A~600ms.commit.B",
         new_rows,
     ),
+    deadlock::TWO_LOCKS,
 ];
+
+const RECORDED_ADULTS: Question = Question {
+    text: "Both commit. How many adults are recorded?",
+    options: &["3 adults", "5 adults", "7 adults"],
+};
 
 fn one_level_up(run: &Run, story: &mut Telling) -> Option<()> {
     let title = (run.settings.0.level == Level::ReadCommitted).then_some("One level up");
-    race(run, story, ONE_LEVEL_UP, title)
+    let has_waited = both_read(run, story, title).is_some();
+    let sales = Race::find(run)?;
+    if !has_waited || title.is_none() || sales.result != RaceResult::LostUpdate {
+        return race(run, story, ONE_LEVEL_UP, title.filter(|_| !has_waited));
+    }
+    story
+        .part(ONE_LEVEL_UP, sales.at, "Ben's write continues")
+        .focus(&["database"])
+        .say("The lock only delayed [[Ben]], so his 5 replaces [[Ana]]'s 5.")
+        .say("The rows total 6, but 8 tickets are sold. This is a lost update.")
+        .answers(RECORDED_ADULTS, "5 adults", "Ben computed his value before waiting.");
+    Some(())
+}
+
+fn both_read(run: &Run, story: &mut Telling, title: Option<&'static str>) -> Option<()> {
+    let level = run.settings.0.level;
+    let ben = Attempt::first(run, BEN);
+    Attempt::first(run, ANA).saw_free_seats().and(ben.saw_free_seats())?;
+    let at = ben.write_waits.filter(|_| level.hides_uncommitted())?;
+    story
+        .part("both-read", at, title.unwrap_or("Both clerks read"))
+        .focus(&["view-A", "view-B"])
+        .say(if level.has_snapshots() { "A snapshot" } else { "Read committed" })
+        .say("hides unfinished work, so both clerks read 3 adults and compute 5.")
+        .say("[[Ben]]'s UPDATE waits for [[Ana]]'s lock.");
+    Some(())
 }
 
 fn strictest_level(run: &Run, story: &mut Telling) -> Option<()> {
@@ -126,37 +139,6 @@ fn race(
     two_sales::result(run, part, &race);
     if let Some(Reaction::GivesUp(_)) = Reaction::find(run).filter(|_| race.is_aborted()) {
         part.say(two_sales::WITHOUT_RETRY);
-    }
-    Some(())
-}
-
-fn one_moment(run: &Run, story: &mut Telling) -> Option<()> {
-    const EXCHANGE: &str =
-        "[[Ben]] turns 2 adult tickets into kids' tickets between [[Ana]]'s reads.";
-    let ana = Attempt::first(run, ANA);
-    let ben = Attempt::first(run, BEN);
-    let at = ana.saw.filter(|_| ana.seen.get(Row::Adults) == 3)?;
-    let is_between = ben.ended_as(End::Committed).is_some_and(|commit| commit < at);
-    let text = match ana.seen.total() {
-        4 if ben.read_waits.is_some() => "With “Lock reads” on, [[Ana]]'s first read locks the \
-            adults. [[Ben]] has to wait before he can turn 2 of them into kids' tickets, so her \
-            two reads total 4."
-            .to_string(),
-        4 if is_between && run.settings.0.level.has_snapshots() => format!(
-            "{EXCHANGE} Her snapshot still totals 4. Read committed would count 6, which is read \
-             skew."
-        ),
-        6 => format!(
-            "{EXCHANGE} {}, she counts them twice, and gets 6 instead of 4. This is read skew.",
-            with_level(run)
-        ),
-        _ => return None,
-    };
-    let is_skewed = ana.saw_free_seats().is_none();
-    let title = if is_skewed { "Two reads, two moments" } else { "One moment for all reads" };
-    let part = story.part(ONE_MOMENT, at, title).focus(&["view-A"]).say(text);
-    if !is_skewed {
-        part.button("See read skew", READ_SKEW);
     }
     Some(())
 }

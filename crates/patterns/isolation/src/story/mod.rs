@@ -5,10 +5,12 @@ mod chapter_1;
 mod chapter_2;
 mod chapter_3;
 pub(crate) mod chapters;
+mod deadlock;
 mod facts;
 mod further_runs;
 mod outcomes;
 pub(crate) mod script;
+mod two_reads;
 mod two_sales;
 
 type Run<'r> = crate::lesson::telling::Run<'r, crate::Isolation>;

@@ -57,13 +57,9 @@ fn waited<'p>(run: &Run, part: &'p mut ToldPart, wait: Span) -> &'p mut ToldPart
 }
 
 fn lost_update<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
-    if run.settings.0.level == Level::ReadCommitted {
-        part.say("Read committed hides unfinished work. But now both");
-    } else {
-        part.say(why_overwritten(run)).say("Both");
-    }
     part.focus(&["database"])
-        .say("clerks read 3 adults, sell 2 and write 5.")
+        .say(why_overwritten(run))
+        .say("Both clerks read 3 adults, sell 2 and write 5.")
         .say("The rows total 5 + 1, but 8 tickets are sold. This is a lost update.")
 }
 

@@ -56,6 +56,8 @@ pub const PART_LINES: &[(&str, &str)] = &[
     ("same-sales", "find"),
     ("ana-commits", "first-wins"),
     ("one-moment", "find"),
+    ("two-moments", "find"),
+    ("same-query", "find"),
     ("both-finish", "on-commit"),
 ];
 

@@ -15,6 +15,7 @@ pub(crate) static STORY: Story<MessageQueue> = Story::new(&[PROBLEM, PATTERN, LI
     .settings(&[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")])
     .value_names(&[("after", "after work"), ("before", "before work")])
     .words(WORDS)
+    .fast_forwarding(&[("bad-address", 60..69, "the packers poll and send heartbeats")])
     .suggested(&["commit-first", "third-packer", "no-keys"]);
 
 const WORDS: &[Word] = &[

@@ -63,7 +63,7 @@ fn idempotent(run: &Run, story: &mut Telling) -> Option<()> {
     };
     let part = story.part(IDEMPOTENT, at, TITLE).focus(&["dock"]);
     if run.settings.is_on(Line::Fence) {
-        part.say("Generations protect only the flag.");
+        part.say("Back in the zombie’s case, generations protect only the flag.");
     }
     match repeat {
         Repeat::Skipped => part.say(
@@ -96,6 +96,7 @@ fn one_crash(run: &Run, story: &mut Telling, id: &'static str) -> Option<()> {
              commit. A committed order is never handed out again, so a crash can lose it but never \
              repeat it. That suits data that is soon replaced, such as a sensor’s readings.",
         );
+        part.say("Orders therefore need late commits and an idempotent [[dock]].");
     }
     Some(())
 }
@@ -105,8 +106,8 @@ fn effect_of_crash(run: &Run) -> Option<(u32, String)> {
     let crashed = crash(run, PACKER_1, 0)?.from;
     let stage = job_before(run, PACKER_1, crashed).map(|job| job.stage);
     if stage == Some(Stage::Packing) && lost(run.end).contains(&ANA_1) {
-        let text = "This time, [[Packer 1]] commits first, and the crash interrupts its packing. \
-                    The flag has already passed [[Ana]]’s order, so it is [[lost]].";
+        let text = "To avoid repeats, [[Packer 1]] commits first, but crashes while packing, so \
+                    [[Ana]]’s order is [[lost]].";
         return Some((crashed, text.to_string()));
     }
     let first = shipped(run, ANA_1)?;
@@ -114,8 +115,8 @@ fn effect_of_crash(run: &Run) -> Option<(u32, String)> {
     match Repeat::find(run, ANA_1) {
         Some((at, repeat)) if was_sent && stage.is_some() => {
             let text = format!(
-                "In this run, [[Packer 1]] crashes between shipping and committing. {} packs the \
-                 order again, and {}.",
+                "Instead of pausing, [[Packer 1]] crashes between shipping and committing. {} \
+                 packs the order again, and {}.",
                 next_packer(run, at)?,
                 repeat.effect()
             );

@@ -32,7 +32,8 @@ fn bad_address(run: &Run, story: &mut Telling) -> Option<()> {
     let blocked = if is_last { "its partition" } else { "the orders behind it" };
     let focus = focus_on(packer_of(run, at)?, &[]);
     story.part("bad-address", at, "A bad address").focus(focus).say(format!(
-        "[[Ben]]’s first order fails on every try. This poison message blocks {blocked}."
+        "An order itself can cause repeats: [[Ben]]’s first fails on every try. This poison \
+         message blocks {blocked}."
     ));
     Some(())
 }

@@ -5,7 +5,7 @@ use crate::engine::algorithm::{both, sharing_b};
 use pieces::{Experiment, Experiments, experiments};
 
 /// Three ballots each reach one acceptor, so the next one hears of both colors.
-pub const REPORTS_DIFFER: &str =
+const REPORTS_DIFFER: &str =
     both!("~120ms.cut.M-B~0.drop.M-C.2~0.drop.T-A.1~0.drop.T-A.2", "~320ms.cut.T-C~0.drop.M-A.4");
 
 pub const EXPERIMENTS: Experiments = experiments![

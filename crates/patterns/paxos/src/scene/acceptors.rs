@@ -147,18 +147,18 @@ impl Row<'_> {
         (self.frame.height - 10.0).clamp(18.0, 32.0)
     }
 
-    /// Returns the area of the closed ballots, unless the promised one has no column.
+    /// Returns the area of the closed ballots, unless the promised one is left of the columns.
     fn closed_area(&self) -> Option<Rect> {
-        let open = self.columns.iter().position(|it| it.ballot.number == self.slot.promised)?;
+        let open = self.slot.promised.checked_sub(self.columns[0].ballot.number)?;
         let first = self.view.layout.cell(self.frame, 0);
-        Some(first.part(0.0, 1.0, first.width * open as f64, first.height - 2.0))
+        Some(first.part(0.0, 1.0, first.width * f64::from(open), first.height - 2.0))
     }
 
     fn shutter(&self) -> Option<Item> {
         let area = self.closed_area()?;
         let pitch = self.view.layout.cell(self.frame, 0).width / f64::from(SLATS_PER_CELL);
         // The spare slats wait under the bar, so that they unfold when the shutter moves.
-        let slats = (0..SLATS_PER_CELL * (self.view.layout.columns - 1)).map(|index| {
+        let slats = (0..SLATS_PER_CELL * (self.view.layout.columns - 1).max(2)).map(|index| {
             let x = (pitch * f64::from(index)).min(area.width);
             Shape::rect(area.part(x, 0.0, 0.8, area.height), 0.0).solid(Color::Edge)
         });

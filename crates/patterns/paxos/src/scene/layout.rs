@@ -3,6 +3,7 @@
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::cast::{MIA, position};
+use crate::settings::Settings;
 use crate::sim::NodeId;
 
 /// Maximum distance from one row to the next.
@@ -32,7 +33,10 @@ pub struct Layout {
 }
 
 impl Layout {
-    pub fn new(room: Room, n: u16) -> Layout {
+    pub fn new(room: Room, settings: &Settings) -> Layout {
+        let n = settings.n;
+        // A capsule with a ballot number needs a longer track.
+        let narrow_board = if settings.is_paxos() { 124.0 } else { 136.0 };
         match room {
             Room::Wide => Layout {
                 room,
@@ -65,8 +69,8 @@ impl Layout {
             Room::Narrow => Layout {
                 room,
                 n,
-                robot: Rect::new(3.0, 52.0, 20.0, 162.0),
-                board: Rect::new(112.0, 54.0, 136.0, 158.0),
+                robot: Rect::new(1.0, 52.0, 16.0, 162.0),
+                board: Rect::around(Point::new(180.0, 133.0), narrow_board, 158.0),
                 label_width: 20.0,
                 columns: 2,
                 headline: Point::new(180.0, 17.0),

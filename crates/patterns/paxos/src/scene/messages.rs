@@ -34,6 +34,9 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
         if capsule.flight.progress == Progress::Arrived && is_ignored {
             capsule.content = CapsuleContent::new("not counted", "extra").colored(Color::Soft);
         }
+        if capsule.flight.progress == Progress::Lost {
+            mark_as_lost(view, capsule);
+        }
         if !matches!(capsule.flight.progress, Progress::Moving(_)) {
             continue;
         }
@@ -61,8 +64,8 @@ fn content(view: &View<'_>, message: Message) -> CapsuleContent {
     let label =
         if view.settings.is_paxos() { format!("{name} #{}", ballot.number) } else { name.into() };
     let short = match (message, color) {
-        (Message::Accepted(_), _) if view.layout.is_narrow() => "OK".to_string(),
-        _ if view.layout.is_narrow() => name.to_string(),
+        (Message::Accepted(_), _) if view.layout.is_narrow() => numbered(view, "OK", message),
+        _ if view.layout.is_narrow() => numbered(view, name, message),
         (_, Some(color)) => format!("{name} {color}"),
         (_, None) => label.clone(),
     };
@@ -76,6 +79,34 @@ fn content(view: &View<'_>, message: Message) -> CapsuleContent {
         _ => {}
     }
     content
+}
+
+/// Returns `name` with the ballot's number, for a narrow capsule.
+fn numbered(view: &View<'_>, name: &str, message: Message) -> String {
+    let number = message.ballot().number;
+    match message {
+        _ if !view.settings.is_paxos() => name.into(),
+        // These names leave no room for a second digit.
+        Message::Prepare(_) | Message::Promise(..) if number > 9 => format!("#{number}"),
+        _ => format!("{name} {number}"),
+    }
+}
+
+/// Replaces the capsule's cross by a word, because a cross means "rejected" in this scene.
+fn mark_as_lost(view: &View<'_>, capsule: &mut Capsule) {
+    if capsule.form == Form::Dot {
+        return;
+    }
+    let message = view.shot.payloads[capsule.flight.id as usize];
+    let label = format!("{} lost", capsule.content.label);
+    let short = if !view.layout.is_narrow() {
+        label.clone()
+    } else if view.settings.is_paxos() {
+        format!("#{} lost", message.ballot().number)
+    } else {
+        format!("{} lost", capsule.content.short)
+    };
+    capsule.content = CapsuleContent::new(label, short);
 }
 
 fn mark_as_delayed(view: &View<'_>, capsule: &mut Capsule) {

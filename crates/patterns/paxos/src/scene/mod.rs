@@ -82,7 +82,7 @@ impl<'s> View<'s> {
         View {
             settings,
             shot,
-            layout: Layout::new(room, settings.n),
+            layout: Layout::new(room, settings),
             car,
             history,
             choices: history.choices(settings.q2),
@@ -120,9 +120,21 @@ impl<'s> View<'s> {
         started.chain(promised).max().unwrap_or(0)
     }
 
+    /// Returns the ballot before the highest, if it has the latest vote and the acceptors hold both
+    /// colors. The narrow room then shows the votes to compare, in place of an empty column.
+    fn contested_ballot(&self) -> Option<u32> {
+        let votes =
+            || self.acceptors().filter_map(|id| slot(self.shot.world, id, self.car).accepted);
+        let latest = votes().max_by_key(|vote| vote.ballot.number)?;
+        let number = latest.ballot.number;
+        let has_rival = votes().any(|vote| vote.color != latest.color);
+        (has_rival && number + 1 == self.highest_ballot()).then_some(number)
+    }
+
     /// Returns the ballots that have a column, from left to right.
     fn columns(&self) -> Vec<Ballot> {
-        let last = self.highest_ballot().max(self.layout.columns);
+        let contested = self.contested_ballot().filter(|_| self.layout.is_narrow());
+        let last = contested.unwrap_or(self.highest_ballot()).max(self.layout.columns);
         let numbers = last + 1 - self.layout.columns..=last;
         numbers.map(|number| Ballot { car: self.car, number }).collect()
     }

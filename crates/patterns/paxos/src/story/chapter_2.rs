@@ -3,7 +3,6 @@
 use super::facts::round::Round;
 use super::{Run, one_phase};
 use crate::Paxos;
-use crate::activities::experiments::REPORTS_DIFFER;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{acceptors, codes};
 use crate::lesson::pluralize;
@@ -124,8 +123,16 @@ fn accepts_arrive(settings: &Settings, story: &mut Telling, mia: &Round) -> Opti
         ));
     }
     if settings.is_safe() {
-        let right = format!("When it is accepted by {}", pluralize(q2, "acceptor"));
-        let last = if q2 < settings.n { "When it is accepted by all" } else { "When Tom agrees" };
+        let right = if q2 == 1 {
+            "When 1 acceptor accepts it".to_string()
+        } else {
+            format!("When {q2} acceptors accept it in the same ballot")
+        };
+        let last = if q2 < settings.n {
+            "When all acceptors accept it in the same ballot"
+        } else {
+            "When Tom agrees"
+        };
         let options = labels([right.as_str(), "When Mia hears back", last]);
         let question = Question { text: "When is gold final?", options };
         part.answers(question, &right, "From then on, every later quorum finds it.");
@@ -212,7 +219,6 @@ fn tom_adopts(settings: &Settings, story: &mut Telling, tom: &Round, asked: u32)
              chosen, purple would ruin the car. If it is not, gold does no harm. The highest \
              ballot wins because it has adopted any color chosen before it.",
         );
-        part.button("See what happens if reports differ", REPORTS_DIFFER);
     } else {
         part.say("He adopts it. With one reported ballot, “highest” makes no difference.");
     }

@@ -3,6 +3,7 @@
 use super::facts::requests::{Fate, Request};
 use super::facts::round::Round;
 use super::further_runs::{BACKOFF, WITH_BACKOFF};
+use super::highest_ballot::{MIA_PAINTS, TWO_REPORTS};
 use super::script::DUEL;
 use super::{Run, one_phase};
 use crate::Paxos;
@@ -12,7 +13,8 @@ use crate::engine::cast::{MIA, TOM};
 use crate::lesson::telling::{Plot, Question, Telling};
 use crate::settings::Settings;
 
-pub(super) const LIMIT: Plot<Paxos> = Plot::new("Where it breaks", DUEL, tell).further(&[BACKOFF]);
+pub(super) const LIMIT: Plot<Paxos> =
+    Plot::new("Where it breaks", DUEL, tell).further(&[BACKOFF, TWO_REPORTS]);
 
 const ENDING: &str = "duel-ends";
 
@@ -34,11 +36,13 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     between_phases(settings, story, rejection(run, 1)?);
     if settings.backoff {
+        story.offer(MIA_PAINTS);
         return mia_waits(run, story, ENDING);
     }
     next_ballots(run, story)?;
     mia_gives_up(run, story, ENDING)?;
     story.offer(WITH_BACKOFF);
+    story.offer(MIA_PAINTS);
     Some(())
 }
 

@@ -19,6 +19,7 @@ pub(crate) static STORY: Story<Paxos> = Story::new(&[PROBLEM, PATTERN, LIMIT], o
         ("q2", "Accepts (Q2)"),
         ("backoff", "Backoff"),
     ])
+    .fast_forwarding(&[("duel-ends", 38..135, "ballots 4 to 11 fail too")])
     .words(WORDS)
     .suggested(&["no-overlap", "proposer-crashes", "majority-holds"]);
 

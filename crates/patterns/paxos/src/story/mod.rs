@@ -7,6 +7,7 @@ mod chapter_3;
 pub(crate) mod chapters;
 pub(crate) mod facts;
 mod further_runs;
+mod highest_ballot;
 mod one_phase;
 mod outcomes;
 pub(crate) mod script;

@@ -15,6 +15,10 @@ pub(crate) static STORY: Story<Sharding> = Story::new(&[PROBLEM, PATTERN, LIMIT]
     .settings(&[("placement", "Placement"), ("nodes", "Nodes"), ("vnodes", "Virtual nodes")])
     .value_names(&[("ring", "Ring"), ("mod", "Mod N"), ("story", "hand-picked")])
     .words(WORDS)
+    .fast_forwarding(&[
+        ("hot-key", 12..84, "the requests keep coming"),
+        ("another-node", 119..178, "the requests keep coming"),
+    ])
     .suggested(&["one-point", "crash-in-move", "hot-key"])
     .layout_cues(&[NO_MOVE, SHOW_ANSWER]);
 

@@ -12,13 +12,13 @@ mod swaps;
 use crate::first_difference;
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
+use crate::lesson::telling::ELSEWHERE;
 use crate::lesson::telling::{self, ToldPart, labels};
 use crate::lesson::{About, AnyLesson, Group, Kind};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, Question};
 use crate::story::scripts::{scripted, with_settings_of};
-use crate::story::tour::ELSEWHERE;
 use anchors::Runs;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -226,7 +226,6 @@ impl Placer<'_> {
         chapter.parts = tellings.iter().map(|it| self.told_part(it)).collect();
         let mut narrated = chapter.narrated();
         for (part, telling) in narrated.iter_mut().zip(&tellings) {
-            part.at.take_if(|at| *at == ELSEWHERE);
             part.predict = part.predict.take().or_else(|| telling.question.clone());
         }
         Placed { telling: chapter, narrated }

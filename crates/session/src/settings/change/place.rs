@@ -35,7 +35,9 @@ impl Session {
     /// Returns the index of the part that stands for the one that `earlier` is playing toward. If
     /// this run lacks that part, it is the next that `earlier` had not reached.
     fn coming_counterpart(&self, earlier: &Session) -> Option<usize> {
-        if self.place.chapter_index() != earlier.place.chapter_index() || self.is_further_run() {
+        if self.place.chapter_index() != earlier.place.chapter_index()
+            || earlier.is_entering_further_run()
+        {
             return None;
         }
         let (name, target) = earlier.part_under_way()?;
@@ -84,13 +86,15 @@ impl Session {
     /// one before, and remembers to return.
     fn with_written_part_of(self, earlier: &Session) -> Session {
         if let Some(run) = self.place.further_run() {
-            let is_under_way =
-                earlier.place.further_run().is_some_and(|it| earlier.cursor < it.event);
-            if earlier.playing && is_under_way && run.start < run.event {
+            if earlier.playing && earlier.is_entering_further_run() && run.start < run.event {
                 let cursor = self.cursor.clamp(run.start, run.event - 1);
                 return Session { playing: true, ..self.with_cursor(cursor) };
             }
-            return self.with_cursor(run.event);
+            let wanted = earlier.origin_of(earlier.parts_shown().saturating_sub(1));
+            let mut own =
+                (run.part..self.trace.beats.len()).filter(|it| self.trace.beats[*it].at.is_some());
+            let index = own.find(|it| self.origin_of(*it) >= wanted).unwrap_or(run.part);
+            return self.at_part(index);
         }
         let awaited = earlier.awaited_part.filter(|(_, cursor)| *cursor == earlier.cursor);
         let shown = earlier.parts_shown().checked_sub(1).and_then(|it| earlier.origin_of(it));

@@ -12,11 +12,10 @@ pub(crate) mod kept_requests;
 pub(crate) mod outcome_parts;
 
 use super::scripts::Place;
-use super::tour::ELSEWHERE;
 use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
-use crate::lesson::storyboard::Part;
-use crate::lesson::telling::{ADDED_FAULTS, AnyStory, Telling, ToldPart, label, labels};
+use crate::lesson::storyboard::{Chapter, Part};
+use crate::lesson::telling::{ADDED_FAULTS, AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
 use crate::link::Link;
 use crate::run::Trace;
 use edits::Edits;
@@ -43,14 +42,17 @@ pub(crate) fn tell(
 ) -> Option<Telling> {
     let (story, storyboard) = (lesson.story()?, lesson.storyboard()?);
     let (index, further) = place;
-    let written = storyboard.chapters[index].parts;
+    let chapter = &storyboard.chapters[index];
+    let written = chapter.parts;
     let mut telling = story.tell((index, further.map(|part| written[part].id)), trace);
     let edits = Edits::find(lesson, place, link, trace)?;
     telling.has_what_if = edits.has_what_if();
     if !telling.fits || edits.baseline.is_some() {
         let teller = Teller { story, layout_cues: lesson.retellings().layout_cues, trace, edits };
         match further {
-            Some(part) => teller.complete_further_run(&mut telling, &written[part]),
+            Some(part) => {
+                teller.complete_further_run(&mut telling, &written[chapter.last_of_run(part)])
+            }
             None => teller.complete_chapter(&mut telling, index),
         }
     }
@@ -58,8 +60,8 @@ pub(crate) fn tell(
         part.origin = written.iter().position(|it| it.id == part.id);
     }
     match further {
-        Some(part) => list_other_parts(&mut telling, written, part),
-        None => list_offered_runs(&mut telling, written),
+        Some(part) => list_other_parts(&mut telling, chapter, part),
+        None => list_offered_runs(&mut telling, chapter),
     }
     Some(telling)
 }
@@ -70,18 +72,28 @@ fn elsewhere(written: &[Part], index: usize) -> ToldPart {
     part
 }
 
-fn list_offered_runs(telling: &mut Telling, written: &[Part]) {
-    let offered = (0..written.len()).filter(|index| telling.offered.contains(&written[*index].id));
-    telling.parts.extend(offered.map(|index| elsewhere(written, index)));
+fn list_offered_runs(telling: &mut Telling, chapter: &Chapter) {
+    for index in 0..chapter.parts.len() {
+        if telling.offered.contains(&chapter.parts[chapter.last_of_run(index)].id) {
+            telling.parts.push(elsewhere(chapter.parts, index));
+        }
+    }
 }
 
-/// Surrounds the one part of a further run with the unchanged chapter's other parts.
-fn list_other_parts(telling: &mut Telling, written: &[Part], index: usize) {
-    let mut all: Vec<ToldPart> = (0..written.len()).map(|it| elsewhere(written, it)).collect();
-    if let Some(mut own) = telling.parts.pop() {
-        own.runs.insert(0, written[index].runs[0]);
-        all[index] = own;
+/// Surrounds the parts of a further run, from the written part `first` on, with the unchanged
+/// chapter's other parts.
+fn list_other_parts(telling: &mut Telling, chapter: &Chapter, first: usize) {
+    let written = chapter.parts;
+    let mut all: Vec<ToldPart> = (0..first).map(|it| elsewhere(written, it)).collect();
+    for mut own in std::mem::take(&mut telling.parts) {
+        let index = own.origin.unwrap_or(first);
+        if index >= first {
+            own.runs.insert(0, written[index].runs[0]);
+            all.push(own);
+        }
     }
+    let next = if all.len() > first { chapter.last_of_run(first) + 1 } else { first };
+    all.extend((next..written.len()).map(|it| elsewhere(written, it)));
     telling.parts = all;
 }
 
@@ -115,13 +127,18 @@ impl Teller<'_> {
         self.tell_rules(telling);
     }
 
-    /// Replaces a further run's part if that does not fit. The card tells the rest.
+    /// Replaces a further run's last part if the run does not fit. The card tells the rest.
     fn complete_further_run(&self, telling: &mut Telling, written: &Part) {
         self.cut(telling);
         if !telling.fits {
             let mut part = self.stand_in(written.id, written.runs[0].1);
             part.cues(self.layout_of(written.cues));
-            telling.parts = vec![part];
+            telling.parts.retain(|earlier| earlier.id != written.id);
+            if let Some(previous) = telling.parts.last_mut() {
+                previous.quiz = None;
+                part.event = part.event.max(previous.event);
+            }
+            telling.parts.push(part);
         }
     }
 

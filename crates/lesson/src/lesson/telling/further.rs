@@ -1,0 +1,71 @@
+//! Declares a further run, and lists its parts after those of its chapter.
+
+use super::{ELSEWHERE, Script, Tell, Telling, label};
+use crate::lesson::Lesson;
+
+/// One or more parts that are shown in a run of their own, such as the remedy for their chapter's
+/// problem.
+pub struct Further<L: Lesson> {
+    pub(super) id: &'static str,
+    pub(super) entry: Entry,
+    pub(super) tell: Tell<L>,
+    pub(super) scripts: &'static [Script<L>],
+}
+
+/// The way from a chapter into a further run.
+pub(super) struct Entry {
+    event: u32,
+    button: &'static str,
+    pub query: &'static str,
+}
+
+impl<L: Lesson> Further<L> {
+    /// Creates a further run, whose function ends with a part with this `id`. `event` is that
+    /// part's place in the chapter's own run, which bookmarks store. Earlier parts have no place
+    /// there, so adding one moves no stored link.
+    pub const fn new(
+        id: &'static str,
+        event: u32,
+        button: &'static str,
+        query: &'static str,
+        tell: Tell<L>,
+    ) -> Self {
+        Further { id, entry: Entry { event, button, query }, tell, scripts: &[] }
+    }
+
+    /// Creates a further run without a place in the chapter's own run. It can be added to a
+    /// released chapter without moving a stored link.
+    #[doc(hidden)]
+    pub const fn unplaced(
+        id: &'static str,
+        button: &'static str,
+        query: &'static str,
+        tell: Tell<L>,
+    ) -> Self {
+        Further::new(id, ELSEWHERE, button, query, tell)
+    }
+
+    /// Sets the [scripts for other settings](super::Plot::scripts).
+    pub const fn scripts(self, scripts: &'static [Script<L>]) -> Self {
+        Further { scripts, ..self }
+    }
+}
+
+impl Entry {
+    /// Appends the parts of the further run `told` to the chapter with this number, each with the
+    /// button that opens it.
+    pub fn append(&self, chapter: &mut Telling, number: usize, told: Telling) {
+        let first = told.parts.first().expect("a further run tells its own link").id;
+        let last = told.parts.len() - 1;
+        for (index, mut part) in told.parts.into_iter().enumerate() {
+            let mut query = format!("{}&at={}", self.query, part.event);
+            // Without a note, the link would show the part that has a place.
+            if index < last && self.event != ELSEWHERE {
+                query += &format!("&note=chapter.{number}.{first}");
+            }
+            part.runs.insert(0, (self.button, label(query)));
+            part.event = if index < last { ELSEWHERE } else { self.event };
+            chapter.parts.push(part);
+        }
+    }
+}

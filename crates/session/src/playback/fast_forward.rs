@@ -1,0 +1,138 @@
+//! Shortens the way to a chapter's next part. An unchanged run fast-forwards the repetitions that
+//! its story declares. After a change, the middle of a long way is fast-forwarded under a neutral
+//! label. Stepping still visits every event. The captions share the time that is left.
+
+use crate::Session;
+use std::ops::Range;
+
+/// Screen time of a fast-forwarded event at 1×, within the bounds for the whole fast-forward.
+const EVENT_MS: u32 = 100;
+const DURATION_MIN_MS: u32 = 1_500;
+const DURATION_MAX_MS: u32 = 3_000;
+/// Minimum screen time of a picture, so that the scene does not flicker.
+const PICTURE_MS: u32 = 333;
+/// Target for the maximum duration of the way to a part, at 1×.
+const WAY_MAX_MS: f64 = 15_000.0;
+/// Motion at each end of a long way through a changed run that keeps its usual pace.
+const MARGIN_MS: f64 = 4_000.0;
+const NEUTRAL_LABEL: &str = "Fast forward to the next part";
+
+/// Events that are played quickly, without their messages and captions.
+pub(crate) struct FastForward {
+    events: Range<u32>,
+    /// The story's clause about them.
+    summary: Option<&'static str>,
+}
+
+/// The events between two parts of a chapter.
+struct Way {
+    events: Range<u32>,
+    fast: Vec<FastForward>,
+}
+
+impl FastForward {
+    fn duration_ms(&self) -> u32 {
+        (self.events.len() as u32 * EVENT_MS).clamp(DURATION_MIN_MS, DURATION_MAX_MS)
+    }
+
+    /// Returns the event that is shown after `event`.
+    pub fn after(&self, event: u32) -> u32 {
+        let stride =
+            (self.events.end - self.events.start).div_ceil(self.duration_ms() / PICTURE_MS);
+        (event + stride).min(self.events.end)
+    }
+
+    /// Returns the screen time of `event` at 1×.
+    pub fn gap_ms(&self, event: u32) -> f64 {
+        f64::from(self.duration_ms() * (self.after(event) - event)) / self.events.len() as f64
+    }
+}
+
+impl Session {
+    /// Returns the label to show while playback fast-forwards.
+    #[doc(hidden)]
+    pub fn fast_forward_label(&self) -> Option<String> {
+        Some(match self.fast_forward()?.summary {
+            Some(summary) => format!("Fast forward: {summary}"),
+            None => NEUTRAL_LABEL.to_string(),
+        })
+    }
+
+    /// Whether playback is fast-forwarding.
+    #[doc(hidden)]
+    pub fn is_fast_forwarding(&self) -> bool {
+        self.fast_forward().is_some()
+    }
+
+    /// Plays on from the end of the current fast-forward.
+    pub(crate) fn jump(self) -> Session {
+        match self.fast_forward() {
+            Some(fast) => self.played_to(fast.events.end),
+            None => self,
+        }
+    }
+
+    pub(crate) fn fast_forward(&self) -> Option<FastForward> {
+        self.way()?.fast.into_iter().find(|fast| fast.events.contains(&self.cursor))
+    }
+
+    /// Returns the share of their reading time that the captions get on the way to the next part.
+    pub(super) fn reading_share(&self) -> f64 {
+        let Some(Way { events, fast }) = self.way() else { return 1.0 };
+        let fast_ms: u32 = fast.iter().map(FastForward::duration_ms).sum();
+        let mut spare_ms = WAY_MAX_MS - f64::from(fast_ms);
+        let mut reading_ms = 0.0_f64;
+        for event in events.filter(|event| fast.iter().all(|it| !it.events.contains(event))) {
+            spare_ms -= self.pace.gap_ms(&self.trace, event);
+            reading_ms += self.reading_ms(event);
+            if spare_ms <= 0.0 {
+                return 0.0;
+            }
+        }
+        spare_ms / reading_ms.max(spare_ms)
+    }
+
+    /// Returns the way that playback is on.
+    fn way(&self) -> Option<Way> {
+        if !self.playing || !self.follows() || !self.place.is_in_chapter() {
+            return None;
+        }
+        let part = self.trace.beats.iter().find(|part| part.at > Some(self.cursor))?;
+        let repetitions = self.lesson?.story()?.repetitions().iter();
+        let mut declared = repetitions.filter(|(id, ..)| *id == part.name);
+        let opening = self.place.further_run().map_or(self.trace.opening, |run| run.start);
+        let events = self.beat_now().and_then(|part| part.at).unwrap_or(opening)..part.at?;
+        let mut fast = Vec::new();
+        if !self.is_changed() {
+            for (_, events, summary) in declared {
+                fast.push(FastForward { events: events.clone(), summary: Some(summary) });
+            }
+        } else if self.has_what_if() || declared.next().is_some() {
+            let middle = self.middle_of_long_way(events.start, events.end);
+            fast.extend(middle.map(|events| FastForward { events, summary: None }));
+        }
+        // A teacher's note is about the events around it.
+        fast.retain(|fast| self.notes.iter().all(|note| !fast.events.contains(&note.at)));
+        Some(Way { events, fast })
+    }
+
+    /// Returns the events between the margins of a way, if it is too long even without captions.
+    fn middle_of_long_way(&self, start: u32, end: u32) -> Option<Range<u32>> {
+        self.first_beyond(WAY_MAX_MS, &mut (start..end))?;
+        let first = self.first_beyond(MARGIN_MS, &mut (start..end))?;
+        let last = self.first_beyond(MARGIN_MS, &mut (start..end).rev())?;
+        Some(first..last + 1)
+    }
+
+    /// Returns the first of `events` that does not fit into `limit_ms` at 1×.
+    fn first_beyond(&self, limit_ms: f64, events: &mut dyn Iterator<Item = u32>) -> Option<u32> {
+        let mut total_ms = 0.0;
+        for event in events {
+            total_ms += self.pace.gap_ms(&self.trace, event);
+            if total_ms > limit_ms {
+                return Some(event);
+            }
+        }
+        None
+    }
+}

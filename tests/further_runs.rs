@@ -31,11 +31,11 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("strictest-level", "failed at B; before dooms; holds serializable", &["Cycle prevented"]),
     ("locks-instead", "sold-out at B; wait_ms = 300; aborts = 0", &["sold out"]),
     ("new-rows", "committed at B; before waits; breaks serializable", &["dogs", "2 too many"]),
-    ("both-read", "waits at D; D adults = 3", &[]),
+    ("both-read", "at D; line wait; D adults = 3", &[]),
     ("between-reads", "committed at B; before saw at A; D kids = 3", &[]),
     ("two-moments", "saw at A; D adults = 1; D kids = 3; read_sum = 6", &[]),
     ("same-query", "saw at A; before committed at B; D adults = 4; D dogs = 1; read_sum = 10", &[]),
-    ("opposite-orders", "waits at D; before saved at A; before saved at B", &[]),
+    ("opposite-orders", "at D; line wait; before saved at A; before saved at B", &[]),
     ("wait-cycle", "saved at A; before failed at B; deadlocks = 1", &[]),
     ("idempotent", "repeat at D; parcels = 2; holds once", &["Ana 1"]),
     (

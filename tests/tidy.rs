@@ -251,8 +251,10 @@ fn generic_code_names_no_pattern() {
     let mut problems = Vec::new();
     for source in product().iter().filter(|source| !source.is_test()) {
         let exempt = ["crates/patterns/", "crates/logs/", "crates/lesson/src/draw/", "src/"];
-        // The challenges link to their lessons.
-        let mut exempt = exempt.iter().chain(&["crates/challenges/"]);
+        // The challenges link to their lessons. Saved progress is migrated before any pattern loads.
+        let mut exempt = exempt
+            .iter()
+            .chain(&["crates/challenges/", "crates/session/src/progress/added_parts.rs"]);
         if !exempt.any(|folder| source.path.starts_with(folder)) {
             for (number, line) in source.code() {
                 if names.iter().any(|name| line.contains(name)) {

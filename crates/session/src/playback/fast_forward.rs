@@ -3,6 +3,7 @@
 //! label. Stepping still visits every event. The captions share the time that is left.
 
 use crate::Session;
+use crate::lesson::telling::ADDED_FAULTS;
 use std::ops::Range;
 
 /// Screen time of a fast-forwarded event at 1×, within the bounds for the whole fast-forward.
@@ -13,8 +14,10 @@ const DURATION_MAX_MS: u32 = 3_000;
 const PICTURE_MS: u32 = 333;
 /// Target for the maximum duration of the way to a part, at 1×.
 const WAY_MAX_MS: f64 = 15_000.0;
+/// The most motion that is played in full after a reader's fault, which often leads to retries.
+const AFTER_FAULT_MAX_MS: f64 = 10_000.0;
 /// Motion at each end of a long way through a changed run that keeps its usual pace.
-const MARGIN_MS: f64 = 4_000.0;
+const MARGIN_MS: f64 = 3_000.0;
 const NEUTRAL_LABEL: &str = "Fast forward to the next part";
 
 /// Events that are played quickly, without their messages and captions.
@@ -118,7 +121,10 @@ impl Session {
 
     /// Returns the events between the margins of a way, if it is too long even without captions.
     fn middle_of_long_way(&self, start: u32, end: u32) -> Option<Range<u32>> {
-        self.first_beyond(WAY_MAX_MS, &mut (start..end))?;
+        let mut faults = self.trace.beats.iter().filter(|part| part.name.starts_with(ADDED_FAULTS));
+        let follows_fault = faults.any(|part| part.at <= Some(start));
+        let limit_ms = if follows_fault { AFTER_FAULT_MAX_MS } else { WAY_MAX_MS };
+        self.first_beyond(limit_ms, &mut (start..end))?;
         let first = self.first_beyond(MARGIN_MS, &mut (start..end))?;
         let last = self.first_beyond(MARGIN_MS, &mut (start..end).rev())?;
         Some(first..last + 1)

@@ -70,7 +70,7 @@ const OTHER_RUNS: &[&str] = &[
     "timeout=12ms&note=chapter.2",
     "do=21ms.write.B.latex&note=chapter.2",
     "off=wait-for-r&note=chapter.2",
-    "workload=busy&r=1&w=1&do=0.split.A&note=chapter.2",
+    "workload=busy&r=1&w=1&clients=4&do=0.split.A&note=chapter.2",
     "workload=busy&r=2&w=3&note=chapter.2",
     "do=0.drop.D-E.2&note=chapter.2",
     "do=0.drop.A-B.1~0.hold.A-C.1~25ms.crash.D&note=chapter.2",

@@ -123,3 +123,19 @@ fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
     assert_eq!(example.link.param("off"), Some("reject-lower"));
     assert!(example.trace.records.iter().any(|record| !record.breaks.is_empty()));
 }
+
+#[test]
+fn a_rule_that_another_setting_has_off_gets_no_card() {
+    assert!(!at("quorum?off=ask-first&note=chapter.2").has_what_if());
+    assert!(at("quorum?write_back=on&off=ask-first&note=chapter.2").has_what_if());
+}
+
+#[test]
+fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
+    let further = open(at("quorum").link_to_part("choose-quorums").unwrap());
+    let crashed = with(&further, "crash.A");
+    assert!(crashed.is_further_run() && crashed.has_what_if());
+    assert_eq!(crashed.part().unwrap().title, "Clinic A crashes");
+    let back = crashed.update(&catalog(), Action::Beat(-1));
+    assert_eq!((back.part().unwrap().id, &back.link.acts), ("choose-quorums", &crashed.link.acts));
+}

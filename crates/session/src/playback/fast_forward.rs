@@ -1,6 +1,7 @@
 //! Shortens the way to a chapter's next part. An unchanged run fast-forwards the repetitions that
-//! its story declares. After a change, the middle of a long way is fast-forwarded under a neutral
-//! label. Stepping still visits every event. The captions share the time that is left.
+//! its story declares. After a change, and between an experiment's stops, the middle of a long way
+//! is fast-forwarded under a neutral label. Stepping still visits every event. The captions share
+//! the time that is left.
 
 use crate::Session;
 use crate::lesson::telling::ADDED_FAULTS;
@@ -97,20 +98,25 @@ impl Session {
 
     /// Returns the way that playback is on.
     fn way(&self) -> Option<Way> {
-        if !self.playing || !self.follows() || !self.place.is_in_chapter() {
+        let is_experiment = !self.declared_stops().is_empty();
+        if !self.playing || !self.follows() || !(self.place.is_in_chapter() || is_experiment) {
             return None;
         }
         let part = self.trace.beats.iter().find(|part| part.at > Some(self.cursor))?;
         let repetitions = self.lesson?.story()?.repetitions().iter();
         let mut declared = repetitions.filter(|(id, ..)| *id == part.name);
-        let opening = self.place.further_run().map_or(self.trace.opening, |run| run.start);
+        let opening = match self.place.further_run() {
+            Some(run) => run.start,
+            None if is_experiment => self.intro(),
+            None => self.trace.opening,
+        };
         let events = self.beat_now().and_then(|part| part.at).unwrap_or(opening)..part.at?;
         let mut fast = Vec::new();
-        if !self.is_changed() {
+        if !self.is_changed() && !is_experiment {
             for (_, events, summary) in declared {
                 fast.push(FastForward { events: events.clone(), summary: Some(summary) });
             }
-        } else if self.has_what_if() || declared.next().is_some() {
+        } else if is_experiment || self.has_what_if() || declared.next().is_some() {
             let middle = self.middle_of_long_way(events.start, events.end);
             fast.extend(middle.map(|events| FastForward { events, summary: None }));
         }

@@ -147,7 +147,7 @@ impl Session {
         self.cursor >= last_stop.unwrap_or(self.trace.last())
     }
 
-    fn declared_stops(&self) -> &[NarratedPart] {
+    pub(crate) fn declared_stops(&self) -> &[NarratedPart] {
         if matches!(self.place, StoryPlace::WithStops { .. }) { &self.trace.beats } else { &[] }
     }
 }

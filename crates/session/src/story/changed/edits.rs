@@ -6,7 +6,7 @@ use super::kept_requests::{Kept, Requests};
 use crate::first_difference;
 use crate::inspection::pseudocode::SEPARATOR;
 use crate::lesson::AnyLesson;
-use crate::lesson::algorithm::{Line, Rule};
+use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::link::intervention::{Act, split_time};
 use crate::run::Trace;
@@ -88,8 +88,11 @@ impl Edits {
         }
         let usual = names_off(plain);
         let lines = names_off(link).into_iter().filter(|id| !usual.contains(id));
-        let lines = lines.filter_map(|id| trace.algorithm.line(id));
-        self.rules = lines.filter_map(|line: &Line| line.rule).collect();
+        self.rules = lines.filter_map(|id| trace.algorithm.line(id)?.rule).collect();
+        // Another setting may have a rule off anyway.
+        let restored =
+            lesson.algorithm(&params.resolve(&with_rules_on(link, &self.rules).params).0);
+        self.rules.retain(|rule| restored.line(rule.line).is_some_and(|it| !restored.is_off(it)));
         if self.rules.is_empty() {
             self.baseline.get_or_insert_with(|| lesson.run(plain));
         } else {

@@ -44,16 +44,19 @@ pub(crate) fn tell(
     let (index, further) = place;
     let chapter = &storyboard.chapters[index];
     let written = chapter.parts;
-    let mut telling = story.tell((index, further.map(|part| written[part].id)), trace);
+    let function = (index, further.map(|part| written[part].id));
+    let mut telling = story.tell(function, trace);
     let edits = Edits::find(lesson, place, link, trace)?;
     telling.has_what_if = edits.has_what_if();
     if !telling.fits || edits.baseline.is_some() {
         let teller = Teller { story, layout_cues: lesson.retellings().layout_cues, trace, edits };
+        teller.restore_earlier_parts(&mut telling, function);
+        teller.cut(&mut telling);
         match further {
             Some(part) => {
                 teller.complete_further_run(&mut telling, &written[chapter.last_of_run(part)])
             }
-            None => teller.complete_chapter(&mut telling, index),
+            None => teller.complete_chapter(&mut telling),
         }
     }
     for part in &mut telling.parts {
@@ -116,9 +119,7 @@ fn own_run(id: &'static str, event: u32) -> ToldPart {
 }
 
 impl Teller<'_> {
-    fn complete_chapter(&self, telling: &mut Telling, index: usize) {
-        self.restore_earlier_parts(telling, index);
-        self.cut(telling);
+    fn complete_chapter(&self, telling: &mut Telling) {
         if telling.parts.is_empty() {
             self.insert(telling, 0, own_run(OWN_RUN, 0));
         }
@@ -127,10 +128,12 @@ impl Teller<'_> {
         self.tell_rules(telling);
     }
 
-    /// Replaces a further run's last part if the run does not fit. The card tells the rest.
+    /// Goes on as a chapter does if the reader has added something after a part of the further
+    /// run. Otherwise, replaces its last part if the run does not fit, and the card tells the rest.
     fn complete_further_run(&self, telling: &mut Telling, written: &Part) {
-        self.cut(telling);
-        if !telling.fits {
+        if telling.parts.first().is_some_and(|first| first.event < self.edits.onset()) {
+            self.complete_chapter(telling);
+        } else if !telling.fits {
             let mut part = self.stand_in(written.id, written.runs[0].1);
             part.cues(self.layout_of(written.cues));
             telling.parts.retain(|earlier| earlier.id != written.id);
@@ -142,12 +145,16 @@ impl Teller<'_> {
         }
     }
 
-    /// Puts back the parts before the reader's first addition that the chapter with this index has
+    /// Puts back the parts before the reader's first addition that the story's `function` has
     /// left out because of a later fact. Both runs are the same until then.
-    fn restore_earlier_parts(&self, telling: &mut Telling, index: usize) {
+    fn restore_earlier_parts(
+        &self,
+        telling: &mut Telling,
+        function: (usize, Option<&'static str>),
+    ) {
         let onset = self.edits.onset();
         let Some(baseline) = self.edits.baseline.as_ref().filter(|_| onset > 0) else { return };
-        let usual = self.story.tell((index, None), baseline).parts;
+        let usual = self.story.tell(function, baseline).parts;
         let is_usual = |part: &ToldPart| usual.iter().any(|other| other.id == part.id);
         for part in &usual {
             let event = self.counterpart_of(part.event);

@@ -51,7 +51,8 @@ fn heading(view: &View<'_>, columns: &[Column]) -> Item {
     for (index, Column { ballot, .. }) in columns.iter().enumerate() {
         let number = format!("#{}", ballot.number);
         let with_owner = format!("{number} {}", person(ballot.owner()));
-        let label = paint::label(view.layout.cell(frame, index), &[&with_owner, &number]);
+        let longest = if view.layout.is_narrow() { &number } else { &with_owner };
+        let label = paint::label(view.layout.cell(frame, index), &[longest, &number]);
         item = item.child(Item::of_text(number, label.fill(crew_color(ballot.owner()))));
     }
     item

@@ -50,14 +50,19 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 fn lone_vote(run: &Run, story: &mut Telling) -> Option<()> {
     let round = Round::numbered(run.end, 1).filter(|it| it.color() == Paint::Gold)?;
     let [(accepted, acceptor)] = round.accepted.0[..] else { return None };
-    if run.settings.0.q2 == 1 || !round.rejected.0.is_empty() {
+    if !round.rejected.0.is_empty() {
         return None;
     }
     // The other Accepts are lost at the same time.
     let at = run.trace.event_at(run.trace.record(accepted).time);
-    story.part("lone-vote", at, "A ballot fails halfway").focus(&["choice"]).say(format!(
+    let (title, result) = if run.settings.0.q2 == 1 {
+        ("A single vote", "is chosen, because Q2 = 1")
+    } else {
+        ("A ballot fails halfway", "is not chosen")
+    };
+    story.part("lone-vote", at, title).focus(&["choice"]).say(format!(
         "Lost messages can leave votes behind. [[Mia]]'s Accept reaches only {}, so [[gold]] has \
-         1 vote and is not chosen.",
+         1 vote and {result}.",
         code(acceptor)
     ));
     Some(())
@@ -69,12 +74,13 @@ fn two_colors(run: &Run, story: &mut Telling) -> Option<Round> {
     let retry = Round::numbered(run.end, 3)?;
     let at = retry.promised.between(0, retry.asked.unwrap_or(u32::MAX)).last_event()?;
     let voters = tom.accepted.between(0, at).acceptors();
-    if voters.len() < run.settings.0.q2.into() {
+    if voters.len() < 2 {
         return None;
     }
     let choosers = if voters == tom.heard() { "they".to_string() } else { codes(&voters) };
+    let verb = if voters.len() < run.settings.0.q2.into() { "accept" } else { "choose" };
     story.part("two-colors", at, "Two colors").focus(&["choice"]).say(format!(
-        "[[Tom]] hears of no color from {}, so {choosers} choose his [[purple]] in ballot 2. \
+        "[[Tom]] hears of no color from {}, so {choosers} {verb} his [[purple]] in ballot 2. \
          [[Mia]] knows nothing of that, and retries with ballot 3.",
         codes(&tom.heard())
     ));

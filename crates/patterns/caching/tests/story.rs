@@ -69,6 +69,26 @@ const OTHER_RUNS: &[&str] = &[
     "do=900ms.split.D&note=chapter.2",
     "do=900ms.pause.D&note=chapter.2",
     "do=900ms.crash.D&note=chapter.2",
+    // The remaining meanings, results and causes
+    "do=0.crash.A&note=chapter.2",
+    "do=0.crash.A~200ms.restart.A&note=chapter.2",
+    "do=250ms.split.A,D&note=chapter.2",
+    "do=0.split.B&note=chapter.2",
+    "do=900ms.pause.D~2s.resume.D&note=chapter.2",
+    "do=900ms.crash.D~1.2s.restart.D&note=chapter.2",
+    "ttl=off&do=2s.crash.D&note=chapter.2",
+    "leases=on&do=130ms.crash.A&note=chapter.2",
+    "do=0.delay.A-D.1.400ms&note=chapter.2",
+    "leases=on&on_write=nothing&off=lease-expiry&do=130ms.crash.A&note=chapter.2",
+    "do=0.drop.B-C.4&note=chapter.2",
+    "do=0.delay.B-C.9.2s&note=chapter.2",
+    "do=1.015s.pause.B~1.505s.resume.B&note=chapter.2",
+    "cache=off&do=500ms.rush.A.20~500ms.rush.A.20&note=chapter.2",
+    "do=0.drop.B-C.9~1.2s.browse.A.8~2s.crash.A&note=chapter.2",
+    "do=0.crash.D&note=chapter.2",
+    changed!(1, "cache=off", "~0.split.B"),
+    changed!(1, "cache=off", "~0.drop.A-D.7"),
+    changed!(3, "ttl=5s", "~0.crash.A"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -99,8 +119,10 @@ fn in_words(queries: usize) -> String {
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
     match further_run {
         "fill-with-leases" => stores_old_price_after_notice(trace),
-        // Ana's first read, and the whole crowd.
-        "crowd-with-leases" => queries_from(trace, "Server A", 0) > 8,
+        "crowd-with-leases" => {
+            let crowd = trace.records.iter().position(|it| it.text.contains("8 shoppers"));
+            queries_from(trace, "Server A", crowd.expect("a crowd") as u32) >= 8
+        }
         _ => panic!("no oracle for {further_run}"),
     }
 }
@@ -157,9 +179,14 @@ fn remedies(query: &str) -> Vec<&'static str> {
     telling.offered
 }
 
+/// Returns the results of the requests.
 fn results(query: &str) -> Vec<String> {
     let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));
-    outcomes.into_iter().map(|outcome| outcome.result).collect()
+    outcomes
+        .into_iter()
+        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting))
+        .map(|it| it.result)
+        .collect()
 }
 
 #[test]
@@ -199,5 +226,24 @@ fn the_chapters_fit_where_an_expiry_coincides_with_another_event() {
                 }
             }
         }
+    }
+}
+
+#[test]
+fn a_row_shows_the_result_and_names_its_cause() {
+    for (query, subject, cell, cause) in [
+        ("do=0.crash.A", "The 8 shoppers", "Pages within 840", "filled the cache"),
+        (changed!(3, "ttl=5s", "~0.crash.A"), "Ben's page", "$30", "By luck"),
+        ("do=520ms.crash.A", "Ana's second look", "No page", "Server A is down"),
+        ("do=0.drop.B-C.9", "Ana's second look", "Stale $40", "loses “Delete”"),
+        ("do=1.015s.crash.B", "Ana's second look", "Stale $40", "Server B is down"),
+        ("do=900ms.pause.B~2s.resume.B", "The sale", "Saved in 1", "Server B was paused"),
+        ("leases=on&do=130ms.crash.A", "The 8 shoppers", "$30", "Server A is down"),
+        ("do=2s.crash.C", "Later shoppers", "Slow pages", "cache is down"),
+    ] {
+        let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));
+        let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
+        assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
 }

@@ -24,10 +24,18 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         return no_cache::pattern(run, story);
     }
     shared_cache(story);
+    let before = before_the_sale(run, story);
+    from_the_sale_on(run, story).and(before)
+}
+
+fn before_the_sale(run: &Run, story: &mut Telling) -> Option<()> {
     let first_read = scripted_read(run, SERVER_A, 0)?;
     ask_the_cache(run, story, miss(run, &first_read)?);
     fills_the_cache(story, &Fill::find(run, &first_read)?)?;
-    crowd_arrives(story, &Crowd::find(run)?)?;
+    crowd_arrives(story, &Crowd::find(run)?)
+}
+
+fn from_the_sale_on(run: &Run, story: &mut Telling) -> Option<()> {
     let sale = Sale::find(run)?;
     sale_begins(run, story, &sale)?;
     let look = SecondLook::find(run, &sale)?;

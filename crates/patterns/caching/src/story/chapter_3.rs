@@ -31,28 +31,35 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         return no_cache::limit(run, story);
     }
     sale_again(story);
+    let race = race(run, story);
+    let crowd = Crowd::find(run)?;
+    if matches!(crowd.load, Load::Stampede { .. }) {
+        story.offer(CROWD_WITH_LEASES);
+    }
+    // Only the race says which price the hits find.
+    if race.is_none() && matches!(crowd.load, Load::Hits { .. }) {
+        return None;
+    }
+    crowd_arrives(run, story, &crowd).and(race)
+}
+
+fn race(run: &Run, story: &mut Telling) -> Option<()> {
     let fill = delayed_fill(run)?;
     slow_fill(run, story, &fill);
     let sale = overtaking_sale(run, &fill)?;
     sale_overtakes(story, &sale);
     let set = LateSet::find(run, &fill, &sale)?;
-    ben_opens(story, &set, &BensRead::find(run, &set)?);
-    let crowd = Crowd::find(run)?;
-    crowd_arrives(run, story, &crowd)?;
-
     if matches!(set.fate, Fate::Undoes(_)) {
         story.offer(FILL_WITH_LEASES);
     }
-    if matches!(crowd.load, Load::Stampede { .. }) {
-        story.offer(CROWD_WITH_LEASES);
-    }
+    ben_opens(story, &set, &BensRead::find(run, &set)?);
     Some(())
 }
 
 fn sale_again(story: &mut Telling) {
     story.part("sale-again", 0, "The same sale again").focus(&["cache"]).say(
-        "The [[cache]] is empty, and the price is $40. This time, the sale begins while \
-         [[Server A]] is still filling the cache for [[Ana]].",
+        "The [[cache]] is empty, and the price is $40. This time, the sale is due a moment after \
+         [[Ana]] asks [[Server A]] for the page.",
     );
 }
 
@@ -143,13 +150,14 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
     let follows_expiry = matches!(crowd.contents, Contents::Expired(_));
     let title = if follows_expiry { "A crowd after expiry" } else { "A crowd arrives" };
     let no_copy = if follows_expiry { "The copy has expired" } else { "The [[cache]] is empty" };
+    let is_asked = follows_expiry && story.parts.last().is_some_and(|it| it.id == "ben-opens");
     match crowd.load {
         Load::Stampede { fill } => {
             let part = story.part("stampede", crowd.at, title).focus(&["database"]).say(format!(
                 "{no_copy}, and 8 reads miss before any can refill it. All of them query the \
                  [[database]]. This is a stampede."
             ));
-            if let Some(fill) = fill.filter(|_| follows_expiry).map(duration) {
+            if let Some(fill) = fill.filter(|_| is_asked).map(duration) {
                 let reason =
                     format!("A fill takes {fill}, and every read in that time misses too.");
                 part.answers(QUERIES, "8 queries", reason);
@@ -160,7 +168,7 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
                 "{no_copy}, and 8 reads arrive. One gets the [[lease]] and queries the \
                  [[database]]. The other 7 wait, which prevents a stampede of 8 queries."
             ));
-            if follows_expiry {
+            if is_asked {
                 part.answers(QUERIES, "1 query", "The cache grants one lease at a time.");
             }
         }

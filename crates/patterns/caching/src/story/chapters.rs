@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Caching;
 use crate::draw::Color;
@@ -12,6 +13,8 @@ use crate::lesson::telling::Story;
 use crate::scene::{ANA_COLOR, BEN_COLOR};
 
 pub(crate) static STORY: Story<Caching> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(&[("Cache", "the cache"), ("Database", "the database")])
     .settings(&[("ttl", "Lifetime (TTL)"), ("on_write", "On a write"), ("leases", "Leases")])
     .words(WORDS)
     .suggested(&["lifetime", "crossed-updates", "cold-start"]);

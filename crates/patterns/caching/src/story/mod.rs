@@ -7,6 +7,7 @@ mod chapter_3;
 pub(crate) mod chapters;
 pub(crate) mod facts;
 mod further_runs;
+mod meaning;
 mod no_cache;
 mod outcomes;
 pub(crate) mod script;

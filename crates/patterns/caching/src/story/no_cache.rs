@@ -80,7 +80,7 @@ pub(super) fn crowd(run: &Run, story: &mut Telling, id: Id) -> Option<()> {
     let (_, longest) = crowd.waits()?;
     story.part(id, crowd.at, "A crowd arrives").focus(&["database"]).say(format!(
         "Without a cache, all 8 reads query the [[database]]. It runs one query at a time, so \
-         the last shopper will wait {}.",
+         the last shopper has to wait {}.",
         duration(longest)
     ));
     Some(())

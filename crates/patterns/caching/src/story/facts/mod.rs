@@ -5,6 +5,7 @@
 
 pub(super) mod copy;
 pub(super) mod crowd;
+pub(super) mod order;
 pub(super) mod race;
 pub(crate) mod requests;
 pub(super) mod second_look;

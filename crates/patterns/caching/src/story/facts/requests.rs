@@ -50,6 +50,7 @@ pub(crate) enum ReadFailure {
 pub(crate) struct Write {
     pub id: OpId,
     pub dollars: Dollars,
+    pub began: u32,
     pub saved: Option<u32>,
     pub confirmed: Option<u32>,
     /// The event at which the cache got the Delete or the Update.
@@ -90,13 +91,6 @@ pub(crate) fn writes(end: &End<'_>) -> Vec<Write> {
     end.notes().iter().filter_map(write).collect()
 }
 
-impl Visit {
-    /// Returns the number of reads that the command asked for.
-    pub(crate) fn size(&self) -> usize {
-        self.reads.len() + self.unstarted as usize
-    }
-}
-
 impl Read {
     fn find(end: &End<'_>, id: OpId, began: u32) -> Read {
         let history = end.world.history();
@@ -133,7 +127,7 @@ impl Write {
             (None, None) if is_in_transit(end, id) => Some(WriteFailure::InTransit),
             (None, None) => Some(WriteFailure::Lost),
         };
-        Write { id, dollars, saved, confirmed, told, failure }
+        Write { id, dollars, began, saved, confirmed, told, failure }
     }
 }
 

@@ -1,0 +1,94 @@
+//! Finds the fault that holds up a request, and words it as a clause: "the cache is down".
+
+use crate::engine::message::Message;
+use crate::engine::protocol::{CACHE, DATABASE};
+use crate::lesson::telling::Obstacle;
+use crate::run::trace::{self, StretchKind};
+use crate::sim::{NodeId, Span, Time};
+use crate::story::Run;
+use crate::story::facts::order::Order;
+
+/// The shortest pause or transit time that counts as a cause.
+const NOTICEABLE: Span = Span::ms(100);
+
+fn noun<'r>(run: &Run<'r>, node: NodeId) -> &'r str {
+    match node {
+        CACHE => "the cache",
+        DATABASE => "the database",
+        server => run.trace.name(server),
+    }
+}
+
+/// Words `obstacle`, in the past tense if it is repaired by `event`.
+fn clause(run: &Run, obstacle: Obstacle, message: &str, event: u32) -> String {
+    let (node, state, lasts) = match obstacle {
+        Obstacle::Down(node) => (node, "down".into(), run.stoppage(node, event).is_some()),
+        Obstacle::Paused(node) => (node, "paused".into(), run.stoppage(node, event).is_some()),
+        Obstacle::Cut(from, to) => {
+            (from, format!("cut off from {}", noun(run, to)), run.is_cut_off(from, to, event))
+        }
+        Obstacle::Lost(..) => return format!("the network loses “{message}”"),
+        Obstacle::Late(..) => return format!("the network delays “{message}”"),
+    };
+    format!("{} {} {state}", noun(run, node), if lasts { "is" } else { "was" })
+}
+
+/// Says why `server` cannot get an answer from `store` after `event`.
+pub(super) fn outage(run: &Run, server: NodeId, store: NodeId, event: u32) -> Option<String> {
+    let mut connections = [(server, store), (store, server)].into_iter();
+    let cut = connections.find(|(from, to)| run.is_cut_off(*from, *to, event));
+    let stoppage = run.stoppage(server, event).or(run.stoppage(store, event));
+    Some(clause(run, stoppage.or(cut.map(|(from, to)| Obstacle::Cut(from, to)))?, "", event))
+}
+
+/// Says why the server of `order` has not taken it by `event`, or has not gone on with it.
+pub(super) fn stopped_server(run: &Run, order: &Order, event: u32) -> String {
+    let stoppage = run.stoppage(order.server, order.event.min(event));
+    let stoppage = stoppage.or(run.stoppage(order.server, event));
+    clause(run, stoppage.unwrap_or(Obstacle::Down(order.server)), "", event)
+}
+
+/// Says why a wanted message that is sent by `event` has not arrived by then.
+pub(super) fn undelivered(
+    run: &Run,
+    event: u32,
+    is_wanted: &dyn Fn(Message) -> bool,
+) -> Option<String> {
+    let now = run.trace.record(event).time;
+    messages(run, event, is_wanted).into_iter().find_map(|message| {
+        let obstacle = run.obstacle_of(message, event)?;
+        let is_punctual =
+            matches!(obstacle, Obstacle::Late(..)) && now.since(message.sent) < NOTICEABLE;
+        (!is_punctual).then(|| clause(run, obstacle, &message.label, event))
+    })
+}
+
+/// Names the pause or the slow message that has cost a request time between `due` and `event`.
+pub(super) fn delay(
+    run: &Run,
+    due: Time,
+    event: u32,
+    is_wanted: &dyn Fn(Message) -> bool,
+) -> Option<String> {
+    let messages = messages(run, event, is_wanted);
+    for pause in &run.trace.stretches {
+        let (StretchKind::Paused(node), Some(end)) = (&pause.kind, pause.to) else { continue };
+        let is_needed = messages.iter().any(|it| it.name.from == *node || it.name.to == *node);
+        if is_needed && end <= event && run.trace.record(end).time > due {
+            return Some(clause(run, Obstacle::Paused(*node), "", end));
+        }
+    }
+    let slow = messages.into_iter().find(|message| {
+        run.trace.end_time(message).is_some_and(|end| end.since(message.sent) >= NOTICEABLE)
+    })?;
+    Some(clause(run, Obstacle::Late(slow.name.from, slow.name.to), &slow.label, event))
+}
+
+fn messages<'r>(
+    run: &Run<'r>,
+    event: u32,
+    is_wanted: &dyn Fn(Message) -> bool,
+) -> Vec<&'r trace::Message> {
+    let all = run.trace.letters.iter().zip(run.end.payloads);
+    all.filter(|(it, payload)| it.sent_by <= event && is_wanted(**payload)).map(|it| it.0).collect()
+}

@@ -1,0 +1,121 @@
+//! Tells the pages that one shopper or a crowd gets.
+
+use super::obstacles::stopped_server;
+use super::page_causes::{why_served, why_stale, why_timed_out};
+use crate::engine::message::Source;
+use crate::engine::protocol::shopper;
+use crate::kit::words::capitalize;
+use crate::lesson::telling::Outcome;
+use crate::live::duration;
+use crate::scene::SLOW;
+use crate::sim::Span;
+use crate::story::Run;
+use crate::story::facts::order::Order;
+use crate::story::facts::requests::{Page, Read, ReadFailure, first_crash};
+
+/// The step in which slow waits are compared.
+const WAIT_STEP: Span = Span::ms(300);
+
+pub(super) fn outcome(run: &Run, orders: &[Order], order: &Order) -> Outcome {
+    let reads = order.visit.as_ref().map_or(&[][..], |visit| &visit.reads);
+    let mut pages: Vec<(&Read, Page)> =
+        reads.iter().filter_map(|read| Some((read, read.result.ok()?))).collect();
+    let failed = order.size - pages.len();
+    let stale = pages.iter().filter(|(_, page)| page.is_stale).count();
+    pages.retain(|(_, page)| page.is_stale || stale == 0);
+    if failed == 0
+        && let Some(outcome) = served(run, orders, order, &pages)
+    {
+        return outcome;
+    }
+    let mut result = format!("{} no page.", shoppers_get(order, failed));
+    if stale > 0 {
+        result += &format!(" {} a stale price.", shoppers_get(order, stale));
+    }
+    let cell = if failed == order.size {
+        "No page".to_string()
+    } else {
+        format!("No page for {failed} of {}", order.size)
+    };
+    let (event, cause) = failure(run, order, reads);
+    Outcome::new(event, result).because(cause).row(&order.key, &subject(orders, order), &cell)
+}
+
+fn subject(orders: &[Order], order: &Order) -> String {
+    if order.size > 1 {
+        return format!("The {} shoppers", order.size);
+    }
+    let name = shopper(order.server);
+    let own = orders.iter().filter(|it| it.server == order.server && it.size == 1);
+    match own.clone().take_while(|it| it.key != order.key).count() {
+        0 if own.count() == 1 => format!("{name}'s page"),
+        0 => format!("{name}'s first look"),
+        1 => format!("{name}'s second look"),
+        earlier => format!("{name}'s look {}", earlier + 1),
+    }
+}
+
+/// Returns the subject and the verb for `count` of the shoppers of `order`.
+fn shoppers_get(order: &Order, count: usize) -> String {
+    match (count, order.size) {
+        (_, 1) => format!("{} gets", shopper(order.server)),
+        (1, all) => format!("1 of {all} shoppers gets"),
+        (_, all) if count == all => format!("All {all} shoppers get"),
+        (_, all) => format!("{count} of {all} shoppers get"),
+    }
+}
+
+/// Tells `pages`, which are either all stale or all up to date.
+fn served(run: &Run, orders: &[Order], order: &Order, pages: &[(&Read, Page)]) -> Option<Outcome> {
+    let (read, slowest) = pages.iter().max_by_key(|(_, page)| page.wait)?;
+    let who_gets = shoppers_get(order, pages.len());
+    let is_one_price = pages.iter().all(|(_, page)| page.price == slowest.price);
+    let amount = format!("${}", slowest.price);
+    let (price, brief) = match (is_one_price, slowest.is_stale) {
+        (true, true) => (format!("the stale price {amount}"), format!("Stale {amount}")),
+        (true, false) => (amount.clone(), amount),
+        (false, true) => ("stale prices".into(), "Stale".into()),
+        (false, false) => ("their pages".into(), "Pages".into()),
+    };
+    let brief = if pages.len() < order.size { format!("{} stale", pages.len()) } else { brief };
+    // A paused server starts its reads late.
+    let wait = Span(slowest.wait.0 + run.trace.record(order.event).time.since(order.due).0);
+    // Only a wait that a shopper complains about makes a difference.
+    let steps = if wait >= SLOW { wait.0 / WAIT_STEP.0 } else { 0 };
+    let wait = duration(wait);
+    let bound = if pages.len() > 1 { "up to " } else { "" };
+    let delay = if steps > 0 { format!(" after {bound}{wait}") } else { String::new() };
+    let result = match pages.iter().filter(|(_, page)| page.source == Source::Cache).count() {
+        0 => format!("{who_gets} {price} from the database{delay}."),
+        hits if hits == pages.len() => format!("{who_gets} {price} from the cache{delay}."),
+        hits => format!("{who_gets} {price}{delay}, {hits} of them from the cache."),
+    };
+    let cause = if slowest.is_stale {
+        why_stale(run, orders, read, slowest)
+    } else {
+        why_served(run, orders, order, read)
+    };
+    let event = pages.iter().map(|(read, _)| read.ended).max()?;
+    let outcome = Outcome::new(event, result).because(cause);
+    let within = if pages.len() > 1 && !slowest.is_stale { "within" } else { "in" };
+    let outcome =
+        outcome.row(&order.key, &subject(orders, order), &format!("{brief} {within} {wait}"));
+    Some(outcome.compared_as(&format!("{brief} {steps}")))
+}
+
+/// Returns the event and the cause of the last failure among the reads of `order`.
+fn failure(run: &Run, order: &Order, reads: &[Read]) -> (u32, String) {
+    let failed = reads.iter().filter(|read| read.result.is_err()).max_by_key(|read| read.ended);
+    if let Some(read) = failed.filter(|read| read.result.err() == Some(ReadFailure::TimedOut)) {
+        return (read.ended, why_timed_out(run, read));
+    }
+    let begun = failed.or(reads.last());
+    if let Some(crash) = begun.and_then(|read| first_crash(run.end, order.server, read.began)) {
+        return (crash, format!("{} crashes before it answers.", run.trace.name(order.server)));
+    }
+    let running =
+        (order.event..run.trace.last()).rfind(|at| run.stoppage(order.server, *at).is_none());
+    let event = begun.and(running).map_or(order.event, |running| running + 1);
+    let obstacle = stopped_server(run, order, event);
+    (event, capitalize(&format!("{obstacle}, and its shoppers do not switch servers.")))
+}

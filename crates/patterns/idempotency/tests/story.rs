@@ -68,6 +68,16 @@ const OTHER_RUNS: &[&str] = &[
     "do=600ms.crash.Ana&note=chapter.2",
     "do=300ms.pause.S&note=chapter.2",
     "do=1s.split.S&note=chapter.2",
+    // The remaining meanings, results and causes
+    "do=100ms.crash.W&note=chapter.2",
+    "do=100ms.crash.W~3s.restart.W&note=chapter.2",
+    "off=outbox&do=0.crash.W~1s.crash.S&note=chapter.2",
+    "customers=3&do=0.crash.Crowd&note=chapter.2",
+    "do=3s.rush.Ana&note=chapter.2",
+    "do=3s.pay.Ana&note=chapter.2",
+    "do=300ms.pause.S~5s.resume.S&note=chapter.2",
+    "do=0.delay.Ana-S.1.600ms&note=chapter.2",
+    "keys=off&do=1s.crash.S&note=chapter.1",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -148,8 +158,14 @@ fn story() -> &'static dyn AnyStory {
     idempotency::guide::lesson().story().expect("a story")
 }
 
+/// Returns the results of the requests.
 fn results(query: &str) -> Vec<String> {
-    story().outcomes(&run(query)).into_iter().map(|outcome| outcome.result).collect()
+    story()
+        .outcomes(&run(query))
+        .into_iter()
+        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting))
+        .map(|it| it.result)
+        .collect()
 }
 
 #[test]
@@ -206,6 +222,28 @@ fn a_fault_changes_the_outcomes_only_if_ana_notices_it() {
 #[test]
 fn a_purchase_that_never_begins_has_an_outcome() {
     for fault in ["do=0.crash.Ana", "do=0.pause.Ana"] {
-        assert_eq!(results(fault).len(), 1, "{fault}");
+        assert_eq!(results(fault).len(), results("").len(), "{fault}");
+    }
+}
+
+#[test]
+fn a_row_shows_the_result_and_names_its_cause() {
+    for (query, subject, cell, cause) in [
+        ("do=100ms.crash.W", "Ana's purchase", "$40, no parcel", "warehouse's crash"),
+        (
+            "do=100ms.crash.W~3s.restart.W",
+            "Ana's purchase",
+            "$40, 1 parcel, late",
+            "keeps OrderPaid",
+        ),
+        ("keys=off&do=1s.crash.S", "Ana's purchase", "$40, 1 parcel", "By luck"),
+        ("do=1s.split.Ana", "Ana's phone", "“Result unknown”", "the cut"),
+        ("do=0.pause.Ana", "Ana's purchase", "Never starts", "paused"),
+        ("do=3s.crash.S", "A later purchase", "Gets no reply", "service is down"),
+    ] {
+        let outcomes = story().outcomes(&run(query));
+        let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
+        assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
 }

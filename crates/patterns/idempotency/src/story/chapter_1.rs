@@ -21,7 +21,7 @@ const RETRY_HANDLED: &str = "The service handles the retry";
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     story.part("headphones", 0, "Ana buys headphones").focus(&["phone"]).say(
-        "[[Ana]] wants headphones for $40. Her [[phone]] will send a request to the \
+        "[[Ana]] wants headphones for $40. Her [[phone]] must send a request to the \
          [[payment service]], which charges her card. The [[warehouse]] ships one parcel for each \
          charge.",
     );
@@ -118,7 +118,14 @@ fn charged_twice(story: &mut Telling, payment: &Payment) {
 }
 
 fn two_bad_choices(run: &Run, story: &mut Telling) {
-    let part = story.part("two-bad-choices", run.trace.last(), "Two bad choices");
+    // The events that a fault adds to the run must not delay the summary.
+    let told = story.parts.last().map_or(0, |part| part.event);
+    let event = if run.trace.stretches.is_empty() {
+        run.trace.last()
+    } else {
+        run.trace.last().min(told + 1)
+    };
+    let part = story.part("two-bad-choices", event, "Two bad choices");
     part.focus(&["inset"]).cues(&[CHOICES]).say(
         "Without retries, [[Ana]] is charged at most once, but perhaps never. With unlimited \
          retries, she is charged at least once, but perhaps several times. She needs exactly one \

@@ -65,9 +65,9 @@ fn same_purchase(run: &Run, story: &mut Telling, payment: &Payment) {
         return;
     }
     let works = run.settings.has_retries() && payment.charges.len() <= 1;
-    let will = if works { "will" } else { "is meant to" };
+    let can = if works { "can" } else { "is meant to" };
     part.cues(&[STORAGE]).say(format!(
-        "This time, the [[payment service]] {will} recognize a retry by an ID, called a [[key]]. \
+        "This time, the [[payment service]] {can} recognize a retry by an ID, called a [[key]]. \
          It stores keys in its database, because a crash erases everything in memory."
     ));
 }
@@ -89,9 +89,7 @@ fn gets_key(run: &Run, story: &mut Telling, event: u32) {
         part.say("A retry could reuse that key, but this phone makes only one attempt.");
     } else if run.settings.is_on(Line::SameKey) {
         part.cues(&[SAME_KEY]);
-        part.say(
-            "Every attempt at this purchase will carry that key. A new purchase gets a new one.",
-        );
+        part.say("Every attempt at this purchase carries that key. A new purchase gets a new one.");
     } else {
         part.say("But with the rule “same-key” off, it will create another key for each retry.");
     }

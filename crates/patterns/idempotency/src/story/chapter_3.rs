@@ -35,10 +35,12 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let crash = charge.next_crash(run).filter(|crash| ordered.is_none_or(|sent| sent > *crash));
     let Some(crash) = crash else { return no_crash_between(run, story, &payment, ordered?) };
     crash_between(run, story, &payment, crash);
+    if charge.is_order_erased(run) {
+        story.offer(SAVE_THE_MESSAGE);
+    }
     let sequel = payment.sequel(run)?;
     if charge.is_order_erased(run) {
         never_shipped(run, story, &payment, sequel)?;
-        story.offer(SAVE_THE_MESSAGE);
     } else {
         charge.parcels(run).first()?;
         shipped_from_outbox(run, story, &payment, sequel);

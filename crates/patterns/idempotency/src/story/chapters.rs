@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Idempotency;
 use crate::draw::Color;
@@ -12,6 +13,12 @@ use crate::lesson::telling::Story;
 use crate::scene::ANA_COLOR;
 
 pub(crate) static STORY: Story<Idempotency> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(&[
+        ("Payment service", "the payment service"),
+        ("Warehouse", "the warehouse"),
+        ("Crowd", "the crowd"),
+    ])
     .settings(&[("keys", "Idempotency keys"), ("attempts", "Attempts"), ("backoff", "Backoff")])
     .words(WORDS)
     .suggested(&["still-running", "two-writes", "storm"]);

@@ -61,7 +61,10 @@ pub(super) enum Repeat {
 impl Payment {
     /// Returns Ana's purchase with this number, from 1.
     pub fn of_ana(run: &Run, number: u32) -> Payment {
-        let id = OpId { at: ANA, number };
+        Payment::of(run, OpId { at: ANA, number })
+    }
+
+    pub fn of(run: &Run, id: OpId) -> Payment {
         let events = |is_wanted: &dyn Fn(Note) -> bool| run.events(|note| is_wanted(*note));
         let first = |is_wanted: &dyn Fn(Note) -> bool| events(is_wanted).first().copied();
         let charges = run.notes(0).iter().filter_map(|(at, _, note)| match *note {
@@ -231,7 +234,10 @@ pub(super) fn unshipped(run: &Run, is_wanted: &dyn Fn(OpId) -> bool) -> usize {
 }
 
 /// Returns the wanted messages, in the order in which they were sent.
-fn messages<'r>(run: &Run<'r>, is_wanted: &dyn Fn(Message) -> bool) -> Vec<&'r trace::Message> {
+pub(super) fn messages<'r>(
+    run: &Run<'r>,
+    is_wanted: &dyn Fn(Message) -> bool,
+) -> Vec<&'r trace::Message> {
     let all = run.trace.letters.iter().zip(run.end.payloads);
     all.filter(|(_, payload)| is_wanted(**payload)).map(|(message, _)| message).collect()
 }

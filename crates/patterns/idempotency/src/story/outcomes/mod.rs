@@ -1,0 +1,138 @@
+//! Tells what the customers pay and get in any run, and whether Ana could buy again in the end.
+
+mod purchase;
+mod setbacks;
+
+use super::Run;
+use super::facts::{Payment, unshipped};
+use crate::engine::message::{Note, Pay, RUSH};
+use crate::engine::phone::Phase;
+use crate::engine::protocol::{self, ANA, CROWD, SERVICE, WAREHOUSE};
+use crate::kit::words::{listed, pluralize};
+use crate::lesson::telling::Outcome;
+use crate::run::trace::PlannedIntervention;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{NodeId, OpId};
+use purchase::Order;
+use setbacks::{outage, stopped};
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let mut all = Vec::new();
+    for (index, (key, act)) in commands(run, Pay::Once).into_iter().enumerate() {
+        let order = Order { key, number: index + 1, due: act.time.unwrap_or_default() };
+        all.extend(match first_purchase(run, act) {
+            Some(number) => order.outcomes(run, &Payment::of_ana(run, number)),
+            None => order.unstarted(run, act.event.unwrap_or(run.trace.last())),
+        });
+    }
+    for (key, act) in commands(run, Pay::Rush) {
+        let (outcome, cell) = match first_purchase(run, act) {
+            Some(first) => group(run, ANA, first, RUSH),
+            None => no_group(run, ANA, act.event.unwrap_or(run.trace.last())),
+        };
+        all.push(outcome.row(&key, "The rush", &cell));
+    }
+    if run.settings.has_crowd() {
+        let (outcome, cell) = group(run, CROWD, 1, run.settings.customers - 1);
+        all.push(outcome.row("crowd", "Other customers", &cell));
+    }
+    all.push(next_purchase(run));
+    all
+}
+
+/// Returns the commands of one kind in order, each with a key that no fault or other request
+/// changes. It reads their descriptions, because a stopped phone leaves no note.
+fn commands<'r>(run: &Run<'r>, kind: Pay) -> Vec<(String, &'r PlannedIntervention)> {
+    let mut all: Vec<(String, &PlannedIntervention)> = Vec::new();
+    for act in run.trace.acts.iter().filter(|act| act.text.ends_with(&kind.to_string())) {
+        let Some(due) = act.time.filter(|_| !act.skipped) else { continue };
+        let repeats = all.iter().filter(|(_, other)| other.time == act.time).count();
+        all.push((format!("{kind}/{}/{repeats}", due.0), act));
+    }
+    sort_by_key(&mut all, |(_, act)| act.time);
+    all
+}
+
+/// Returns the number of the first purchase that `command` starts, if the phone takes it.
+fn first_purchase(run: &Run, command: &PlannedIntervention) -> Option<u32> {
+    let mut number = 1;
+    for (event, _, note) in run.notes(0).iter().filter(|(_, node, _)| *node == ANA) {
+        match note {
+            _ if Some(*event) == command.event => return Some(number),
+            Note::Pays(_) => number += 1,
+            Note::Rush(count) => number += count,
+            _ => {}
+        }
+    }
+    None
+}
+
+fn no_group(run: &Run, node: NodeId, event: u32) -> (Outcome, String) {
+    let cause = stopped(run, node, event).unwrap_or_default();
+    (
+        Outcome::new(event, "The rush of purchases never starts.").because(cause),
+        "No purchases".into(),
+    )
+}
+
+/// Sums up the `size` purchases of `node` from number `first` on, as an outcome and its cell.
+fn group(run: &Run, node: NodeId, first: u32, size: u32) -> (Outcome, String) {
+    let is_theirs = |id: OpId| id.at == node && (first..first + size).contains(&id.number);
+    let mut purchases = protocol::phone(run.end.world, node).purchases.clone();
+    purchases.retain(|it| is_theirs(it.id()));
+    let Some((event, ..)) = run.notes(0).iter().rfind(|(_, at, _)| *at == node) else {
+        return no_group(run, node, run.trace.last());
+    };
+    let keys = protocol::service(run.end.world).charges.iter();
+    let charges = keys.filter(|key| is_theirs(key.purchase)).count();
+    let unconfirmed = purchases.iter().filter(|it| it.phase != Phase::Paid).count();
+    let mut totals = vec![pluralize(charges as u64, "charge")];
+    for (count, noun) in
+        [(unshipped(run, &is_theirs), "missing parcel"), (unconfirmed, "unknown result")]
+    {
+        if count > 0 {
+            totals.push(pluralize(count as u64, noun));
+        }
+    }
+    let subject = match (node, size) {
+        (CROWD, 1) => "The other customer ends up".to_string(),
+        (CROWD, _) => format!("The {size} other customers end up"),
+        _ => format!("A rush of {size} purchases ends"),
+    };
+    purchases.retain(|it| it.phase != Phase::Paid || !has_one_effect(run, it.id()));
+    let cause = match purchases.last() {
+        Some(flawed) => {
+            let cause = purchase::why_flawed(run, &Payment::of(run, flawed.id()));
+            format!("One purchase shows what goes wrong. {cause}")
+        }
+        None => "Each purchase gets “Paid” before its attempts run out.".to_string(),
+    };
+    let outcome = Outcome::new(*event, format!("{subject} with {}.", listed(&totals)));
+    (outcome.because(cause), format!("{} of {size} go wrong", purchases.len()))
+}
+
+/// Whether `purchase` has exactly one charge and one parcel.
+fn has_one_effect(run: &Run, purchase: OpId) -> bool {
+    let parcels = &protocol::warehouse(run.end.world).parcels;
+    let charges = protocol::service(run.end.world).charges();
+    charges
+        .filter(|(_, key)| key.purchase == purchase)
+        .map(|(id, _)| parcels.get(&id))
+        .eq([Some(&1)])
+}
+
+fn next_purchase(run: &Run) -> Outcome {
+    let end = run.trace.last();
+    let (fate, cell, cause) = if let Some(cause) = stopped(run, ANA, end) {
+        ("could not even start", "Cannot start", cause)
+    } else if let Some(cause) = outage(run, ANA, SERVICE).or_else(|| outage(run, SERVICE, ANA)) {
+        ("would get no reply", "Gets no reply", cause)
+    } else if let Some(cause) = outage(run, SERVICE, WAREHOUSE) {
+        ("would be charged, but its parcel would have to wait", "Paid, not shipped", cause)
+    } else {
+        let cause = "In the end, the phone reaches the service, which reaches the warehouse.";
+        ("would get through", "Gets through", cause.to_string())
+    };
+    let outcome = Outcome::new(end, format!("A later purchase by Ana {fate}."));
+    outcome.because(cause).row("later", "A later purchase", cell).lasting()
+}

@@ -1,0 +1,181 @@
+//! Tells one purchase in two rows: its charges and parcels, and what the phone shows.
+
+use super::setbacks::{of_order, of_requests, stopped};
+use crate::engine::algorithm::Line;
+use crate::engine::protocol::ANA;
+use crate::kit::words::{counted, pluralize};
+use crate::lesson::telling::Outcome;
+use crate::live::duration;
+use crate::sim::{Span, Time};
+use crate::story::facts::{Charge, Payment, Repeat};
+use crate::story::{Run, second_charge};
+
+/// The time after its charge from which a parcel counts as late.
+const LATE: Span = Span::ms(900);
+/// The step in which the waits for “Paid” are compared.
+const WAIT_STEP: Span = Span::seconds(1);
+
+/// A command to pay once.
+pub(super) struct Order {
+    pub key: String,
+    /// Its place among Ana's commands, from 1.
+    pub number: usize,
+    pub due: Time,
+}
+
+impl Order {
+    pub fn outcomes(&self, run: &Run, payment: &Payment) -> [Outcome; 2] {
+        [self.deal(run, payment), self.screen(run, payment)]
+    }
+
+    /// Tells a purchase that the phone never begins, because it is stopped at `event`.
+    pub fn unstarted(&self, run: &Run, event: u32) -> [Outcome; 2] {
+        let cause = stopped(run, ANA, event).unwrap_or_default();
+        [
+            self.row("purchase", event, "Ana cannot start her purchase.", "Never starts"),
+            self.row("phone", event, "Ana's phone shows no result.", "No result"),
+        ]
+        .map(|outcome| outcome.because(&cause))
+    }
+
+    fn row(&self, noun: &str, event: u32, result: &str, cell: &str) -> Outcome {
+        let (result, subject) = match self.number {
+            1 => (result.to_string(), format!("Ana's {noun}")),
+            number => {
+                (format!("For purchase {number}, {result}"), format!("Ana's {noun} (no. {number})"))
+            }
+        };
+        Outcome::new(event, result).row(&format!("{}/{noun}", self.key), &subject, cell)
+    }
+
+    fn deal(&self, run: &Run, payment: &Payment) -> Outcome {
+        let total = payment.total();
+        let is_late = payment.charges.iter().any(|charge| is_late(run, *charge));
+        let (deal, cell) = match (payment.charges.len(), payment.parcels.len()) {
+            (0, _) => ("nothing and gets no parcel".into(), "$0, no parcel".into()),
+            (_, 0) => (format!("{total} but gets no parcel"), format!("{total}, no parcel")),
+            (1 | 2, parcels @ (1 | 2)) if is_late => (
+                format!("{total} and gets {}, with a delay", counted(parcels, "parcel")),
+                format!("{total}, {}, late", pluralize(parcels as u64, "parcel")),
+            ),
+            (_, parcels) => (
+                format!("{total} and gets {}", counted(parcels, "parcel")),
+                format!("{total}, {}", pluralize(parcels as u64, "parcel")),
+            ),
+        };
+        let has_ended = payment.confirmed.or(payment.gave_up).is_some();
+        // Only the end of the run shows that no parcel or retry comes.
+        let is_awaited = |charge: &Charge| {
+            let is_erased = charge.is_order_erased(run) && charge.ordered(run).is_none();
+            charge.parcels(run).is_empty() && !is_erased
+        };
+        let is_open = !has_ended || payment.charges.iter().any(is_awaited);
+        let event = if is_open { run.trace.last() } else { payment.settled() };
+        self.row("purchase", event, &format!("Ana pays {deal}."), &cell)
+            .because(why_deal(run, payment))
+    }
+
+    fn screen(&self, run: &Run, payment: &Payment) -> Outcome {
+        let shows = |event, screen, cell: &str| {
+            let result = format!("Ana's phone shows {screen}.");
+            self.row("phone", event, &result, cell).because(why_screen(run, payment))
+        };
+        match (payment.confirmed, payment.gave_up) {
+            (Some(event), _) => {
+                let wait = run.trace.record(event).time.since(self.due);
+                let steps = (wait.0 + WAIT_STEP.0 / 2) / WAIT_STEP.0;
+                let cell = format!("“Paid” after {}", duration(wait));
+                shows(event, "“Paid”", &cell).compared_as(&steps.to_string())
+            }
+            (None, Some(event)) => shows(event, "“Result unknown”", "“Result unknown”"),
+            (None, None) => shows(run.trace.last(), "no result", "No result"),
+        }
+    }
+}
+
+fn is_late(run: &Run, charge: Charge) -> bool {
+    charge.parcels(run).first().is_some_and(|parcel| run.span(charge.at, *parcel) > LATE)
+}
+
+/// Explains a purchase that lacks its “Paid”, its one charge or its one parcel.
+pub(super) fn why_flawed(run: &Run, payment: &Payment) -> String {
+    if payment.confirmed.is_none() { why_screen(run, payment) } else { why_deal(run, payment) }
+}
+
+fn why_screen(run: &Run, payment: &Payment) -> String {
+    let Some(end) = payment.confirmed.or(payment.gave_up) else {
+        return stopped(run, payment.id.at, run.trace.last()).unwrap_or_default();
+    };
+    let attempts = counted(payment.retries.len() + 1, "attempt");
+    let setbacks = of_requests(run, payment, 0, end);
+    if payment.confirmed.is_some() {
+        let delay = setbacks.map(|it| format!(" after {it}")).unwrap_or_default();
+        return format!("The phone makes {attempts}, and “Paid” gets through{delay}.");
+    }
+    let reason = setbacks.map(|it| format!(", because of {it}")).unwrap_or_default();
+    let limit = if run.settings.has_retries() { &attempts } else { "its only attempt" };
+    format!("The phone gives up after {limit}{reason}.")
+}
+
+fn why_deal(run: &Run, payment: &Payment) -> String {
+    let is_routine = payment.charges.len() == 1 && recognizes_retries(run);
+    match payment.charges.iter().find_map(|charge| why_parcels(run, *charge)) {
+        Some(parcels) if is_routine => parcels,
+        Some(parcels) => format!("{} {parcels}", why_charges(run, payment)),
+        None => why_charges(run, payment),
+    }
+}
+
+fn recognizes_retries(run: &Run) -> bool {
+    run.settings.keys && run.settings.is_on(Line::SameKey) && run.settings.is_on(Line::Replay)
+}
+
+fn why_charges(run: &Run, payment: &Payment) -> String {
+    match payment.repeat(run) {
+        // Chapter 1 has not introduced keys.
+        Some(Repeat::NoKeys) => return "The service takes each retry for a new purchase.".into(),
+        Some(repeat) => return second_charge::cause(repeat).to_string(),
+        None if payment.replayed.is_some() => {
+            return "The service finds the key in its database, so it charges only once.".into();
+        }
+        None => {}
+    }
+    let end = run.trace.last();
+    let Some(charge) = payment.charges.first() else {
+        let setbacks = of_requests(run, payment, 0, end);
+        return setbacks
+            .map(|it| format!("No attempt is charged, because of {it}."))
+            .unwrap_or_default();
+    };
+    let wants_retry = payment.confirmed.is_none() && run.settings.has_retries();
+    let replied = charge.ordered(run).unwrap_or(charge.at);
+    match of_requests(run, payment, replied + 1, end).filter(|_| wants_retry) {
+        Some(setbacks) if recognizes_retries(run) => {
+            format!("The charge is safe on disk, but no retry gets through, because of {setbacks}.")
+        }
+        Some(setbacks) => format!("By luck, no retry is charged again, because of {setbacks}."),
+        None if !run.settings.has_retries() => "Without a retry, there is no second charge.".into(),
+        None => "The service completes only one request for this purchase.".to_string(),
+    }
+}
+
+/// Explains a missing, extra, late or lucky parcel.
+fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
+    let has_outbox = run.settings.is_on(Line::Outbox);
+    let sentence = match charge.parcels(run)[..] {
+        [] if charge.is_order_erased(run) && charge.ordered(run).is_none() => {
+            "A crash erases OrderPaid from the service's memory."
+        }
+        [] => {
+            let fate = if charge.is_order_erased(run) { "is lost for good" } else { "still waits" };
+            &format!("OrderPaid {fate}, because of {}.", of_order(run, charge, run.trace.last())?)
+        }
+        [shipped] => match of_order(run, charge, shipped) {
+            Some(it) => &format!("The service keeps OrderPaid until it arrives, despite {it}."),
+            None if has_outbox => return None,
+            None => "By luck, no crash falls between the charge and its OrderPaid.",
+        },
+        _ => "With the rule “ship-once” off, the warehouse ships again for a repeated OrderPaid.",
+    };
+    Some(sentence.to_string())
+}

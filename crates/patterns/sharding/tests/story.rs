@@ -68,6 +68,18 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "off=keep-until-ack&do=500ms.split.C~600ms.heal"),
     changed!(3, "traffic=24&hot=50%&off=wait-for-cart", "~0.drop.B-E.1"),
     changed!(3, "traffic=24&hot=50%", "~1.5s.crash.B"),
+    // The remaining meanings, results and causes
+    changed!(2, "do=0.crash.D~1s.restart.D"),
+    changed!(2, "do=425ms.crash.R~500ms.restart.R"),
+    changed!(2, "do=205ms.crash.K~1s.restart.K"),
+    changed!(2, "do=300ms.pause.R~1s.resume.R"),
+    changed!(2, "do=300ms.pause.D~1.5s.resume.D"),
+    changed!(2, "off=hand-off&do=0.split.K"),
+    changed!(2, "do=1s.join.K.D"),
+    changed!(2, "do=0.crash.A~1s.leave.K.B"),
+    changed!(2, "off=one-at-a-time&do=230ms.leave.K.D"),
+    changed!(2, "timeout=100ms&do=0.delay.R-C.1.150ms"),
+    changed!(3, "traffic=24&hot=50%", "~500ms.crash.R"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -125,9 +137,14 @@ fn run(query: &str) -> Trace {
     sharding::guide::lesson().run(&Link::parse(&format!("sharding?{query}")))
 }
 
+/// Returns the results of the requests.
 fn results(query: &str) -> Vec<String> {
     let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
-    outcomes.into_iter().map(|outcome| outcome.result).collect()
+    outcomes
+        .into_iter()
+        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting))
+        .map(|it| it.result)
+        .collect()
 }
 
 #[test]
@@ -170,5 +187,28 @@ fn the_chapters_fit_other_rings() {
             assert!(telling.fits, "{query}");
             assert!(telling.parts.iter().all(|it| it.text.split(' ').count() <= 40), "{query}");
         }
+    }
+}
+
+#[test]
+fn a_row_shows_the_result_and_names_its_cause() {
+    for (query, subject, cell, cause) in [
+        (
+            changed!(3, "traffic=24&hot=50%", "~1912ms.crash.E"),
+            "Usable carts",
+            "9 of 12",
+            "Node E is down",
+        ),
+        ("do=120ms.split.A", "Node D’s join", "Never finishes", "Node A"),
+        ("do=300ms.crash.C", "Adding tea", "No answer", "old map"),
+        ("do=0.crash.A~1s.restart.A", "Node D’s join", "Finishes in", "resend"),
+        ("off=hand-off&do=0.crash.K", "Ana’s second look", "Book, tea", "By luck"),
+        ("off=wait-for-cart", "Usable carts", "11 of 12", "lost for good"),
+        ("do=1s.crash.K", "The coordinator", "Down", "join or leave"),
+    ] {
+        let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
+        let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
+        assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
 }

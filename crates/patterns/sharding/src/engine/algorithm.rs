@@ -57,7 +57,7 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "one-at-a-time",
             FRESH,
-            "A node cannot pass on a cart that has not reached it yet",
+            "If changes overlap, a node may have to pass on a cart that has not reached it yet.",
             "skip=all&do=200ms.join.K.D~230ms.leave.K.D~800ms.view.R.63",
         )
     },
@@ -66,7 +66,7 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "check-owner",
             FRESH,
-            "The app server's map may be stale, so the node has the last word",
+            "The app server's map may be stale, so a node must check that it owns the cart.",
             "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63",
         )
     },
@@ -75,7 +75,7 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "wait-for-cart",
             ONE_OWNER,
-            "The old owner may still be answering, and the items are not here yet",
+            "Until a cart arrives, its new owner lacks the items, and the old one may answer.",
             "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D",
         )
     },
@@ -84,7 +84,7 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "hand-off",
             FRESH,
-            "A new map changes where requests go, so the carts have to follow",
+            "A new map changes where requests go, so the carts have to follow.",
             "skip=all&do=200ms.join.K.D~500ms.view.R.63",
         )
     },
@@ -93,7 +93,7 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "import-once",
             KEPT,
-            "A repeated handoff would replace the cart with its older contents",
+            "A repeated handoff would replace the cart with its older contents.",
             "skip=all&do=0.drop.D-C.1~200ms.join.K.D~450ms.add.R.63.tea",
         )
     },
@@ -102,7 +102,7 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "keep-until-ack",
             KEPT,
-            "A message can be lost, so it must never hold the only copy",
+            "A handoff can be lost, so it must never hold the only copy of a cart.",
             "skip=all&do=0.drop.C-D.1~200ms.join.K.D~900ms.view.R.63",
         )
     },
@@ -111,7 +111,7 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "resend",
             SETTLED,
-            "One lost message would otherwise stall the move forever",
+            "Without resending, one lost message stalls the move forever.",
             "skip=all&do=0.drop.K-C.1~200ms.join.K.D",
         )
     },

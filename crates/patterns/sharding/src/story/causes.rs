@@ -1,73 +1,74 @@
-//! Explains why a request got no answer, or an answer that lacks an item.
+//! Explains why a request got no answer, a slow one, or one that lacks an item.
 
 use super::Run;
 use super::facts::join::Progress;
+use super::facts::shard_at;
 use super::facts::visits::Visit;
-use super::facts::{first_crash, shard_at};
+use super::obstacles::{between, clause, of_messages, stoppage_during};
 use crate::engine::algorithm::Line;
-use crate::engine::message::{BOOK, Note};
+use crate::engine::message::{BOOK, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::kit::words::capitalize;
-use crate::sim::simulation::Loss;
-use crate::sim::{NodeId, Status};
+use crate::lesson::telling::Obstacle;
+use crate::sim::NodeId;
 
-fn server(node: NodeId) -> String {
-    match node {
-        APP => "the app server".to_string(),
-        COORDINATOR => "the coordinator".to_string(),
-        _ => name(node),
+pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> String {
+    if let Some(obstacle) = run.stoppage(APP, visit.ended) {
+        let outage = clause(run, obstacle, visit.ended);
+        return capitalize(&format!("{outage}, so it cannot pass on a reply."));
     }
-}
-
-/// Says that `node` is down or paused after `event`, if it is.
-pub(super) fn outage(run: &Run, node: NodeId, event: u32) -> Option<String> {
-    let state = match run.at(event, |shot| shot.status(node)) {
-        Status::Up => return None,
-        Status::Paused => "paused",
-        Status::Down => "down",
-    };
-    Some(capitalize(&format!("{} is {state}.", server(node))))
-}
-
-pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> Option<String> {
-    if let Some(cause) = outage(run, APP, visit.ended).or_else(|| lost_message(run, visit)) {
-        return Some(cause);
-    }
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
-    let (request, _) = messages.rfind(|(it, payload)| it.name.from == APP && visit.has(payload))?;
-    let node = request.name.to;
-    let crash = visit.arrival(run, node).and_then(|arrival| first_crash(run, node, arrival));
-    if crash.is_some_and(|crash| crash < visit.ended) && visit.served(run).is_none() {
-        return Some(crashes(node));
-    }
-    let shard = shard_at(run, node, visit.ended)?;
-    let delay = if shard.waiting.iter().any(|(_, message)| visit.has(message)) {
-        let awaited = shard.awaited_from(run.settings, node, visit.request.key);
-        let awaited = if awaited.is_some() { "the handoff" } else { "the new map" };
-        format!("{} does not get {awaited}", name(node))
-    } else if shard.queue.len() > 1 {
-        format!("{} cannot work through its queue", name(node))
-    } else {
-        "No reply arrives".to_string()
-    };
     let timeout = run.settings.settings.timeout;
-    outage(run, node, visit.ended).or(Some(format!("{delay} within the timeout of {timeout}.")))
+    let node = last_asked(run, visit);
+    if let Some(obstacle) = obstacle(run, visit, node) {
+        let obstacle = clause(run, obstacle, visit.ended);
+        return format!("No reply comes within {timeout}, because {obstacle}.");
+    }
+    let wait = wait_at(run, visit, node, visit.ended);
+    wait.unwrap_or_else(|| format!("The reply takes longer than the timeout of {timeout}."))
 }
 
-fn crashes(node: NodeId) -> String {
-    format!("{} crashes before it can answer.", name(node))
+pub(super) fn why_slow(run: &Run, visit: &Visit) -> Option<String> {
+    let (served, node) = visit.served(run)?;
+    let Some(obstacle) = obstacle(run, visit, node) else {
+        return wait_at(run, visit, node, served - 1);
+    };
+    Some(format!("The reply comes late, because {}.", clause(run, obstacle, visit.ended)))
 }
 
-fn lost_message(run: &Run, visit: &Visit) -> Option<String> {
-    let (from, to, reason) = visit.loss(run)?;
-    let node = if from == APP { to } else { from };
-    Some(match reason {
-        Loss::Down => crashes(node),
-        Loss::Cut => format!("The connection between the app server and {} is cut.", name(node)),
-        Loss::Dropped | Loss::Weather => {
-            format!("The network loses the {}.", if from == APP { "request" } else { "reply" })
+fn last_asked(run: &Run, visit: &Visit) -> NodeId {
+    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let last = messages.rfind(|(it, payload)| it.name.from == APP && visit.has(payload));
+    last.map_or(visit.asked, |(request, _)| request.name.to)
+}
+
+/// Returns the fault that hits the messages of `visit`, or `node` while it has the request.
+fn obstacle(run: &Run, visit: &Visit, node: NodeId) -> Option<Obstacle> {
+    let served = visit.served(run).map_or(visit.ended, |(event, _)| event.min(visit.ended));
+    let stoppage = visit.arrival(run, node).and_then(|at| stoppage_during(run, node, at, served));
+    stoppage.or_else(|| of_messages(run, visit.ended, &|_, it| visit.has(it)))
+}
+
+/// Says what the request waits for at `node` after `event`.
+fn wait_at(run: &Run, visit: &Visit, node: NodeId, event: u32) -> Option<String> {
+    let shard = shard_at(run, node, event)?;
+    let owner = name(node);
+    if shard.waiting.iter().all(|(_, message)| !visit.has(message)) {
+        let queue = shard_at(run, node, visit.arrival(run, node)?)?.queue;
+        return (queue.len() > 1).then(|| format!("Requests pile up in the queue of {owner}."));
+    }
+    let map_for = |to: NodeId| {
+        of_messages(run, event, &|it, sent| it.name.to == to && matches!(sent, Message::NewMap(_)))
+    };
+    let (awaited, obstacle) = match shard.awaited_from(run.settings, node, visit.request.key) {
+        Some(from) => {
+            let handoff =
+                of_messages(run, event, &|it, _| (it.name.from, it.name.to) == (from, node));
+            ("the cart’s handoff", between(run, from, node, event).or(map_for(from)).or(handoff))
         }
-    })
+        None => ("the new map", between(run, COORDINATOR, node, event).or(map_for(node))),
+    };
+    let reason = obstacle.map(|it| format!(", because {}", clause(run, it, event)));
+    Some(format!("{owner} has to wait for {awaited}{}.", reason.unwrap_or_default()))
 }
 
 pub(super) fn why_missing(run: &Run, visit: &Visit) -> Option<String> {

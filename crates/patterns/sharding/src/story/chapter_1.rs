@@ -33,7 +33,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     too_many_carts(run, story);
     let visits = anas_visits(run);
     let first = visits.first()?;
-    finds_her_cart(run, story, first)?;
+    let found = finds_her_cart(run, story, first);
     let second = visits.get(1)?;
     let join = Join::find(run).filter(|join| join.at < second.began)?;
     let text = second_look(run, &join, second)?;
@@ -41,13 +41,13 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let added = marked(join.node);
     part.say(format!("The [[coordinator]], which keeps the list of nodes, has added {added}."));
     part.say(text);
-    if has_original_carts(run) && first.ended < join.at {
+    if found.is_some() && has_original_carts(run) && first.ended < join.at {
         let reason = "A cart stays only if mod 3 and mod 4 give the same remainder. That is true \
                       for 3 of the 12 carts.";
         part.answers(NEW_OWNERS, "9 carts", reason);
     }
     cost_of_a_node(run, story, &join, second.ended);
-    Some(())
+    found
 }
 
 /// Whether the carts are placed as in the unchanged chapter.

@@ -3,13 +3,14 @@
 
 use super::chapter_scripts::{add_during_move, follow_anas_cart};
 use super::facts::join::Join;
+use super::facts::order::Order;
 use super::facts::traffic::{Traffic, event_at};
 use super::facts::visits::anas_visits;
 use super::phrases::{busiest_node, marked, of_the_carts, random_hashes};
 use super::{Run, handoff};
 use crate::Sharding;
 use crate::engine::algorithm::Line;
-use crate::engine::placement::Key;
+use crate::engine::placement::{COORDINATOR, Key};
 use crate::kit::words::{counted, pluralize};
 use crate::lesson::telling::{Plot, Telling};
 use crate::scene::{COMPARE_POINTS, TRACE_KEY};
@@ -31,13 +32,13 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     let cart = follow_anas_cart(run, story);
     placement(run, story, cart);
-    let join = Join::find(run)?;
-    let before = join.at - 1;
+    let before = Order::all(run, COORDINATOR).first()?.event.saturating_sub(1);
     match run.settings.settings.vnodes {
         0 => shares_without_ring(run, story, before),
         1 => one_point(run, story, before),
         _ => several_points(run, story, before),
     }
+    let join = Join::find(run)?;
     match run.settings.settings.placement {
         Placement::Ring => joins_the_ring(run, story, &join),
         Placement::Mod => changes_the_divisor(run, story, &join),
@@ -154,8 +155,7 @@ fn joins_the_ring(run: &Run, story: &mut Telling, join: &Join) {
     let moved = join.moves.len();
     let exceeds_share = moved > usize::from(carts.div_ceil(nodes + 1)) * 5 / 4 || carts == 1;
     let verb = match (run.settings.is_on(Line::HandOff), moved) {
-        (true, 1) => "moves",
-        (true, _) => "move",
+        (true, _) => "must move",
         (false, 1) => "changes owner",
         (false, _) => "change owner",
     };

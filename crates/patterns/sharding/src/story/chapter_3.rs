@@ -9,7 +9,7 @@ use super::further_runs::{FURTHER_RUNS, WITH_A_CACHE};
 use super::phrases::{busiest_node, focus, marked, rate, shoppers_get};
 use crate::Sharding;
 use crate::engine::algorithm::Line;
-use crate::engine::placement::letter;
+use crate::engine::placement::{APP, letter};
 use crate::engine::shard::CAPACITY;
 use crate::kit::words::{pluralize, spelled};
 use crate::lesson::telling::{Plot, Question, Telling};
@@ -49,7 +49,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     let text = match (before.hot_node(), after.hot_node()) {
         (Some(old), Some(new)) => overload_remains(run, &join, &after, [old, new])?,
-        (None, None) => load_is_shared(&join, &before, &after),
+        (None, None) if join.finished.is_some() => load_is_shared(&join, &before, &after),
         _ => return None,
     };
     another_node(run, story, &after, text);
@@ -115,6 +115,9 @@ fn hot_key(run: &Run, story: &mut Telling, traffic: &Traffic, owner: NodeId) -> 
     if traffic.overloaded > 1 {
         let others = if traffic.overloaded == 2 { "another node" } else { "other nodes" };
         part.say(format!("Ordinary requests overload {others}."));
+    }
+    if !run.settings.settings.cache && run.stoppage(APP, event_at(run, BEFORE_JOIN)).is_none() {
+        story.offer(WITH_A_CACHE);
     }
     Some(())
 }
@@ -200,7 +203,6 @@ fn another_node(run: &Run, story: &mut Telling, after: &Traffic, text: String) {
     );
     let question = if placement == Placement::Ring { OTHER_RING } else { OTHER_PLACEMENT };
     part.answers(question, "No", reason);
-    story.offer(WITH_A_CACHE);
 }
 
 fn shoppers_give_up(run: &Run, story: &mut Telling, earliest: u32) {

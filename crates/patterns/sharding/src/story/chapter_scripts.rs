@@ -2,9 +2,9 @@
 //! node that joins is the spare one, and Ana's cart is one that gets a new owner.
 
 use super::Run;
-use super::facts::visits::anas_visits;
+use super::facts::order::Order;
 use crate::Sharding;
-use crate::engine::placement::{Key, letter};
+use crate::engine::placement::{APP, Key, letter};
 use crate::lesson::telling::{Telling, labels};
 use crate::scene::MOVING_CART;
 
@@ -36,7 +36,7 @@ pub(super) fn join_under_load(store: &Sharding) -> Option<String> {
 pub(super) fn follow_anas_cart(run: &Run, story: &mut Telling) -> Key {
     let usual = run.settings.hashing.ana_cart;
     let moving = run.settings.moving_cart();
-    if moving == usual || anas_visits(run).iter().all(|visit| visit.request.key != moving) {
+    if moving == usual || Order::all(run, APP).iter().all(|order| order.cart() != Some(moving)) {
         return usual;
     }
     story.cues = labels(story.cues.iter().chain([&MOVING_CART]));

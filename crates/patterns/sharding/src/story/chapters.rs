@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Sharding;
 use crate::draw::Color;
@@ -12,6 +13,8 @@ use crate::lesson::telling::Story;
 use crate::scene::{NO_MOVE, SHOW_ANSWER};
 
 pub(crate) static STORY: Story<Sharding> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(&[("App server", "the app server"), ("Coordinator", "the coordinator")])
     .settings(&[("placement", "Placement"), ("nodes", "Nodes"), ("vnodes", "Virtual nodes")])
     .value_names(&[("ring", "Ring"), ("mod", "Mod N"), ("story", "hand-picked")])
     .words(WORDS)

@@ -11,6 +11,8 @@ pub(crate) mod chapters;
 mod facts;
 mod further_runs;
 mod handoff;
+mod meaning;
+mod obstacles;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

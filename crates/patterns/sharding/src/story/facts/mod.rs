@@ -1,6 +1,7 @@
-//! Finds what happened in a run. The words for it are in the chapters and in `outcomes.rs`.
+//! Finds what happened in a run. The words for it are in the chapters and in `outcomes/`.
 
 pub(super) mod join;
+pub(super) mod order;
 pub(super) mod traffic;
 pub(super) mod visits;
 

@@ -1,0 +1,118 @@
+//! Tells each request that Ana makes for a cart.
+
+use super::{WAIT_STEP, stopped, with_row};
+use crate::engine::algorithm::Line;
+use crate::engine::message::contents;
+use crate::engine::placement::{APP, COORDINATOR, name};
+use crate::kit::words::{capitalize, pluralize};
+use crate::lesson::telling::Outcome;
+use crate::story::Run;
+use crate::story::causes::{why_missing, why_slow, why_unanswered};
+use crate::story::facts::join::{Move, Progress};
+use crate::story::facts::order::Order;
+use crate::story::facts::visits::{Answer, Visit, anas_visits};
+use crate::story::phrases::the_items;
+
+pub(super) const APPS_ROLE: &str = "every request has to go through it";
+/// The most characters that a cell or a subject has for the names of items.
+const ITEMS_MAX: usize = 10;
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let visits = anas_visits(run);
+    let orders = Order::all(run, APP);
+    let mut looks = ["first", "second", "third"].into_iter();
+    let mut all = Vec::new();
+    for (index, order) in orders.iter().enumerate() {
+        let visit = visits.iter().find(|visit| order.is_taken && visit.began == order.event);
+        all.push(match order.item() {
+            Some(item) => add(run, order, visit, item),
+            None => view(run, &orders[..index], order, visit, looks.next().unwrap_or("next")),
+        });
+    }
+    all
+}
+
+fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -> Outcome {
+    let Some(visit) = visit else {
+        return Outcome::new(order.event, result).because(stopped(
+            run,
+            APP,
+            order.event,
+            APPS_ROLE,
+        ));
+    };
+    let cart = visit.request.key;
+    let has_left = Move::of(run, cart).is_some_and(|it| it.from == visit.asked)
+        && Progress::after(run, visit.began).sent.contains(&cart);
+    let mut cause = why_unanswered(run, visit);
+    if has_left && visit.redirected(run).is_none() && run.stoppage(APP, visit.ended).is_none() {
+        cause = format!("The old map still points to {}. {cause}", name(visit.asked));
+    }
+    Outcome::new(visit.ended, result).because(cause)
+}
+
+fn add(run: &Run, order: &Order, visit: Option<&Visit>, item: &str) -> Outcome {
+    let subject = format!("Adding {}", if item.len() <= ITEMS_MAX { item } else { "an item" });
+    let Some((visit, answer)) = visit.and_then(|visit| Some((visit, visit.answer?))) else {
+        let result = format!("Ana gets no confirmation for her {item}.");
+        return unanswered(run, order, visit, result).row(&order.key, &subject, "No answer");
+    };
+    let outcome = Outcome::new(visit.ended, format!("Ana gets a confirmation for her {item}."));
+    with_row(
+        run,
+        outcome.because(why_answered(run, order, visit, answer)),
+        order,
+        &subject,
+        "Confirmed",
+    )
+}
+
+fn view(run: &Run, earlier: &[Order], order: &Order, visit: Option<&Visit>, nth: &str) -> Outcome {
+    let subject = format!("Ana’s {nth} look");
+    let Some((visit, answer)) = visit.and_then(|visit| Some((visit, visit.answer?))) else {
+        let result = format!("Ana gets no answer on her {nth} look.");
+        return unanswered(run, order, visit, result).row(&order.key, &subject, "No answer");
+    };
+    let mut added = earlier.iter().filter(|it| it.cart() == order.cart()).filter_map(Order::item);
+    let absent = added.find(|item| !answer.items.contains(*item));
+    let names = contents(answer.items);
+    let only = if answer.missing.or(absent).is_some() { "only " } else { "" };
+    let items = format!("{only}{}", the_items(answer.items));
+    let (items, cell) = match answer.items.len() {
+        0 => ("an empty cart".to_string(), "Empty cart".to_string()),
+        count if only.len() + names.len() > ITEMS_MAX => (items, pluralize(count as u64, "item")),
+        _ => (items, capitalize(&format!("{only}{names}"))),
+    };
+    let cause = match absent.filter(|_| answer.missing.is_none()) {
+        Some(item) => {
+            format!("Her request to add {item} has not taken effect on {}.", name(answer.by))
+        }
+        None => why_answered(run, order, visit, answer),
+    };
+    let outcome = Outcome::new(visit.ended, format!("Ana sees {items} on her {nth} look."));
+    with_row(run, outcome.because(cause), order, &subject, &cell)
+}
+
+fn why_answered(run: &Run, order: &Order, visit: &Visit, answer: Answer) -> String {
+    let node = name(answer.by);
+    let is_slow = order.wait_until(run, visit.ended) >= WAIT_STEP;
+    let is_old_owner = Move::of(run, visit.request.key).is_some_and(|it| it.from == answer.by)
+        && Order::all(run, COORDINATOR).iter().any(|change| change.due < order.due);
+    let mut causes = Vec::new();
+    if order.wait_until(run, visit.began).0 > 0 {
+        causes.push("The request waits until the app server resumes.".to_string());
+    } else if is_slow {
+        causes.extend(why_slow(run, visit));
+    }
+    if answer.missing.is_some() {
+        causes.extend(why_missing(run, visit));
+    } else if is_old_owner && !run.settings.is_on(Line::HandOff) {
+        causes.push(format!(
+            "By luck, the app server has not heard of a new node, and still asks {node}."
+        ));
+    }
+    if causes.is_empty() {
+        return format!("{node} has the cart, so it can answer without any other node.");
+    }
+    causes.join(" ")
+}

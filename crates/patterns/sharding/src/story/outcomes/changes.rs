@@ -1,0 +1,107 @@
+//! Tells whether a node finishes joining or leaving.
+
+use super::{WAIT_STEP, stopped, with_row};
+use crate::checks::guarantees::blocking_outage;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Change, Note};
+use crate::engine::placement::{APP, COORDINATOR, Map};
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::story::Run;
+use crate::story::facts::order::Order;
+use crate::story::obstacles::{clause, of_messages};
+
+pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
+    let (verb, node) = order.command.split_once(' ').unwrap_or_default();
+    let (noun, verb) = if verb == "add" { ("join", "joining") } else { ("removal", "leaving") };
+    let subject = format!("{node}’s {noun}");
+    let unstarted = |event, cause: String| {
+        let outcome = Outcome::new(event, format!("{node} never starts {verb}."));
+        outcome.because(cause).row(&order.key, &subject, "Never starts")
+    };
+    if !order.is_taken {
+        let role = "no other server can change the list of nodes";
+        return unstarted(order.event, stopped(run, COORDINATOR, order.event, role));
+    }
+    let (began, map) = match start(run, order) {
+        Some((event, Ok(map))) => (event, map),
+        Some((event, Err(why))) => {
+            return unstarted(
+                event,
+                format!("The coordinator rejects that for {node}, because {why}."),
+            );
+        }
+        None => {
+            return unstarted(run.trace.last(), "An earlier change has to finish first.".into());
+        }
+    };
+    let finished = run.events(|note| matches!(note, Note::Finished(it) if *it == map));
+    let Some(&event) = finished.first() else {
+        let outcome = Outcome::new(run.trace.last(), format!("{node} never finishes {verb}."));
+        return outcome.because(why_unfinished(run, began)).row(
+            &order.key,
+            &subject,
+            "Never finishes",
+        );
+    };
+    let outcome = Outcome::new(event, format!("{node} finishes {verb}."));
+    with_row(
+        run,
+        outcome.because(why_finished(run, order, began, event)),
+        order,
+        &subject,
+        "Finishes",
+    )
+}
+
+/// Returns the event at which the coordinator publishes the map for `order`, or rejects it.
+fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
+    run.first(order.event, |note| {
+        let (change, result) = match *note {
+            Note::Published(map) => {
+                (map.joined().map(Change::Join).or(map.left().map(Change::Leave))?, Ok(map))
+            }
+            Note::Rejected(change, why) => (change, Err(why)),
+            _ => return None,
+        };
+        (change.to_string() == order.command).then_some(result)
+    })
+}
+
+/// Returns the obstacle of the maps, handoffs and replies that are sent between two events.
+fn obstacle(run: &Run, from: u32, to: u32) -> Option<Obstacle> {
+    of_messages(run, to, &|it, _| it.sent_by >= from && it.name.from != APP && it.name.to != APP)
+}
+
+fn why_finished(run: &Run, order: &Order, began: u32, event: u32) -> String {
+    let is_late = order.wait_until(run, order.event).0 > 0;
+    let pause = is_late.then_some(Obstacle::Paused(COORDINATOR));
+    let is_slow = order.wait_until(run, event) >= WAIT_STEP;
+    let Some(obstacle) = pause.or(obstacle(run, began, event)).filter(|_| is_slow) else {
+        return "Every node gets the new list of nodes, and reports back to the coordinator."
+            .into();
+    };
+    let cause = format!("The change takes longer, because {}.", clause(run, obstacle, event));
+    match obstacle {
+        Obstacle::Paused(_) | Obstacle::Late(..) => cause,
+        _ => format!("{cause} The servers resend their messages until those are acknowledged."),
+    }
+}
+
+fn why_unfinished(run: &Run, began: u32) -> String {
+    let end = run.trace.last();
+    if run.notes(began + 1).iter().any(|(.., note)| matches!(note, Note::Published(_))) {
+        return "With the rule “one-at-a-time” off, the next change overtakes it.".to_string();
+    }
+    let obstacle = match obstacle(run, began, end) {
+        Some(it @ (Obstacle::Down(node) | Obstacle::Paused(node)))
+            if !run.end.world.is_up(node) =>
+        {
+            Some(clause(run, it, end))
+        }
+        other => blocking_outage(run.end.world).or(other.map(|it| clause(run, it, end))),
+    };
+    let obstacle = obstacle.map(|it| format!(", but {it}")).unwrap_or_default();
+    let rule =
+        if run.settings.is_on(Line::Resend) { "" } else { " No lost message is sent again." };
+    format!("Every node has to do its part and report back{obstacle}.{rule}")
+}

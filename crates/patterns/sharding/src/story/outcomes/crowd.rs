@@ -1,0 +1,54 @@
+//! Sums up the requests of the generated traffic in one row.
+
+use super::ana::APPS_ROLE;
+use super::{WAIT_STEP, first_causes, stopped};
+use crate::engine::message::{Note, Origin};
+use crate::engine::placement::APP;
+use crate::lesson::telling::Outcome;
+use crate::sim::Span;
+use crate::story::Run;
+use crate::story::causes::{why_missing, why_slow, why_unanswered};
+use crate::story::facts::visits::{Visit, visits};
+use crate::story::phrases::shoppers_get;
+
+/// The number of requests whose causes stand for all.
+const SAMPLE: usize = 8;
+
+pub(super) fn outcome(run: &Run) -> Outcome {
+    let visits = visits(run, Origin::Traffic);
+    let hits = run.events(|note| matches!(note, Note::Cached { .. })).len();
+    let unsent = (run.settings.traffic_total() as usize).saturating_sub(visits.len() + hits);
+    let is_flawed = |visit: &&Visit| visit.answer.is_none_or(|it| it.missing.is_some());
+    let flawed: Vec<&Visit> = visits.iter().filter(is_flawed).collect();
+    let incomplete = flawed.iter().filter(|visit| visit.answer.is_some()).count();
+    let failed = unsent + flawed.len() - incomplete;
+    let no_answer = format!("{} no answer.", shoppers_get(run, failed));
+    let no_item = format!("{} a cart with an item missing.", shoppers_get(run, incomplete));
+    let (result, cell) = match (failed, incomplete) {
+        (0, 0) => return all_answered(run, &visits),
+        (_, 0) => (no_answer, format!("No answer for {failed}")),
+        (0, _) => (no_item, format!("Wrong cart for {incomplete}")),
+        _ => (format!("{no_answer} {no_item}"), format!("{} go wrong", failed + incomplete)),
+    };
+    let last = flawed.iter().map(|visit| visit.ended).max().filter(|_| unsent == 0);
+    let event = last.unwrap_or(run.trace.last());
+    let sample = flawed.iter().rev().step_by(flawed.len() / SAMPLE + 1);
+    let causes = sample.filter_map(|visit| match visit.answer {
+        Some(_) => why_missing(run, visit),
+        None => Some(why_unanswered(run, visit)),
+    });
+    let cause = if unsent > 0 { stopped(run, APP, event, APPS_ROLE) } else { first_causes(causes) };
+    Outcome::new(event, result).because(cause).row("crowd", "The crowd", &cell)
+}
+
+fn all_answered(run: &Run, visits: &[Visit]) -> Outcome {
+    let wait_of = |visit: &Visit| run.span(visit.began, visit.ended);
+    let slowest = visits.iter().max_by_key(|visit| wait_of(visit));
+    let steps = slowest.map_or(1, |visit| wait_of(visit).0.div_ceil(WAIT_STEP.0));
+    let limit = Span(steps * WAIT_STEP.0);
+    let cause = slowest.filter(|_| steps > 1).and_then(|visit| why_slow(run, visit));
+    let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
+    Outcome::new(event, format!("Every shopper in the crowd gets an answer within {limit}."))
+        .because(cause.as_deref().unwrap_or("No request has to wait long for its cart’s owner."))
+        .row("crowd", "The crowd", &format!("Served within {limit}"))
+}

@@ -1,0 +1,104 @@
+//! Tells the state in which a run ends: the carts that shoppers could use, and the coordinator.
+
+use super::first_causes;
+use crate::checks::guarantees::lost_item;
+use crate::engine::algorithm::Line;
+use crate::engine::message::BOOK;
+use crate::engine::placement::{APP, COORDINATOR, Key, Map, letter, name};
+use crate::engine::protocol::{app, coordinator, shards};
+use crate::kit::words::{capitalize, listed};
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::sim::NodeId;
+use crate::sim::sorted::sort_by_key;
+use crate::story::Run;
+use crate::story::obstacles::{between, clause};
+use crate::story::phrases::of_the_carts;
+
+/// The reason why a view of a cart would fail.
+enum Flaw {
+    Unreachable(Obstacle),
+    /// This owner lacks the new map or the handoff.
+    Held(NodeId),
+    Incomplete,
+}
+
+pub(super) fn usable_carts(run: &Run) -> Outcome {
+    let carts = &run.settings.hashing.carts;
+    let map = app(run.end.world).map;
+    let mut flaws: Vec<Flaw> = carts.iter().filter_map(|cart| flaw(run, *cart, map)).collect();
+    sort_by_key(&mut flaws, |flaw| u32::from(!matches!(flaw, Flaw::Unreachable(_))));
+    let usable = carts.len() - flaws.len();
+    let lost = lost_item(run.settings, run.end.world);
+    let cause = if !flaws.is_empty() {
+        first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost)))
+    } else if !run.settings.is_on(Line::HandOff) && map.version == 1 {
+        "By luck, requests still follow the old list of nodes, which fits where the carts are."
+            .into()
+    } else {
+        "The app server reaches a node with each cart, which is all that a request needs.".into()
+    };
+    let result = format!("In the end, shoppers can use {}.", of_the_carts(run, usable));
+    let outcome = Outcome::new(run.trace.last(), result).because(cause);
+    outcome.row("carts", "Usable carts", &format!("{usable} of {}", carts.len())).lasting()
+}
+
+/// Follows a view of `cart` that the app server routes by `map` when the run has ended.
+fn flaw(run: &Run, cart: Key, map: Map) -> Option<Flaw> {
+    let (store, world, end) = (run.settings, run.end.world, run.trace.last());
+    let node = store.hashing.owner(map.nodes, cart);
+    if let Some(obstacle) = between(run, APP, node, end) {
+        // The app server fetches the newest map when a node stays silent.
+        let newest = coordinator(world).map;
+        if newest.version > map.version && between(run, APP, COORDINATOR, end).is_none() {
+            return flaw(run, cart, newest);
+        }
+        return Some(Flaw::Unreachable(obstacle));
+    }
+    let (_, shard) = shards(world).find(|(id, _)| *id == node)?;
+    let is_awaited = shard.awaited_from(store, node, cart).is_some();
+    if shard.map.version < map.version || (is_awaited && store.is_on(Line::WaitForCart)) {
+        return Some(Flaw::Held(node));
+    }
+    if store.hashing.owner(shard.map.nodes, cart) != node && store.is_on(Line::CheckOwner) {
+        return flaw(run, cart, shard.map);
+    }
+    let has = |item: &str| shard.carts.get(&cart).is_some_and(|items| items.contains(item));
+    let mut added = world.history().confirmed.iter().filter(|(key, _)| *key == cart);
+    (!has(BOOK) || added.any(|(_, item)| !has(item))).then_some(Flaw::Incomplete)
+}
+
+fn explain(run: &Run, flaw: &Flaw, lost: Option<(Key, &str)>) -> String {
+    let end = run.trace.last();
+    match (flaw, lost) {
+        (Flaw::Unreachable(Obstacle::Cut(APP, _)), _) => {
+            let nodes = run.settings.all_nodes().iter().filter(|it| run.is_cut_off(APP, *it, end));
+            let letters: Vec<String> = nodes.map(|node| letter(node).to_string()).collect();
+            let noun = if letters.len() == 1 { "Node" } else { "Nodes" };
+            format!("The app server is cut off from {noun} {}.", listed(&letters))
+        }
+        (Flaw::Unreachable(obstacle), _) => {
+            capitalize(&format!("{}.", clause(run, *obstacle, end)))
+        }
+        (Flaw::Held(node), _) => format!("{} still waits to take over its carts.", name(*node)),
+        (Flaw::Incomplete, Some((cart, item))) => {
+            format!("The {item} in cart {cart} is lost for good.")
+        }
+        (Flaw::Incomplete, None) => "Some carts are not on the node that is asked for them.".into(),
+    }
+}
+
+pub(super) fn coordination(run: &Run) -> Outcome {
+    let end = run.trace.last();
+    let nodes = run.settings.all_nodes();
+    let cut_off = nodes.iter().filter(|node| run.is_cut_off(COORDINATOR, *node, end)).count();
+    let (cell, state) = match run.stoppage(COORDINATOR, end) {
+        Some(Obstacle::Down(_)) => ("Down", "down"),
+        Some(_) => ("Paused", "paused"),
+        None if cut_off * 2 > nodes.len() as usize => ("Cut off", "cut off from most nodes"),
+        None => ("Running", "running"),
+    };
+    Outcome::new(end, format!("In the end, the coordinator is {state}."))
+        .because("No node can join or leave without the coordinator, but requests bypass it.")
+        .row("coordinator", "The coordinator", cell)
+        .lasting()
+}

@@ -13,6 +13,8 @@
 use ::lesson::*;
 
 pub mod cards;
+#[doc(hidden)]
+pub mod causes;
 mod describe;
 mod experiment;
 mod forward;

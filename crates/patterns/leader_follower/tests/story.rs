@@ -74,6 +74,21 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "", "~0.drop.A-Ana.1"),
     changed!(3, "", "~0.delay.M-A.1.500ms"),
     changed!(copy, "", "~0.drop.C-A.1"),
+    "do=365.013ms.crash.A&note=chapter.2",
+    "do=0.crash.B&note=chapter.2",
+    "do=0.crash.B~1s.restart.B&note=chapter.2",
+    "do=0.pause.C~1.5s.resume.C&note=chapter.2",
+    "replication=sync&do=0.split.C&note=chapter.2",
+    "do=0.crash.Ana&note=chapter.2",
+    "off=resend&do=0.drop.A-B.1&note=chapter.2",
+    "reads=leader&do=405ms.failover.M&note=chapter.2",
+    "do=1s.failover.M~1.005s.crash.M&note=chapter.2",
+    "do=425ms.pause.Ana&note=chapter.2",
+    "do=0.delay.A-C.1.2.305s~0.drop.A-C.2~0.drop.A-C.3&note=chapter.2",
+    "timeout=100ms&lag=2s&do=425ms.reload.Ana.B&note=chapter.2",
+    changed!(3, "", "~0.crash.B"),
+    changed!(3, "", "~375ms.crash.B"),
+    changed!(3, "", "~0.crash.A"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -184,5 +199,21 @@ fn the_chapters_fit_where_a_copy_coincides_with_another_event() {
                 }
             }
         }
+    }
+}
+
+#[test]
+fn a_row_names_the_result_of_a_fault_and_its_cause() {
+    let story = guide::lesson().story().expect("a story");
+    for (query, key, cell, cause) in [
+        ("do=365.013ms.crash.A", "saving", "Not possible", "Node A is down"),
+        ("do=0.crash.B", "Ben: reload at Node C 1", "Oak St (stale)", "session"),
+        ("do=0.pause.Ana", "Ana: save Elm St 1", "Not sent", "paused"),
+        (changed!(3, "", "~0.crash.M"), "Ana: save Elm St 1", "Saved", "No new leader"),
+    ] {
+        let all = story.outcomes(&run(query));
+        let outcome = all.iter().find(|it| it.row.as_ref().unwrap().key == key).expect(key);
+        assert_eq!(outcome.row.as_ref().unwrap().cell, cell, "{query}");
+        assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
     }
 }

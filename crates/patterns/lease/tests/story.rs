@@ -12,13 +12,15 @@ macro_rules! unleased {
     };
 }
 
-/// Returns the query of chapter 3 with these settings.
+/// Returns the query of chapter 3 with these settings and faults.
 macro_rules! paused {
-    ($settings:literal) => {
+    ($settings:literal $(, $faults:literal)?) => {
         concat!(
             $settings,
             "&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
-             6.5s.read.T2.B~8s.resume.A~8.5s.read.T1.A~8.7s.read.T2.B&note=chapter.3"
+             6.5s.read.T2.B~8s.resume.A~8.5s.read.T1.A~8.7s.read.T2.B",
+            $($faults,)?
+            "&note=chapter.3"
         )
     };
 }
@@ -60,6 +62,19 @@ const OTHER_RUNS: &[&str] = &[
     "do=1.9s.crash.L~3s.restart.L&note=chapter.2",
     "do=6s.crash.L&note=chapter.2",
     "do=6s.clock.L.0,150%&note=chapter.2",
+    "do=0.crash.T1&note=chapter.2",
+    "do=0.crash.S&note=chapter.2",
+    "do=0.crash.B&note=chapter.2",
+    "do=0.split.L&note=chapter.2",
+    "do=1.5s.crash.A~2s.restart.A&note=chapter.2",
+    "do=900ms.pause.A~1.2s.resume.A&note=chapter.2",
+    "do=0.pause.T1~2s.resume.T1&note=chapter.2",
+    "do=0.drop.A-L.1&note=chapter.2",
+    "do=0.crash.L~100ms.restart.L&note=chapter.2",
+    "do=0.hold.L-A.1~0.hold.L-A.2~0.hold.L-A.3&note=chapter.2",
+    "coordinator=replicated&do=1s.crash.L1&note=chapter.2",
+    paused!("", "~2s.crash.B"),
+    paused!("", "~6.54s.crash.S"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -159,4 +174,24 @@ fn the_adaptive_ending_calls_only_the_older_price_outdated() {
     let trace = lease::guide::lesson().run(&link(paused!("fencing=off")));
     let ending = &trace.beats.iter().find(|part| part.name == "ending").expect("an ending").text;
     assert!(ending.contains("outdated price, $95") && !ending.contains("price, $96"), "{ending}");
+}
+
+#[test]
+fn a_row_names_the_result_of_a_fault_and_its_cause() {
+    let story = lease::guide::lesson().story().expect("a story");
+    for (query, key, cell, cause) in [
+        ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),
+        ("do=0.split.S", "Node A: set the price to $95 1", "Not saved", "cut off from the store"),
+        (
+            paused!("", "~2s.crash.B"),
+            "Node A: set the price to $95 1",
+            "Saved late",
+            "no higher token",
+        ),
+    ] {
+        let all = story.outcomes(&lease::guide::lesson().run(&link(query)));
+        let outcome = all.iter().find(|it| it.row.as_ref().unwrap().key == key).expect(key);
+        assert_eq!(outcome.row.as_ref().unwrap().cell, cell, "{query}");
+        assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
+    }
 }

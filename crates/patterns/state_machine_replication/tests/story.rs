@@ -73,6 +73,18 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "", "~390ms.crash.C"),
     changed!(3, "", "~450ms.crash.D"),
     changed!(3, "", "~0.drop.C-S1.1"),
+    changed!(1, "", "~108ms.split.A,ES"),
+    changed!(1, "", "~0.crash.DB~0.crash.ES"),
+    changed!(1, "", "~150ms.pause.A~350ms.resume.A"),
+    changed!(1, "", "~150ms.pause.S1~350ms.resume.S1"),
+    "do=0.crash.ES&note=chapter.2",
+    "do=1s.crash.DB&note=chapter.2",
+    "do=535.436ms.split.S1,ES&note=chapter.2",
+    "do=500ms.crash.A~500ms.crash.B&note=chapter.2",
+    "do=0.drop.C-S1.1~400ms.alert.S1&note=chapter.2",
+    "do=537ms.crash.C&note=chapter.2",
+    "off=ask-before-read&check_quorum=off&latency=constant&skip=all&\
+     do=400ms.split.B,C,OP~900ms.alert.S1~2s.read.OP&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -206,7 +218,25 @@ fn the_chapters_fit_where_short_timeouts_split_the_votes() {
 
 #[test]
 fn a_fault_changes_the_outcomes_only_if_the_factory_notices_it() {
-    assert_eq!(results("do=300ms.crash.B"), results(""));
+    // This crash stalls the last reading, which the link therefore keeps.
+    let spared = "do=300ms.crash.B~1.165083s.reading.S1.temperature.64&skip=12";
+    assert_eq!(results(spared), results(""));
     assert_ne!(results("do=500ms.split.S1"), results(""));
     assert_ne!(results("do=0.crash.OP"), results(""));
+}
+
+#[test]
+fn a_row_names_the_result_of_a_fault_and_its_cause() {
+    let story = guide::lesson().story().expect("a story");
+    for (query, key, cell, cause) in [
+        (changed!(1, "", "~108ms.split.A,ES"), "readings", "0 of 1 confirmed", "cut off"),
+        ("do=535.436ms.split.S1,ES", "alerts", "Not from Sensor 1", "cut off"),
+        ("do=500ms.crash.A~500ms.crash.B", "alerts", "Cannot be committed", "A, B and E are down"),
+        ("do=0.crash.ES", "database", "Out of date", "the event stream is down"),
+    ] {
+        let all = story.outcomes(&run(query));
+        let outcome = all.iter().find(|it| it.row.as_ref().unwrap().key == key).expect(key);
+        assert_eq!(outcome.row.as_ref().unwrap().cell, cell, "{query}");
+        assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
+    }
 }

@@ -27,8 +27,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     copies(run, story);
     let save = Request::anas_save(run)?;
     ana_moves(run, story, &save)?;
-    ana_reloads(run, story, &save)?;
-    ben_reloads(run, story, &save)
+    let ana = ana_reloads(run, story, &save);
+    ben_reloads(run, story, &save).and(ana)
 }
 
 fn copies(run: &Run, story: &mut Telling) {

@@ -30,13 +30,16 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     positions(run, story);
     let save = Request::anas_save(run)?;
     ana_saves(run, story, &save)?;
-    let ana = Request::reload(run, ANA, 0)?;
-    copies_travel(run, story, &save, ana.began - 1)?;
-    ana_reloads(run, story, &save, &ana)?;
+    let ana = Request::reload(run, ANA, 0);
+    let told = ana.as_ref().and_then(|read| {
+        copies_travel(run, story, &save, read.began - 1)?;
+        ana_reloads(run, story, &save, read)
+    });
     let first = Request::reload(run, BEN, 0)?;
     let second = Request::reload(run, BEN, 1)?;
-    ben_reloads(run, story, &save, [&ana, &first, &second])?;
-    catches_up(run, story, &save, [&ana, &first, &second])
+    ben_reloads(run, story, &save, ana.as_ref(), [&first, &second])?;
+    told?;
+    catches_up(run, story, &save, [&ana?, &first, &second])
 }
 
 fn positions(run: &Run, story: &mut Telling) {
@@ -181,8 +184,13 @@ fn ana_reloads(run: &Run, story: &mut Telling, save: &Request, read: &Request) -
     Some(())
 }
 
-fn ben_reloads(run: &Run, story: &mut Telling, save: &Request, reads: [&Request; 3]) -> Option<()> {
-    let [ana, first, second] = reads;
+fn ben_reloads(
+    run: &Run,
+    story: &mut Telling,
+    save: &Request,
+    ana: Option<&Request>,
+    [first, second]: [&Request; 2],
+) -> Option<()> {
     let focus = keys(&[BEN, second.node]);
     let Some(held) = second.held else {
         let sees = sees_twice(first, second)?;
@@ -192,7 +200,8 @@ fn ben_reloads(run: &Run, story: &mut Telling, save: &Request, reads: [&Request;
         return Some(());
     };
     let [fast, slow] = [first.node, second.node].map(role);
-    let how = if ana.held.is_some() { "as well" } else { "for the change" };
+    let how =
+        if ana.is_some_and(|read| read.held.is_some()) { "as well" } else { "for the change" };
     next_part(story, BENS_READS, held, "Ben’s session remembers what he saw")
         .focus(focus)
         .say(format!(

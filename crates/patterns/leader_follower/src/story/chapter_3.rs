@@ -1,6 +1,6 @@
 //! Chapter 3: a failover loses a saved change.
 
-use super::facts::failover::{self, Failover, Fate};
+use super::facts::failover::{Failover, Fate};
 use super::facts::requests::Request;
 use super::facts::{Transit, gets_change, is_on, leader_waits, noted, sessions_cover, status};
 use super::further_runs::{CONSISTENT_OR_AVAILABLE, FURTHER_RUNS, WAIT_FOR_COPY};
@@ -18,6 +18,7 @@ use crate::scene::{DISCARDS, EPOCH_FIRST, FENCING, LOSS_AFTER_RELOAD, NO_WAIT};
 use crate::settings::Reads;
 use crate::sim::{NodeId, Status};
 use crate::{HOP, LeaderFollower};
+use pieces::causes::Order;
 
 const QUERY: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
                      250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~700ms.restart.A";
@@ -39,19 +40,19 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let save = Request::anas_save(run)?;
     leader_fails(run, story, &save)?;
     let failover = Failover::find(run)?;
+    if failover.fate(run, &save) == Fate::Lost && !leader_waits(run) {
+        story.offer(WAIT_FOR_COPY);
+    }
+    story.offer(CONSISTENT_OR_AVAILABLE);
     let read = Request::reload(run, ANA, 0);
     follower_takes_over(run, story, &failover, read.as_ref());
-    ana_reloads(run, story, &failover, &save, &read?)?;
+    let reloaded = read.and_then(|read| ana_reloads(run, story, &failover, &save, &read));
     old_leader_returns(run, story, &failover)?;
     old_leader_steps_down(run, story, &failover);
     if save.has_timed_out() {
         save_times_out(run, story, &save);
     }
-    if failover.fate(run, &save) == Fate::Lost && !leader_waits(run) {
-        story.offer(WAIT_FOR_COPY);
-    }
-    story.offer(CONSISTENT_OR_AVAILABLE);
-    Some(())
+    reloaded
 }
 
 fn same_store(run: &Run, story: &mut Telling) {
@@ -75,7 +76,8 @@ fn same_store(run: &Run, story: &mut Telling) {
 }
 
 fn leader_fails(run: &Run, story: &mut Telling, save: &Request) -> Option<()> {
-    let at = failover::start(run)? - 1;
+    let order = Order::all(run.trace).into_iter().find(|it| it.node == run.settings.manager())?;
+    let at = order.due - u32::from(order.event == Some(order.due));
     if gets_change(run, FIRST_LEADER)? > at || status(run, FIRST_LEADER, at) != Status::Down {
         return None;
     }

@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::LeaderFollower;
 use crate::draw::Color;
@@ -13,6 +14,8 @@ use crate::lesson::telling::Story;
 use crate::scene::{ELM, LOSS_AFTER_RELOAD, NO_POSITIONS, OAK, user_color};
 
 pub(crate) static STORY: Story<LeaderFollower> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(&[("Failover manager", "the failover manager")])
     .settings(&[("replication", "Replication"), ("reads", "Reads"), ("lag", "Average lag")])
     .value_names(&[
         ("async", "asynchronous"),

@@ -154,8 +154,8 @@ pub(crate) static RULES: [Rule; 12] = [
         ..rule(
             "check-first",
             HOLDER,
-            "This stops every node that knows that it has no lease. Fencing stops the others, \
-             which were paused after this check (Kleppmann 2016).",
+            "Checking the lease before a write stops every node that knows that it has none. \
+             Fencing stops those that were paused after this check (Kleppmann 2016).",
             "skip=all&do=1s.update.B.97",
         )
     },
@@ -164,7 +164,7 @@ pub(crate) static RULES: [Rule; 12] = [
         ..rule(
             "one-at-a-time",
             ONE,
-            "This line is the lock itself: while one node has the lease, no other node gets it \
+            "A lease is a lock: while one node has the lease, no other node gets it \
              (Gray and Cheriton 1989).",
             "skip=all&do=1s.update.A.95",
         )
@@ -236,8 +236,8 @@ pub(crate) static RULES: [Rule; 12] = [
         ..rule(
             "reject-lower",
             HIGHEST,
-            "No clock helps a node that is paused between its check and its write. HBase had this \
-             fault (Kleppmann 2016).",
+            "No clock helps a node that is paused between its check and its write, so the store \
+             must reject lower tokens. HBase had this fault (Kleppmann 2016).",
             PAUSED_HOLDER,
         )
     },

@@ -76,10 +76,10 @@ fn cued_callout(ctx: &SceneContext<'_>) -> Option<Callout> {
         }
     } else if ctx.shot.has_cue(cue::NO_FAULTS) {
         Callout {
-            title: "In this run",
-            rows: vec![yes("No node crashes"), yes("Every clock is right")],
+            title: "At the start",
+            rows: vec![yes("All nodes are running"), yes("Every clock is right")],
             conclusion: Some("Is the lease enough now?"),
-            line: "No node crashes, and every clock is right".to_string(),
+            line: "All nodes run, and every clock is right".to_string(),
         }
     } else if ctx.shot.has_cue(cue::STALE_CHECK) {
         let (from, to) = ctx.lease.clients().find_map(|id| ctx.pause(id))?;

@@ -25,30 +25,32 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     two_nodes(run, story);
     let first = Trade::after(run, 0, A);
     price_drops(story, Update::find(run, A, 95)?, first);
-    let first = first.filter(|it| it.paid == Some(95))?;
+    let first = first.filter(|it| it.paid == Some(95));
+    let bought = first.map_or(0, |it| it.ended);
     let second = Trade::after(run, 0, B);
-    let [first_title, second_title] = if second.is_some_and(|it| it.ended < first.ended) {
+    let [first_title, second_title] = if second.is_some_and(|it| it.ended < bought) {
         ["Trader 1 buys", "Trader 2 has already bought"]
     } else {
         ["The first trader buys", "The second trader buys"]
     };
-    story
-        .part("first-trader", first.ended, first_title)
-        .focus(&["trader-1"])
-        .say("[[Trader 1]] asks [[Node A]] and buys 100 shares at $95.");
+    if first.is_some() {
+        story
+            .part("first-trader", bought, first_title)
+            .focus(&["trader-1"])
+            .say("[[Trader 1]] asks [[Node A]] and buys 100 shares at $95.");
+    }
     let second = second.filter(|it| it.missed_price(run) == Some(95))?;
-    story
-        .part("second-trader", second.ended.max(first.ended), second_title)
-        .focus(&["trader-2"])
-        .say(
-            "[[Node B]] never heard of the change and still shows [[$100]]. [[Trader 2]] pays $500 \
+    let part = story.part("second-trader", second.ended.max(bought), second_title);
+    part.focus(&["trader-2"]).say(
+        "[[Node B]] never heard of the change and still shows [[$100]]. [[Trader 2]] pays $500 \
              too much for the same 100 shares.",
-        )
-        .answers(
-            SECOND_PRICE,
-            "$100",
-            "Node B answers from its own copy and has no way to know that the copy is outdated.",
-        );
+    );
+    first?;
+    part.answers(
+        SECOND_PRICE,
+        "$100",
+        "Node B answers from its own copy and has no way to know that the copy is outdated.",
+    );
     Some(())
 }
 

@@ -1,9 +1,9 @@
 //! Chapter 2: a lease lets only one node at a time set the price. The parts from the holder's
 //! failure on are in `takeover.rs`.
 
-use super::facts::first_event;
 use super::facts::leases::{Grant, Margin, has_clock_fault, has_renewed, time_left, true_term};
 use super::facts::requests::{Fate, Trade, Update};
+use super::facts::{first_event, next_stretch};
 use super::wording::{
     NODE_A, NODE_B, TRADERS, drift, grantor, grantor_focus, rounded, second_token, without_fencing,
 };
@@ -15,6 +15,7 @@ use crate::engine::roles::{A, B};
 use crate::engine::safety_margin::true_span;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Plot, Telling, ToldPart};
+use crate::run::trace::StretchKind;
 use crate::scene::cue;
 use crate::sim::Span;
 use crate::sim::sorted::sort_by_key;
@@ -24,27 +25,35 @@ pub(super) const PATTERN: Plot<Lease> = Plot::new("The pattern", "", tell)
     .scripts(&[chapter_scripts::failing_holder]);
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
-    if !run.settings.is_leased() || !run.settings.is_enabled(Line::OneAtATime) {
+    if !run.settings.is_leased() {
         return None;
     }
     lock_with_limit(run.settings, story);
-    let told = first_holder(run, story);
-    // The settings decide the order of the first renewal and the requests.
-    sort_by_key(&mut story.parts, |part| part.event);
-    told?;
-    takeover::tell(run, story)
-}
-
-fn first_holder(run: &Run, story: &mut Telling) -> Option<()> {
+    if !run.settings.is_enabled(Line::OneAtATime) {
+        return None;
+    }
     let grant = Grant::after(run, 0).filter(|it| it.to == A)?;
     gets_key(run.settings, story, grant);
-    stops_first(run, story, grant)?;
+    let told = [
+        stops_first(run, story, grant),
+        first_write(run, story, grant),
+        same_price(run, story),
+        renews(run, story),
+        no_write(run, story),
+    ];
+    // The settings decide the order of the first renewal and the requests.
+    sort_by_key(&mut story.parts, |part| part.event);
+    // An early crash ends the parts about the first holder, unless that node restarts.
+    let crash = next_stretch(run, grant.at, &StretchKind::Down(A)).filter(|it| it.to.is_none());
+    story.parts.retain(|part| crash.is_none_or(|crash| part.event < crash.from));
+    takeover::tell(run, story)?;
+    told.into_iter().collect()
+}
+
+fn first_write(run: &Run, story: &mut Telling, grant: Grant) -> Option<()> {
     let write = Update::stored(run, A, 95)?;
     second_token(run, story, "asks-twice", grant, write.ended);
-    holder_writes(run.settings, story, write)?;
-    same_price(run, story)?;
-    renews(run, story)?;
-    no_write(run, story)
+    holder_writes(run.settings, story, write)
 }
 
 fn lock_with_limit(lease: &Lease, story: &mut Telling) {

@@ -68,7 +68,6 @@ fn from_the_start(run: &Run, story: &mut Telling) {
     let part = story.part("from-the-start", 0, "The same nodes, from the start").focus(NODE_A);
     let asked = if lease.coordinators() == 1 { "[[coordinator]]" } else { "three coordinators" };
     part.say(format!("The price is $100 again, and [[Node A]] asks the {asked} for the lease."));
-    let is_fault = |it: &Stretch| matches!(it.kind, StretchKind::Down(_) | StretchKind::Skewed(_));
     if lease.skew_ppm != 0 {
         let effect = match Margin::of(lease) {
             Margin::Exceeded => ", so its countdown outlasts the lease",
@@ -78,8 +77,8 @@ fn from_the_start(run: &Run, story: &mut Telling) {
             _ => "",
         };
         part.say(format!("Its clock runs {}{effect}.", drift(lease)));
-    } else if lease.offset_us == 0 && !run.trace.stretches.iter().any(is_fault) {
-        part.cues(&[cue::NO_FAULTS]).say("This time no node crashes, and every clock is right.");
+    } else if lease.offset_us == 0 {
+        part.cues(&[cue::NO_FAULTS]).say("All nodes are running, and every clock is right.");
     }
 }
 

@@ -4,7 +4,9 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
+use super::script::conditional_lines;
 use crate::Lease;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
@@ -12,6 +14,9 @@ use crate::lesson::telling::Story;
 use crate::scene::cue::{BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE};
 
 pub(crate) static STORY: Story<Lease> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .requests(conditional_lines)
+    .nouns(&[("Coordinator", "the coordinator"), ("Store", "the store")])
     .settings(&[
         ("lease", "Lease"),
         ("deadline", "Holder stops after"),

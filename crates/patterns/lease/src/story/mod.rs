@@ -8,6 +8,7 @@ mod chapter_3;
 mod chapter_scripts;
 pub(crate) mod chapters;
 mod facts;
+mod meaning;
 mod outcomes;
 pub(crate) mod script;
 mod takeover;

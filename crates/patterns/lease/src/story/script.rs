@@ -1,11 +1,12 @@
 //! The lease pattern's scripted commands and faults: which prices are set, when the traders buy,
 //! and when Node A crashes.
 
+use super::Run;
 use super::adaptive::{Now, new_holder};
 use crate::engine::message::{Command, Note};
 use crate::engine::roles::{A, B};
 use crate::lesson::Cue;
-use crate::sim::{Fault, Intervention, Span, Time};
+use crate::sim::{Fault, Intervention, NodeId, Span, Time};
 use crate::{Lease, Workload};
 
 /// Returns the scripted interventions, whose schedule scales with the lease duration. Node A sets
@@ -38,6 +39,21 @@ pub(crate) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     script.extend(others.map(|id| Cue::once(takes_over(id), later, update(id, 96))));
     script.push(Cue::once(has_new_writer, later, read(1, B)));
     script
+}
+
+/// Returns the requests that wait for a takeover, each with its line and its text in a link.
+pub(super) fn conditional_lines(run: &Run) -> Vec<(u32, String)> {
+    let code = |id: NodeId| &run.trace.cast[id.index()].code;
+    let mut lines = Vec::new();
+    for (line, cue) in (1..).zip(script(run.settings)) {
+        let Cue::Once(.., Intervention::Command(id, command)) = cue else { continue };
+        match command {
+            Command::Update(price) => lines.push((line, format!("update.{}.{price}", code(id)))),
+            Command::Read(at) => lines.push((line, format!("read.{}.{}", code(id), code(at)))),
+            Command::Release => {}
+        }
+    }
+    lines
 }
 
 /// Whether the store has just accepted a price from a node other than Node A.

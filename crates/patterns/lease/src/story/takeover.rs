@@ -11,7 +11,7 @@ use super::wording::{
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
 use crate::kit::words::capitalize;
-use crate::lesson::telling::{Question, Telling, ToldPart, label, labels};
+use crate::lesson::telling::{Obstacle, Question, Telling, ToldPart, label, labels};
 use crate::run::trace::StretchKind;
 use crate::scene::cue;
 use crate::sim::Span;
@@ -25,13 +25,17 @@ const OTHER_WAIT: Question =
     Question { options: &[WAIT.options[0], "When the old lease expires", WAIT.options[2]], ..WAIT };
 
 pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
-    let Some(crash) = next_stretch(run, 0, &StretchKind::Down(A)) else {
+    let told = story.parts.last()?.event;
+    let Some(crash) = next_stretch(run, told, &StretchKind::Down(A)) else {
         return cut_off(run, story);
     };
     holder_crashes(run, story, crash.from);
     let grant = Grant::after(run, crash.from).filter(|it| it.to != A)?;
     next_holder(run, story, crash.from, grant)?;
     let part = successor_writes(run, story, grant)?;
+    if time_left(run, A, crash.from).is_none() {
+        return Some(());
+    }
     let wait = rounded(run.span(crash.from, grant.at));
     part.say(format!("For {wait} after the crash, no node could change the price."));
     let lease = run.settings;
@@ -100,7 +104,7 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
 }
 
 fn crash_lasts(run: &Run, event: u32) -> bool {
-    next_stretch(run, 0, &StretchKind::Down(A)).is_some_and(|it| it.to.is_none_or(|to| to > event))
+    run.stoppage(A, event) == Some(Obstacle::Down(A))
 }
 
 /// Asks how long the takeover takes, unless it follows the crash at once or lags behind the expiry.

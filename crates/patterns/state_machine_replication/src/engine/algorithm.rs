@@ -181,9 +181,9 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "ask-first",
             NOT_DEPOSED,
-            "Raft stays correct without it, but a returning or removed node can depose the leader. \
-             It might have prevented Cloudflare's outage of 2020 (Jensen, Howard and Mortier \
-             2021).",
+            "Raft stays correct without PreVote, but a returning or removed node can depose the \
+             leader. It might have prevented Cloudflare's outage of 2020 (Jensen, Howard and \
+             Mortier 2021).",
             "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal",
         )
     },
@@ -215,8 +215,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     rule(
         "entry-before",
         IN_ORDER,
-        "Comparing one entry proves the whole log before it, because the same was done for every \
-         entry there (Ongaro and Ousterhout 2014, section 5.3).",
+        "A follower must check that it has the entry before the new ones. Otherwise, its log can \
+         differ from the leader's without being repaired (Ongaro and Ousterhout 2014, section 5.3).",
         "latency=constant&skip=all&do=350ms.crash.E~360ms.reading.S1.temperature.71~\
          500ms.restart.E",
     ),

@@ -6,8 +6,9 @@
 //! the physical machine from the `Note`s that the nodes have reported so far.
 //!
 //! A request, such as a sensor's alert, takes effect on the machine as soon as any node applies the
-//! request. The machine overheats from the moment a sensor sends an alert until any alert takes
-//! effect. An alert that another sensor contradicts may be false, so it shows no heat.
+//! request. The machine overheats from the moment an alert is due, even if its sensor cannot send
+//! it, until any alert takes effect. An alert that another sensor contradicts may be false, so it
+//! shows no heat.
 
 use crate::checks::alerts::ColdReading;
 use crate::draw::Color;
@@ -15,6 +16,7 @@ use crate::engine::machine::{Action, Occurrence, Status, View};
 use crate::engine::message::{Item, Note};
 use crate::lesson::Shot;
 use crate::sim::{Span, Time};
+use crate::story::facts::requests::orders;
 use crate::text::names;
 use crate::{Raft, Replication};
 
@@ -73,7 +75,7 @@ pub(super) enum OperatorUpdate {
 
 pub(super) struct FactoryState {
     view: View,
-    /// The send time of the alert that began the current overheating period, if there is one.
+    /// The time of the alert that began the current overheating period, if there is one.
     overheating_since: Option<Time>,
     /// The duration of the last overheating period that has ended.
     pub overheated: Option<Span>,
@@ -87,6 +89,13 @@ pub(super) struct FactoryState {
     /// redirect does not count.
     pub tries: Vec<u32>,
     pub update: Option<OperatorUpdate>,
+}
+
+/// Returns the first time strictly between `after` and `before` at which an alert is due.
+fn alert_due(shot: &Shot<'_, Raft>, after: Option<Time>, before: Time) -> Option<Time> {
+    let later = shot.trace.acts.iter().filter(|act| !act.skipped && act.time > after);
+    let alerts = later.filter(|act| orders(act, Action::Alert));
+    alerts.filter_map(|act| act.time).min().filter(|time| *time < before)
 }
 
 impl FactoryState {
@@ -108,6 +117,7 @@ impl FactoryState {
         // For each `Status`, whether the machine has had it since the operator's last request.
         let mut had_status = [false; 3];
         let mut cold: Option<ColdReading> = None;
+        let mut cooled = None;
         for (event, who, note) in shot.notes() {
             match note {
                 Note::Asked { ask, .. } => {
@@ -117,7 +127,10 @@ impl FactoryState {
                         let is_replicated = raft.replication == Replication::Raft;
                         factory.contradiction =
                             cold.filter(|it| is_replicated && it.sensor != *who);
-                        factory.overheating_since.get_or_insert(shot.trace.record(*event).time);
+                        let sent = shot.trace.record(*event).time;
+                        factory
+                            .overheating_since
+                            .get_or_insert(alert_due(shot, cooled, sent).unwrap_or(sent));
                     }
                     if *who == operator {
                         (had_status, factory.update) = ([false; 3], None);
@@ -137,6 +150,7 @@ impl FactoryState {
                         factory.contradiction = None;
                     }
                     if request.ask == Action::Alert {
+                        cooled = Some(time);
                         factory.overheated =
                             factory.overheating_since.take().map(|start| time.since(start));
                     }
@@ -160,6 +174,8 @@ impl FactoryState {
                 _ => {}
             }
         }
+        factory.overheating_since =
+            factory.overheating_since.or(alert_due(shot, cooled, shot.now()));
         factory.turn_gears(shot.now().since(since).as_ms());
         factory
     }

@@ -32,7 +32,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     two_nodes(run, story);
-    first_reading(run, story, "first-reading")?;
+    let reading = first_reading(run, story, "first-reading");
     let alert = Request::first(run, Action::Alert)?;
     story.part("overheats", alert.sent, "The machine overheats").focus(&["machine"]).say(
         "The machine [[overheats]], and [[Sensor 1]] sends an alert. A node that receives an \
@@ -45,7 +45,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         let reason = "Node B receives no alert, and nothing tells it that it has missed one.";
         part.answers(STATE_AT_B, "It is running", reason);
     }
-    operator_asks(run, story, "operator-asks")
+    operator_asks(run, story, "operator-asks").and(reading)
 }
 
 fn two_nodes(run: &Run, story: &mut Telling) {

@@ -19,6 +19,19 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     same_inputs(run, story);
     elections::first_election(run, story)?;
+    if after_election(run, story).is_some() {
+        return Some(());
+    }
+    // A failover is worth telling even if a fault has spoiled the parts before it.
+    if story.parts.iter().all(|part| part.id != "leader-fails") {
+        let told = story.parts.last()?.event;
+        let crash = crashes(run).into_iter().find(|it| it.at > told && it.hits_leader(run))?;
+        elections::failover(run, story, &crash);
+    }
+    None
+}
+
+fn after_election(run: &Run, story: &mut Telling) -> Option<()> {
     let alert = Request::first(run, Action::Alert);
     let crash = alert.and_then(|alert| Crash::of_last_voter(run, alert.sent));
     replication::through_the_log(run, story, crash)?;

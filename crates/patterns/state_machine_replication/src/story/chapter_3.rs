@@ -1,10 +1,10 @@
 //! Chapter 3: a partition cuts the leader off from the majority. The parts after the partition are
 //! in `healing.rs`.
 
-use super::facts::cluster::{Win, crashes, leaders, reached, running_where, steps, until, wins};
+use super::facts::cluster::{Win, leaders, reached, running_where, steps, until, wins};
 use super::facts::partition::{Partition, Stuck};
 use super::facts::requests::Request;
-use super::further_runs::FURTHER_RUNS;
+use super::further_runs::{CONSISTENCY_FIRST, FURTHER_RUNS};
 use super::wording::{
     LOGS, MACHINE_AND_LOGS, doing, failover_time, keys, list, name, share, term, with_size,
 };
@@ -38,6 +38,9 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let partition = Partition::find(run);
     all_is_well(run, story, partition.as_ref().map_or(u32::MAX, |it| it.at));
     let partition = partition?;
+    if partition.alert.tries(run, run.trace.last()) > 1 {
+        story.offer(CONSISTENCY_FIRST);
+    }
     split(run, story, &partition);
     if run.settings.nodes == 1 {
         return healing::single_node(run, story, &partition);
@@ -70,10 +73,8 @@ fn fresh_cluster(run: &Run, story: &mut Telling) {
         part.say("A single node starts with an empty log. This time its network will fail.");
         return;
     }
-    let has_crash = crashes(run).iter().any(|crash| crash.node.0 < nodes);
-    let no_crash = if has_crash { "" } else { "no node will crash, but " };
     part.say(format!(
-        "{} followers start again with empty logs. This time {no_crash}the network between them \
+        "{} followers start again with empty logs. This time the network between them \
          will fail.",
         capitalize(&spelled(nodes.into()))
     ));

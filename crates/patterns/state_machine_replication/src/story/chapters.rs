@@ -4,7 +4,9 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
+use super::script::conditional_lines;
 use crate::Raft;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
@@ -12,6 +14,13 @@ use crate::lesson::telling::Story;
 use crate::scene::{GUIDED, TIMER};
 
 pub(crate) static STORY: Story<Raft> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .requests(conditional_lines)
+    .nouns(&[
+        ("Event stream", "the event stream"),
+        ("Database", "the database"),
+        ("Operator", "the operator’s computer"),
+    ])
     .settings(&[("replication", "Replication"), ("nodes", "Nodes"), ("election", "Min. timeout")])
     .value_names(&[("raft", "Raft"), ("none", "None")])
     .words(WORDS)

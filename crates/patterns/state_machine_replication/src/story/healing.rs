@@ -4,7 +4,6 @@ use super::Run;
 use super::facts::cluster::{Step, nodes_of, running_where, wins};
 use super::facts::partition::{Partition, Stuck};
 use super::facts::requests::{Append, Request};
-use super::further_runs::CONSISTENCY_FIRST;
 use super::wording::{LOGS, MACHINE_AND_LOGS, USUAL_TIMEOUT, doing, name, term};
 use crate::checks::paper::{FIGURE_7, FIGURE_8_D};
 use crate::engine::algorithm::Line;
@@ -41,9 +40,6 @@ pub(super) fn tell(
     if run.settings.election != USUAL_TIMEOUT {
         let length = duration(run.span(partition.at, partition.healed));
         part.say(format!("This run's partition lasted {length}."));
-    }
-    if alert.tries(run, part.event) > 1 {
-        story.offer(CONSISTENCY_FIRST);
     }
     Some(())
 }

@@ -202,7 +202,9 @@ pub(super) fn same_state(
     let restarts = format!("{} restarts {catches_up}.", name(crash.node));
     let voters = run.settings.initial_voters();
     let alerted = alerted(run, at);
-    let part = story.part("same-state", at, "The followers catch up").focus(LOGS);
+    let title =
+        if alerted.has(crash.node) { "The followers catch up" } else { "The crashed node returns" };
+    let part = story.part("same-state", at, title).focus(LOGS);
     if alerted == voters && run.settings.is_enabled(Line::CommittedOnly) {
         part.say("The followers learn that the alert is committed, and apply it too.");
     }

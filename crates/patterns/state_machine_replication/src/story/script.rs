@@ -2,6 +2,7 @@
 //! alert, crashes and a restart. If the cluster has a standby (spare) node, that node replaces the
 //! crashed leader.
 
+use super::Run;
 use super::adaptive::Now;
 use crate::engine::machine::{Action, Quantity};
 use crate::engine::message::{Command, Note};
@@ -43,6 +44,31 @@ pub(crate) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
         }
         Workload::Idle | Workload::Steady => Vec::new(),
     }
+}
+
+/// Returns the script's requests and the outage of its last voter, each with its line and its text
+/// in a link. The leader's crash is not listed, because a fault may change which node leads.
+pub(super) fn conditional_lines(run: &Run) -> Vec<(u32, String)> {
+    let code = |id: NodeId| &run.trace.cast[id.index()].code;
+    let mut lines = Vec::new();
+    for (line, cue) in (1..).zip(script(run.settings)) {
+        let Cue::Once(.., intervention) = cue else { continue };
+        let text = match intervention {
+            Intervention::Command(id, Command::Ask(Action::Reading(quantity, value))) => {
+                format!("reading.{}.{}.{value}", code(id), quantity.word())
+            }
+            Intervention::Command(id, Command::Ask(Action::Alert)) => format!("alert.{}", code(id)),
+            Intervention::Command(id, Command::Ask(Action::Read)) => format!("read.{}", code(id)),
+            // The last voter's crash directly follows the first reading.
+            Intervention::Fault(Fault::Crash(id)) if lines.len() == 1 => {
+                format!("crash.{}", code(id))
+            }
+            Intervention::Fault(Fault::Restart(id)) => format!("restart.{}", code(id)),
+            _ => continue,
+        };
+        lines.push((line, text));
+    }
+    lines
 }
 
 /// Returns an intervention that makes a sensor send `ask`.

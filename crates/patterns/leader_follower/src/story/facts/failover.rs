@@ -32,11 +32,6 @@ pub(crate) enum Fate {
     UnconfirmedAndGone,
 }
 
-/// Returns the event at which the manager starts the first failover.
-pub(crate) fn start(run: &Run) -> Option<u32> {
-    super::noted(run, run.settings.manager(), |note| matches!(note, Note::StartedEpoch { .. }))
-}
-
 impl Failover {
     /// Returns the first failover, if it replaces the first leader.
     pub fn find(run: &Run) -> Option<Failover> {

@@ -8,8 +8,10 @@ use crate::engine::cast::ANA;
 use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::run::trace::Ending;
-use crate::sim::simulation::Loss;
 use crate::sim::{NodeId, OpId, Span};
+
+/// The shortest wait that annoys a user.
+pub(crate) const LONG_WAIT: Span = Span::ms(700);
 
 /// A save or a reload. Its numbers are events.
 pub(crate) struct Request<'r> {
@@ -22,8 +24,6 @@ pub(crate) struct Request<'r> {
     pub held: Option<u32>,
     /// The event at which the node sends its reply.
     pub answered: Option<u32>,
-    /// The receiver of the request or its reply, if that message is lost, and the reason.
-    pub loss: Option<(NodeId, Loss)>,
     /// The last event of the run, if the request stays open.
     pub ended: u32,
     pub end: End<'r>,
@@ -77,7 +77,6 @@ impl<'r> Request<'r> {
             began,
             held: None,
             answered: None,
-            loss: None,
             ended: run.trace.last(),
             end: End::Open,
         };
@@ -98,12 +97,10 @@ impl<'r> Request<'r> {
             } else if message.sent_by != self.began {
                 continue;
             }
-            match message.ending {
-                Ending::Lost(_, reason) => self.loss = Some((message.name.to, reason)),
-                Ending::Arrived(event) if holds_read(run, event) => {
-                    self.held.get_or_insert(event);
-                }
-                Ending::Arrived(_) | Ending::Open(_) => {}
+            if let Ending::Arrived(event) = message.ending
+                && holds_read(run, event)
+            {
+                self.held.get_or_insert(event);
             }
         }
     }
@@ -164,7 +161,7 @@ impl<'r> Request<'r> {
 
     /// Whether the wait is long enough to annoy the user.
     pub fn is_slow(&self, run: &Run) -> bool {
-        self.wait(run) >= Span::ms(700)
+        self.wait(run) >= LONG_WAIT
     }
 }
 

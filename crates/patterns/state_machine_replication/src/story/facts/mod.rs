@@ -2,4 +2,4 @@
 
 pub(super) mod cluster;
 pub(super) mod partition;
-pub(super) mod requests;
+pub(crate) mod requests;

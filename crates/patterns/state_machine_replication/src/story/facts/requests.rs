@@ -56,7 +56,7 @@ impl Request {
         entries.iter().any(|entry| matches!(&entry.what, Payload::Apply(it) if self.is(it)))
     }
 
-    pub fn follows(&self, run: &Run, act: &PlannedIntervention) -> bool {
+    fn follows(&self, run: &Run, act: &PlannedIntervention) -> bool {
         act.event.is_some_and(|event| event <= self.sent)
             && act.text.starts_with(run.trace.name(self.op.at))
             && orders(act, self.ask)

@@ -1,0 +1,141 @@
+//! The result of a failover, and the state in which a run ends: whether the users can still save,
+//! and which followers keep up.
+
+use super::copy_setback;
+use crate::HOP;
+use crate::engine::algorithm::Line;
+use crate::engine::cast::{FIRST_LEADER, USERS, name};
+use crate::engine::message::Message;
+use crate::engine::note::Note;
+use crate::engine::protocol::{newest_leader, replicas};
+use crate::kit::words::{capitalize, listed};
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::story::Run;
+use crate::story::facts::{is_on, leader_waits};
+use pieces::causes::{Order, barrier, because, clause, outage, setbacks};
+
+pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
+    let row = |outcome: Outcome, cell: &str| outcome.row(&order.key, "The failover", cell);
+    let started = run.first(order.due, |note| match note {
+        Note::StartedEpoch { epoch } => Some(*epoch),
+        _ => None,
+    });
+    let Some((start, own)) = started.filter(|(at, _)| Some(*at) == order.event) else {
+        let why = because(run, run.stoppage(order.node, order.due), order.due);
+        let outcome = Outcome::new(order.due, "The failover never starts.");
+        return row(outcome.because(format!("No follower is promoted{why}.")), "Never starts");
+    };
+    let is_promotion = |note: &Note| matches!(note, Note::Promoted { epoch, .. } if *epoch == own);
+    let Some((at, leader, _)) = run.notes(start).iter().find(|(.., it)| is_promotion(it)) else {
+        let outcome = Outcome::new(run.trace.last(), "The failover does not finish.");
+        return row(outcome.because(why_unfinished(run, start)), "Does not finish");
+    };
+    let node = name(*leader);
+    let cause = if is_on(run, Line::PromoteNewest) {
+        format!("Of the nodes that report to the manager in time, none is ahead of {node}.")
+    } else {
+        format!("With a rule off, {node} is promoted only because it reports first.")
+    };
+    let outcome = Outcome::new(*at, format!("{node} becomes the leader of epoch {own}."));
+    row(outcome.because(cause), &format!("Promotes {node}"))
+}
+
+fn why_unfinished(run: &Run, start: u32) -> String {
+    let last = run.trace.last();
+    let manager = run.settings.manager();
+    let mut promotions = setbacks(run, last, HOP, &|_, it| matches!(it, Message::Promote { .. }));
+    if run.events(|note| matches!(note, Note::Chose { .. })).pop() > Some(start) {
+        let why = because(run, promotions.pop(), last);
+        return format!("The chosen node does not learn of its promotion{why}.");
+    }
+    // The failover is meant to do without the old leader.
+    let mut reports = setbacks(run, last, HOP, &|message, it| {
+        let is_report = matches!(it, Message::NewEpoch { .. } | Message::Report { .. });
+        is_report && message.name.to != FIRST_LEADER
+    });
+    let why = because(run, outage(run.trace, manager, start, last).or(reports.pop()), last);
+    format!("The manager needs the positions of all nodes but one. It gets too few{why}.")
+}
+
+pub(super) fn further_saves(run: &Run) -> Outcome {
+    let last = run.trace.last();
+    let row = |outcome: Outcome, cell: &str| outcome.row("saving", "Further saves", cell).lasting();
+    if let Some(cause) = why_no_saves(run) {
+        let outcome = Outcome::new(last, "In the end, no save can be confirmed.");
+        return row(outcome.because(cause), "Not possible");
+    }
+    let leader = newest_leader(run.end.world).0;
+    let node = name(leader);
+    let blocked = USERS.map(|user| barrier(run, user, leader, last));
+    let (who, cell) = match blocked {
+        [None, None] => ("both users", "Possible"),
+        [None, Some(_)] => ("only Ana", "Only for Ana"),
+        [Some(_), None] => ("only Ben", "Only for Ben"),
+        [Some(_), Some(_)] => ("neither user", "Not possible"),
+    };
+    let clauses: Vec<String> = blocked.iter().flatten().map(|it| clause(run, *it, last)).collect();
+    let cause = if clauses.is_empty() {
+        format!("{node} leads, and both users can reach it.")
+    } else {
+        format!("{node} leads, but {}.", listed(&clauses))
+    };
+    let outcome = Outcome::new(last, format!("In the end, {who} can save."));
+    row(outcome.because(cause), cell)
+}
+
+fn why_no_saves(run: &Run) -> Option<String> {
+    let last = run.trace.last();
+    let (leader, state) = newest_leader(run.end.world);
+    let node = name(leader);
+    if let Some(obstacle) = run.stoppage(leader, last) {
+        let why = because(run, Some(obstacle), last);
+        return Some(format!("No leader is at work{why} and no failover replaces it."));
+    }
+    if !state.is_leader {
+        return Some(format!("{node} has stepped down for a failover that does not finish."));
+    }
+    let peers = run.settings.peers(leader);
+    let blocked: Vec<Obstacle> = peers.filter_map(|id| barrier(run, id, leader, last)).collect();
+    let spare = run.settings.followers() - run.settings.acks_needed();
+    let why = because(run, blocked.last().copied(), last);
+    (leader_waits(run) && blocked.len() > spare.into())
+        .then(|| format!("{node} leads, but reaches too few followers to confirm a save{why}."))
+}
+
+pub(super) fn followers(run: &Run) -> Outcome {
+    let last = run.trace.last();
+    let row =
+        |outcome: Outcome, cell: &str| outcome.row("sync", "Followers in sync", cell).lasting();
+    let (leader, newest) = newest_leader(run.end.world);
+    if !newest.is_leader || run.stoppage(leader, last).is_some() {
+        let outcome = Outcome::new(last, "The followers get no further changes.");
+        return row(outcome.because(why_no_saves(run).unwrap_or_default()), "No leader to follow");
+    }
+    let mut causes = Vec::new();
+    for (id, follower) in replicas(run.end.world).filter(|(id, _)| *id != leader) {
+        let node = name(id);
+        if let Some(obstacle) = barrier(run, id, leader, last) {
+            causes.push(format!(
+                "{}, so it cannot keep up.",
+                capitalize(&clause(run, obstacle, last))
+            ));
+        } else if follower.end != newest.end {
+            let why = because(run, copy_setback(run, id, last), last);
+            let rule = if is_on(run, Line::Resend) { "" } else { " The rule “resend” is off." };
+            causes.push(format!("{node} lacks the leader’s log{why}.{rule}"));
+        }
+    }
+    let total = usize::from(run.settings.followers());
+    let cell = format!("{} of {total}", total - causes.len());
+    causes.truncate(2);
+    let has_setback = |id| copy_setback(run, id, last).is_some();
+    let cause = if !causes.is_empty() {
+        causes.join(" ")
+    } else if is_on(run, Line::Resend) && run.settings.peers(leader).any(has_setback) {
+        "The leader resends its log until every follower has acknowledged it.".to_string()
+    } else {
+        format!("Every follower has the log of {}.", name(leader))
+    };
+    let outcome = Outcome::new(last, format!("The run ends with {cell} followers in sync."));
+    row(outcome.because(cause), &cell)
+}

@@ -1,0 +1,58 @@
+//! What the users get in any run: a row for each request and failover, and two for the end state.
+
+mod cluster;
+mod requests;
+
+use super::Run;
+use crate::engine::cast::USERS;
+use crate::engine::message::Message;
+use crate::engine::note::Note;
+use crate::engine::protocol::newest_leader;
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::sim::NodeId;
+use pieces::causes::{Order, setbacks};
+
+/// More saves than this are told as one outcome.
+const SAVES_MAX: usize = 3;
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let mut orders = Order::all(run.trace);
+    orders.retain(|order| order.time.is_some());
+    let mut all = Vec::new();
+    let saves = orders.iter().filter(|order| is_save(order)).count();
+    if saves > SAVES_MAX {
+        all.push(many_saves(run, saves));
+        orders.retain(|order| !is_save(order));
+    }
+    for order in &orders {
+        all.push(if USERS.contains(&order.node) {
+            requests::outcome(run, order, &orders)
+        } else {
+            cluster::failover(run, order)
+        });
+    }
+    all.extend([cluster::further_saves(run), cluster::followers(run)]);
+    all
+}
+
+fn is_save(order: &Order) -> bool {
+    order.command.starts_with("save")
+}
+
+fn many_saves(run: &Run, total: usize) -> Outcome {
+    let confirmed = run.events(|note| matches!(note, Note::Saved { .. })).len();
+    let lost = run.end.world.history().lost_by(newest_leader(run.end.world).1).count();
+    Outcome::new(run.trace.last(), format!("The leader confirms {confirmed} of {total} saves."))
+        .because(format!("The last leader’s log lacks {lost} of the confirmed changes."))
+        .row("saves", "All saves", &format!("{confirmed} saved, {lost} lost"))
+}
+
+/// Returns the latest fault that has hit a copy for `follower` by `event`.
+fn copy_setback(run: &Run, follower: NodeId, event: u32) -> Option<Obstacle> {
+    // The script itself makes one copy take two and a half times the lag.
+    let usual = run.settings.lag.times(3).max(crate::HOP);
+    let mut all = setbacks(run, event, usual, &|message, payload| {
+        message.name.to == follower && matches!(payload, Message::Replicate { .. })
+    });
+    all.pop()
+}

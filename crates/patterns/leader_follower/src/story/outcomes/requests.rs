@@ -1,0 +1,204 @@
+//! The result of one save or reload, and its cause.
+
+use super::{copy_setback, is_save};
+use crate::HOP;
+use crate::checks::history::PageLoad;
+use crate::engine::address::Address;
+use crate::engine::algorithm::Line;
+use crate::engine::cast::{FIRST_LEADER, name};
+use crate::engine::message::Message;
+use crate::engine::note::Note;
+use crate::engine::protocol::newest_leader;
+use crate::kit::words::capitalize;
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::live::duration;
+use crate::story::Run;
+use crate::story::facts::leader_waits;
+use crate::story::facts::requests::{End, LONG_WAIT, Request, requests};
+use crate::story::phrases::{confirmation_rule, session_gap};
+use pieces::causes::{Order, because, clause, outage, setbacks};
+
+/// Returns the outcome of `order`, which is one of `orders`.
+pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
+    let subject = subject(order, orders);
+    let Some(request) = requests(run).find(|it| Some(it.began) == order.event) else {
+        let why = because(run, run.stoppage(order.node, order.due), order.due);
+        return Outcome::new(order.due, format!("{subject} does not take place."))
+            .because(format!("The app sends nothing{why}."))
+            .row(&order.key, &subject, "Not sent");
+    };
+    let (result, cell, cause) = match request.end {
+        End::Confirmed => {
+            if let Some((outcome, cell)) = after_failover(run, &request, orders) {
+                return outcome.row(&order.key, &subject, cell);
+            }
+            ("is confirmed".to_string(), "Saved".to_string(), confirmation_rule(run))
+        }
+        End::Page(page) => {
+            let address = &page.reply.address;
+            let is_stale = page.missed.is_some() || page.went_back_from.is_some();
+            let (stale, mark) = if is_stale { ("the stale ", " (stale)") } else { ("", "") };
+            let cell = format!("{}{mark}", short(address));
+            (format!("shows {stale}{address}"), cell, why_shown(run, &request, page))
+        }
+        End::KeptNewer(address) => {
+            let cause = "By luck, “Saved” overtakes an older page, which the app ignores.";
+            (format!("shows {address}"), short(address), cause.to_string())
+        }
+        End::TimedOut | End::Abandoned | End::Open => {
+            return Outcome::new(request.ended, format!("{subject} gets no answer."))
+                .because(why_unanswered(run, &request))
+                .row(&order.key, &subject, "No answer");
+        }
+    };
+    let wait = run.trace.record(request.ended).time.since(order.time.unwrap_or_default());
+    if wait < LONG_WAIT {
+        let outcome = Outcome::new(request.ended, format!("{subject} {result}."));
+        return outcome.because(cause).row(&order.key, &subject, &cell);
+    }
+    let obstacle = outage(run.trace, order.node, order.due, request.ended);
+    let obstacle = obstacle.or(own_setback(run, &request)).or(ack_setback(run, &request));
+    let late =
+        obstacle.map(|it| format!("The answer is late{}.", because(run, Some(it), request.ended)));
+    Outcome::new(request.ended, format!("{subject} {result} after {}.", duration(wait)))
+        .because(late.unwrap_or(cause))
+        .row(&order.key, &subject, &format!("{cell} late"))
+}
+
+fn short(address: &Address) -> String {
+    if matches!(address, Address::Other(_)) { "Other".to_string() } else { address.to_string() }
+}
+
+fn subject(order: &Order, orders: &[Order]) -> String {
+    let alike = orders.iter().filter(|it| it.node == order.node && is_save(it) == is_save(order));
+    let place = match alike.clone().take_while(|it| it.key != order.key).count() {
+        0 if alike.count() == 1 => "",
+        0 => "first ",
+        1 => "second ",
+        _ => "next ",
+    };
+    let kind = if is_save(order) { "save" } else { "reload" };
+    format!("{}’s {place}{kind}", name(order.node))
+}
+
+/// Returns the fate of a confirmed save and its cell, if a failover follows it or loses it.
+fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcome, &'static str)> {
+    let address = save.saves?;
+    let (leader, newest) = newest_leader(run.end.world);
+    let node = name(leader);
+    let promoted = run.events(|note| matches!(note, Note::Promoted { .. })).pop();
+    let event = promoted.unwrap_or(run.trace.last()).max(save.ended);
+    let change = format!("{}’s saved change to {address}", name(save.user));
+    let mut lost = run.end.world.history().lost_by(newest);
+    if lost.any(|it| it.user == save.user && it.address == *address) {
+        let cause = format!("{node} becomes the leader without a copy of the change.");
+        let outcome = Outcome::new(event, format!("The failover loses {change}."));
+        return Some((outcome.because(cause), "Saved, then lost"));
+    }
+    orders.iter().find(|it| it.node == run.settings.manager() && it.due > save.began)?;
+    let cause = if promoted.is_none() {
+        format!(
+            "No new leader takes over, so the change stays in the log of {}.",
+            name(FIRST_LEADER)
+        )
+    } else if leader_waits(run) {
+        format!("“Saved” waited for a copy, and the new leader, {node}, has the change.")
+    } else {
+        format!("By luck, {node} has the change when it is promoted.")
+    };
+    Some((Outcome::new(event, format!("{change} survives.")).because(cause), "Saved"))
+}
+
+fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
+    let node = name(read.node);
+    let answered = read.answered.unwrap_or(read.ended);
+    let appends = run.events(|note| matches!(note, Note::Appended { .. }));
+    if appends.iter().all(|at| *at > answered) {
+        return "No change has reached the leader by then, so this address is current.".into();
+    }
+    if page.missed.as_ref().is_some_and(|save| save.position.epoch < page.reply.position.epoch) {
+        return "The new leader’s log lacks the saved change.".to_string();
+    }
+    let why = because(run, copy_setback(run, read.node, answered), answered);
+    if read.held.is_some() {
+        return format!("{node} is behind at first{why}. It holds the read until it catches up.");
+    }
+    if page.missed.is_none() && page.went_back_from.is_none() {
+        if page.reply.address == Address::INITIAL && page.reply.position.length == 1 {
+            return format!(
+                "{node} shows no change. No save was confirmed before this reload, so the \
+                 page is not stale."
+            );
+        }
+        return format!("{node} already has that address when the read arrives.");
+    }
+    let is_own = page.missed.as_ref().is_some_and(|save| save.user == read.user);
+    let rule = if is_own { Line::RememberWrite } else { Line::RememberRead };
+    let no_wait = match session_gap(run, rule) {
+        Some(gap) => format!("With {gap}, the read does not wait."),
+        None => format!(
+            "{}’s session has not seen it either, so the read does not wait.",
+            name(read.user)
+        ),
+    };
+    format!("{node} lacks the change{why}. {no_wait}")
+}
+
+/// Returns the first fault that hits the request or its reply.
+fn own_setback(run: &Run, request: &Request) -> Option<Obstacle> {
+    let all = setbacks(run, request.ended, HOP, &|message, _| {
+        let is_reply = Some(message.sent_by) == request.answered && message.name.to == request.user;
+        is_reply || message.sent_by == request.began
+    });
+    all.first().copied()
+}
+
+/// Returns the latest fault that hits a copy or an ACK for which a save waits.
+fn ack_setback(run: &Run, save: &Request) -> Option<Obstacle> {
+    save.saves.filter(|_| leader_waits(run))?;
+    let usual = run.settings.lag.times(3).max(HOP);
+    let mut all = setbacks(run, save.ended, usual, &|message, payload| {
+        let is_own = [message.name.from, message.name.to].contains(&save.node);
+        is_own && matches!(payload, Message::Replicate { .. } | Message::Ack { .. })
+    });
+    all.pop()
+}
+
+fn why_unanswered(run: &Run, request: &Request) -> String {
+    let Request { user, began, ended, .. } = *request;
+    let node = name(request.node);
+    let is_answered = request.answered.is_some_and(|event| event < ended);
+    if let Some(obstacle) = own_setback(run, request) {
+        let why = clause(run, obstacle, ended);
+        return match request.saves {
+            _ if !is_answered => format!("{node} does not get the request in time, because {why}."),
+            Some(_) => format!("{node} has saved the change and confirms it, but {why}."),
+            None => format!("{node} sends the page, but {why}."),
+        };
+    }
+    if let Some(obstacle) = outage(run.trace, user, began, ended) {
+        return format!(
+            "{}, so the app takes no reply.",
+            capitalize(&clause(run, obstacle, ended))
+        );
+    }
+    let stopped = outage(run.trace, request.node, began, ended).filter(|_| !is_answered);
+    if request.held.is_some() && !is_answered {
+        let why = because(run, stopped.or(copy_setback(run, request.node, ended)), ended);
+        return format!(
+            "{node} holds the read for a change that it lacks. It gives no answer in time{why}."
+        );
+    }
+    let is_ignored = |it: &Note| matches!(it, Note::IgnoredRead | Note::IgnoredWrite);
+    if run.events(is_ignored).iter().any(|at| run.trace.record(*at).cause == Some(began)) {
+        return format!("{node} ignores the request, because it does not lead at that moment.");
+    }
+    if !is_answered && request.saves.is_some() && leader_waits(run) {
+        let why = because(run, ack_setback(run, request).or(stopped), ended);
+        return format!("{node} does not get enough acknowledgments in time{why}.");
+    }
+    if matches!(request.end, End::Abandoned) {
+        return format!("{} sends another request before the page arrives.", name(user));
+    }
+    format!("The app gives up after its timeout of {}.", run.settings.timeout)
+}

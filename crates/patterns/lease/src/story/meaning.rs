@@ -1,0 +1,47 @@
+//! The meaning of the reader's faults for the lease and the price.
+
+use super::Run;
+use super::facts::leases::time_left;
+use crate::lesson::telling::Disturbance;
+use crate::sim::NodeId;
+
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+    let lease = run.settings;
+    let text = match *fault {
+        Disturbance::Crash(id) => crash(run, id, event),
+        Disturbance::Pause(id) if time_left(run, id, event).is_some() => {
+            "A paused holder neither answers traders nor renews its lease, but the lease’s time \
+             keeps running."
+        }
+        Disturbance::Restart(id) if id.0 < lease.nodes && lease.is_leased() => {
+            "The node comes back without a lease, so it has to ask for one before it may set the \
+             price."
+        }
+        Disturbance::Split(_) if lease.is_leased() => {
+            "Every message across the cut is lost. A node needs the network to get or renew the \
+             lease, to use the store, and to answer traders."
+        }
+        _ => return None,
+    };
+    Some(text.to_string())
+}
+
+fn crash(run: &Run, id: NodeId, event: u32) -> &'static str {
+    let lease = run.settings;
+    if id > lease.store() {
+        "This trader cannot buy while the computer is down. No node depends on it."
+    } else if id == lease.store() {
+        "The price is safe on the store’s disk, but no node can read or change it there while the \
+         store is down."
+    } else if time_left(run, id, event).is_some() {
+        "The holder answers no trader and sends no renewal while it is down. The crash does not \
+         free its lease."
+    } else if id.0 < lease.nodes {
+        "While it is down, this node can neither answer traders nor set the price."
+    } else if lease.coordinators() > 1 {
+        "Granting or renewing a lease takes two of the three coordinators, so only one may be down."
+    } else {
+        "No lease is granted or renewed while the coordinator is down. A holder can still use the \
+         time that it has left."
+    }
+}

@@ -1,0 +1,83 @@
+//! The result of one change of the price, and its cause.
+
+use super::holders::{how_obtained, why_no_lease};
+use super::{ordered_price, overwritten, setback, why_not_begun};
+use crate::lesson::telling::Outcome;
+use crate::story::Run;
+use crate::story::facts::leases::time_left;
+use crate::story::facts::requests::{Fate, Update};
+use crate::story::wording::without_fencing;
+use crate::text::{node, price};
+use pieces::causes::{Order, because, outage};
+
+/// Returns the outcome of `order`, if it sets the price.
+pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Outcome> {
+    let new = ordered_price(order)?;
+    let subject = format!("The change to {new}");
+    let Some(update) = updates.iter().find(|it| Some(it.began) == order.event) else {
+        let outcome = Outcome::new(order.due, format!("{subject} is never made."));
+        return Some(
+            outcome.because(why_not_begun(run, order)).row(&order.key, &subject, "Not made"),
+        );
+    };
+    let Update { began, ended, token, .. } = *update;
+    let writer = node(order.node);
+    let obstacle = setback(run, &[order.node, run.settings.store()], began, ended);
+    let obstacle = obstacle.or(run.stoppage(order.node, ended));
+    let why = because(run, obstacle.or(outage(run.trace, order.node, order.due, ended)), ended);
+    let (result, cell, cause) = match update.fate {
+        Fate::Stored => match overwritten(updates, update) {
+            Some(newer) => {
+                let result = format!("The old {new} overwrites the newer {}.", price(newer));
+                (result, "Undoes a newer price", why_accepted(run, update))
+            }
+            None if why.is_empty() => {
+                (format!("The price changes to {new}."), "Saved", why_accepted(run, update))
+            }
+            None => {
+                let cause = format!("The write is held up{why}. {}", why_accepted(run, update));
+                (format!("The price changes to {new} late."), "Saved late", cause)
+            }
+        },
+        Fate::Fenced(highest) => {
+            let cause = match token {
+                0 => format!("With a rule off, {writer} writes without a lease or a token."),
+                _ => {
+                    format!("The write has token {token}, but the store has seen token {highest}.")
+                }
+            };
+            (format!("The store rejects the write of {new}."), "Store rejects it", cause)
+        }
+        Fate::NoLease => {
+            let cause = why_no_lease(run, order.node, ended);
+            (format!("{writer} rejects the change to {new}."), "Node rejects it", cause)
+        }
+        Fate::Dropped => {
+            let cause = format!("{writer} loses its lease before it can write{why}.");
+            (format!("{subject} is dropped."), "Not saved", cause)
+        }
+        Fate::Missing => {
+            let cause = format!("The store does not get the write{why}.");
+            if run.settings.is_leased() {
+                (format!("{subject} is never saved."), "Not saved", cause)
+            } else {
+                (format!("Only {writer} has the new {new}."), "Only on its node", cause)
+            }
+        }
+    };
+    Some(Outcome::new(ended, result).because(cause).row(&order.key, &subject, cell))
+}
+
+fn why_accepted(run: &Run, update: &Update) -> String {
+    let writer = node(update.op.at);
+    if !run.settings.is_leased() {
+        return format!("{writer} needs only the store to save a price.");
+    }
+    if time_left(run, update.op.at, update.ended).is_some() {
+        return how_obtained(run, update.op.at, update.ended);
+    }
+    match without_fencing(run.settings) {
+        Some(setting) => format!("{setting}, the store accepts a write without a valid lease."),
+        None => format!("{writer} has no lease by then, but the store has seen no higher token."),
+    }
+}

@@ -1,0 +1,136 @@
+//! Why a node has or lacks the lease, which node holds it in the end, and whether two ever do.
+
+use super::setback;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Note, Why};
+use crate::engine::roles::A;
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::sim::NodeId;
+use crate::story::Run;
+use crate::story::facts::leases::{Margin, time_left};
+use crate::story::wording::drift;
+use crate::text::node;
+use pieces::causes::{barrier, because, clause, outage};
+
+/// Returns a fault that keeps the node from a majority of the coordinators at `event`.
+fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+    let lease = run.settings;
+    let spare = usize::from(lease.coordinators()) - lease.majority();
+    lease.coordinator_ids().filter_map(|it| barrier(run, id, it, event)).nth(spare)
+}
+
+/// Returns a fault that has hit the node's requests for the lease by `event`.
+fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+    let path: Vec<NodeId> = run.settings.coordinator_ids().chain([id]).collect();
+    run.stoppage(id, event).or(outage(run.trace, id, 0, event)).or(setback(run, &path, 0, event))
+}
+
+fn holder_at(run: &Run, event: u32) -> Option<NodeId> {
+    let running = run.settings.clients().filter(|id| run.stoppage(*id, event).is_none());
+    running.filter(|id| time_left(run, *id, event).is_some()).max()
+}
+
+/// Explains why `holder` has the lease at `event`. Without a fault, Node A gets and keeps it.
+pub(super) fn how_obtained(run: &Run, holder: NodeId, event: u32) -> String {
+    let name = node(holder);
+    if !run.settings.is_enabled(Line::OneAtATime) {
+        return format!(
+            "With a rule off, {name} gets a lease whether or not another node has one."
+        );
+    }
+    let is_rival = |id: &NodeId| *id != holder && (*id == A || holder == A);
+    let mut rivals = run.settings.clients().filter(is_rival);
+    let has_lapsed = holder != A || lease_setback(run, A, event).is_some();
+    match rivals.find_map(|id| lease_setback(run, id, event)).filter(|_| has_lapsed) {
+        Some(obstacle) => {
+            format!("The lease has gone to {name}, because {}.", clause(run, obstacle, event))
+        }
+        None => format!("{name} holds a valid lease, so it may set the price."),
+    }
+}
+
+pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
+    let name = node(id);
+    match holder_at(run, event) {
+        Some(holder) if id == A => return how_obtained(run, holder, event),
+        Some(holder) => return format!("{name} has no lease, because {} holds it.", node(holder)),
+        None => {}
+    }
+    if let Some(obstacle) = lease_barrier(run, id, event) {
+        return format!("No lease or renewal arrives{}.", because(run, Some(obstacle), event));
+    }
+    let mut earlier = run.notes(0).iter().filter(|(at, by, _)| *at <= event && *by == id);
+    match earlier.rfind(|(.., it)| {
+        matches!(it, Note::Denied { .. } | Note::Holds { .. } | Note::TooLate { .. })
+    }) {
+        Some((.., Note::Denied { why: Why::Waiting })) => {
+            "The restarted coordinator grants nothing until any earlier lease must have expired."
+                .into()
+        }
+        Some((.., Note::TooLate { .. })) => "Grants arrive too late to be used.".to_string(),
+        Some((.., Note::Denied { why: Why::Held(holder) })) => {
+            format!(
+                "At the last answer to {name}, the lease was still reserved for {}.",
+                node(*holder)
+            )
+        }
+        _ => {
+            let why = because(run, lease_setback(run, id, event), event);
+            format!("{name} is still waiting for a lease{why}.")
+        }
+    }
+}
+
+pub(super) fn last_holder(run: &Run) -> Outcome {
+    let lease = run.settings;
+    let last = run.trace.last();
+    let row = |result: &str, cell: &str, cause: String| {
+        Outcome::new(last, result)
+            .because(cause)
+            .row("holder", "Final lease holder", cell)
+            .lasting()
+    };
+    let Some(holder) = holder_at(run, last) else {
+        let running = lease.clients().filter(|id| run.stoppage(*id, last).is_none());
+        let cause = match running.min_by_key(|id| lease_barrier(run, *id, last).is_some()) {
+            Some(id) => why_no_lease(run, id, last),
+            None => "Every node is down or paused, so none is left to take over.".to_string(),
+        };
+        return row("The run ends without a node that can set the price.", "None", cause);
+    };
+    let name = node(holder);
+    let result = format!("{name} holds the lease in the end.");
+    let needs = [
+        ("renew", lease_barrier(run, holder, last)),
+        ("write", barrier(run, holder, lease.store(), last)),
+    ];
+    match needs.into_iter().find(|(_, obstacle)| obstacle.is_some()) {
+        Some((verb, obstacle)) => {
+            let cause = format!("The holder cannot {verb}{}.", because(run, obstacle, last));
+            row(&result, &format!("{name}, cannot {verb}"), cause)
+        }
+        None => row(&result, &name, how_obtained(run, holder, last)),
+    }
+}
+
+pub(super) fn overlap(run: &Run) -> Outcome {
+    let lease = run.settings;
+    let row = |outcome: Outcome, cell| outcome.row("overlap", "Holders at once", cell).lasting();
+    let Some((old, new)) = run.trace.overlaps().first().map(|it| it.bars) else {
+        let outcome = Outcome::new(run.trace.last(), "Two nodes never hold the lease at once.");
+        return row(
+            outcome.because("In this run, no lease begins while another is in use."),
+            "At most one",
+        );
+    };
+    let holder = run.trace.bars[old as usize].node;
+    let cause = if !lease.is_enabled(Line::OneAtATime) {
+        "The coordinator grants a lease that is already taken.".to_string()
+    } else if holder == A && Margin::of(lease) == Margin::Exceeded {
+        format!("The clock of Node A runs {}.", drift(lease))
+    } else {
+        format!("{} uses its lease for longer than it is reserved.", node(holder))
+    };
+    let event = run.trace.bars[new as usize].from;
+    row(Outcome::new(event, "Two nodes hold the lease at once.").because(cause), "Two")
+}

@@ -1,0 +1,66 @@
+//! What any run does to the price and the traders: a row for each change and each trade, and rows
+//! for the lease and the nodes in the end.
+
+mod changes;
+mod holders;
+mod trades;
+
+use super::Run;
+use super::facts::requests::{Fate, Update};
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::sim::NodeId;
+use pieces::causes::{Order, because, setbacks};
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let lease = run.settings;
+    let updates = Update::all(run);
+    let mut orders = Order::all(run.trace);
+    // With more nodes, the script has a line for each possible successor.
+    orders.retain(|order| order.time.is_some() || (lease.is_leased() && lease.nodes == 2));
+    let mut all = Vec::new();
+    for order in &orders {
+        if order.node > lease.store() {
+            all.push(trades::outcome(run, order, &orders, &updates));
+        } else {
+            all.extend(changes::outcome(run, order, &updates));
+        }
+    }
+    if lease.is_leased() {
+        all.extend([holders::last_holder(run), trades::sellers(run), holders::overlap(run)]);
+    } else {
+        all.push(trades::sellers(run));
+    }
+    all
+}
+
+/// Returns the price that `order` sets, with its dollar sign.
+fn ordered_price<'o>(order: &Order<'o>) -> Option<&'o str> {
+    Some(&order.command[order.command.find('$')?..])
+}
+
+/// Returns the update whose price the store has just before `event`.
+fn stored_before(updates: &[Update], event: u32) -> Option<&Update> {
+    let stored = updates.iter().filter(|it| it.fate == Fate::Stored && it.ended < event);
+    stored.max_by_key(|it| it.ended)
+}
+
+/// Returns the newer price that `update` replaces at the store.
+fn overwritten(updates: &[Update], update: &Update) -> Option<i64> {
+    stored_before(updates, update.ended).filter(|it| it.began > update.began).map(|it| it.price)
+}
+
+fn why_not_begun(run: &Run, order: &Order) -> String {
+    if order.time.is_none() {
+        return "The script makes this request only after a takeover that works.".to_string();
+    }
+    let why = because(run, run.stoppage(order.node, order.due), order.due);
+    format!("The request never starts{why}.")
+}
+
+/// Returns the latest fault that hits a message among the nodes of `path` between two events.
+fn setback(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<Obstacle> {
+    let mut all = setbacks(run, to, run.settings.delay.times(2), &|it, _| {
+        it.sent_by >= from && path.contains(&it.name.from) && path.contains(&it.name.to)
+    });
+    all.pop()
+}

@@ -1,0 +1,53 @@
+//! The meaning of the reader's faults for the cluster and the factory.
+
+use super::Run;
+use super::facts::cluster::leaders;
+use crate::Replication;
+use crate::lesson::telling::Disturbance;
+use crate::sim::NodeId;
+
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+    let raft = run.settings;
+    let is_replicated = raft.replication == Replication::Raft;
+    let text = match *fault {
+        Disturbance::Crash(id) if id.0 >= raft.nodes => return Some(other_crash(run, id).into()),
+        Disturbance::Crash(_) if !is_replicated => {
+            "The node misses every input while it is down, and no other node keeps them for it."
+        }
+        _ if !is_replicated => return None,
+        Disturbance::Crash(id) | Disturbance::Pause(id)
+            if leaders(run, event.saturating_sub(1)).has(id) =>
+        {
+            "This leader’s heartbeats stop, and only an election can replace it."
+        }
+        Disturbance::Crash(_) => "The node neither votes nor stores entries while it is down.",
+        Disturbance::Restart(id) if id.0 < raft.nodes => {
+            "The node starts again from its disk, and needs a leader to send it what it has missed."
+        }
+        Disturbance::Split(_) => "Requests, votes and entries across the cut are lost.",
+        _ => return None,
+    };
+    if !is_replicated {
+        return Some(text.to_string());
+    }
+    let (needed, left) = run
+        .at(event, |now| (raft.latest_voters(now.world).majority(), raft.largest_group(now.world)));
+    Some(format!(
+        "{text} A majority is {needed}, and the largest group of connected nodes now has {left}."
+    ))
+}
+
+fn other_crash(run: &Run, id: NodeId) -> &'static str {
+    let raft = run.settings;
+    if id == raft.operators() {
+        "The operator cannot check the machine, but the nodes control it without the operator."
+    } else if id == raft.database() {
+        "The database only records the machine’s state, so the nodes do not depend on it."
+    } else if id == raft.stream() {
+        "The event stream only passes news on to the database and the operator, so the nodes do \
+         not depend on it."
+    } else {
+        "The sensor forgets any open request, and reports nothing while it is down. No node can \
+         act on an alert that is never sent."
+    }
+}

@@ -1,0 +1,126 @@
+//! Explains why a request is late or has no answer, and why the cluster has no leader.
+
+use super::{Task, is_replicated};
+use crate::engine::message::Message;
+use crate::kit::words::{capitalize, listed};
+use crate::lesson::telling::Obstacle;
+use crate::sim::NodeId;
+use crate::sim::simulation::End;
+use crate::story::Run;
+use crate::story::facts::cluster::{nodes_where, reached, wins};
+use crate::story::facts::requests::{Request, requests};
+use crate::text::{self, names};
+use pieces::causes::{Order, barrier, because, noun, outage, setbacks};
+
+/// Returns the faults that hit the tries of `request` and their replies by `event`.
+pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obstacle> {
+    setbacks(run, event, run.settings.delay.times(3), &|message, payload| {
+        let (Message::Request { sequence, .. }
+        | Message::Reply { sequence, .. }
+        | Message::Redirect { sequence, .. }) = payload
+        else {
+            return false;
+        };
+        *sequence == request.op.number
+            && [message.name.from, message.name.to].contains(&request.op.at)
+    })
+}
+
+/// Returns a sentence about the nodes that are down or paused at `event`, after a space.
+pub(super) fn absences(run: &Run, event: u32) -> String {
+    let mut clauses = Vec::new();
+    for (state, kind) in
+        [("down", Obstacle::Down as fn(NodeId) -> Obstacle), ("paused", Obstacle::Paused)]
+    {
+        let nodes = nodes_where(run, &|id| run.stoppage(id, event) == Some(kind(id)));
+        match nodes.count() {
+            0 => {}
+            1 => clauses.push(format!("{} is {state}", names::nodes(nodes))),
+            _ => clauses.push(format!("{} are {state}", names::nodes(nodes))),
+        }
+    }
+    if clauses.is_empty() { String::new() } else { format!(" {}.", listed(&clauses)) }
+}
+
+pub(super) fn why_leaderless(run: &Run) -> String {
+    let raft = run.settings;
+    let why = text::because(raft, raft.obstacle(run.end.world).or(raft.built_in_obstacle()));
+    format!("No leader has a majority{why}.{}", absences(run, run.trace.last()))
+}
+
+fn previous_request(run: &Run, order: &Order) -> Option<Request> {
+    requests(run).into_iter().rfind(|it| it.op.at == order.node && it.sent < order.due)
+}
+
+pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
+    let last = run.trace.last();
+    if order.time.is_none() {
+        return "The script never gets as far as this request.".to_string();
+    }
+    if let Some(obstacle) = outage(run.trace, order.node, order.due, last) {
+        let stage = if request.is_some() { "repeated or completed" } else { "sent" };
+        if matches!(obstacle, Obstacle::Down(_)) || run.stoppage(order.node, last).is_some() {
+            return format!("The request is never {stage}{}.", because(run, Some(obstacle), last));
+        }
+    }
+    if let Some(request) = request {
+        return why_unanswered(run, request);
+    }
+    let why = previous_request(run, order).map(|it| why_unanswered(run, &it)).unwrap_or_default();
+    format!(
+        "{} sends nothing new until its previous request is answered. {why}",
+        capitalize(&noun(run, order.node))
+    )
+}
+
+fn why_unanswered(run: &Run, request: &Request) -> String {
+    let last = run.trace.last();
+    let client = request.op.at;
+    let setback = own_setbacks(run, request, last).pop();
+    if !is_replicated(run) {
+        let why = because(run, setback, last);
+        return format!("The only try gets no reply{why}.");
+    }
+    let Some((leader, _)) = run.settings.working_leader(run.end.world) else {
+        return why_leaderless(run);
+    };
+    let obstacle = barrier(run, client, leader, last);
+    if obstacle.is_none() && matches!(run.trace.end, End::Events | End::Messages | End::Time) {
+        return "The simulation reaches its limit first.".to_string();
+    }
+    format!("No retry gets an answer from the leader{}.", because(run, obstacle.or(setback), last))
+}
+
+/// Explains why `request` takes effect only at `event`.
+pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) -> String {
+    let client = noun(run, order.node);
+    if let Some(obstacle) = outage(run.trace, order.node, order.due, event) {
+        return format!("The request has to wait{}.", because(run, Some(obstacle), event));
+    }
+    let near = reached(run, order.due, order.node).count();
+    let previous = previous_request(run, order).filter(|_| order.due < request.sent);
+    let setback = own_setbacks(run, &previous.unwrap_or(*request), event).first().copied();
+    let why = because(run, setback, event);
+    if !is_replicated(run) {
+        return format!("The request has to wait{why}.");
+    }
+    let start = if near < run.settings.initial_voters().majority() {
+        format!("At first, {client} reaches no majority.")
+    } else if previous.is_some() {
+        format!("The previous request is still open{why}.")
+    } else if setback.is_some() {
+        format!("A try goes unanswered{why}.")
+    } else {
+        "At first, no leader hears from a majority.".to_string()
+    };
+    let end = match (wins(run, order.due, event).last(), request.tries(run, event)) {
+        (Some(win), _) => format!(
+            " The request succeeds after {} has won term {}.",
+            text::node(win.node),
+            win.term
+        ),
+        (None, 1) => String::new(),
+        (None, tries) => format!(" The request is sent {tries} times until it succeeds."),
+    };
+    format!("{start}{end}{}", absences(run, event))
+}

@@ -1,0 +1,161 @@
+//! The state in which a run ends: whether another alert would get through, whether the nodes
+//! agree, and whether the database is up to date.
+
+use super::causes::{absences, why_leaderless};
+use super::is_replicated;
+use crate::checks::guarantees::{COMPLETE, ONCE, SAME};
+use crate::engine::machine::Status;
+use crate::engine::message::{Item, Note};
+use crate::kit::words::counted;
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::run::trace::{PropertyStatus, Verdict};
+use crate::sim::NodeId;
+use crate::story::Run;
+use crate::story::facts::cluster::{nodes_where, running_where, steps};
+use crate::text::{self, names};
+use pieces::causes::{barrier, because};
+
+fn final_leader(run: &Run) -> Option<NodeId> {
+    Some(run.settings.working_leader(run.end.world)?.0)
+}
+
+pub(super) fn further_alerts(run: &Run) -> Outcome {
+    let raft = run.settings;
+    let last = run.trace.last();
+    let row = |result: &str, cell: &str, cause: String| {
+        Outcome::new(last, result).because(cause).row("alerts", "Further alerts", cell).lasting()
+    };
+    let leader = final_leader(run);
+    if is_replicated(run) && leader.is_none() {
+        return row(
+            "The cluster ends up unable to commit.",
+            "Cannot be committed",
+            why_leaderless(run),
+        );
+    }
+    let sensors = (1..=raft.sensors).map(|number| raft.sensor(number));
+    let blocked: Vec<_> = sensors.filter_map(|id| Some((id, sensor_obstacle(run, id)?))).collect();
+    let Some(&(sensor, obstacle)) = blocked.first() else {
+        let cause = match leader {
+            Some(id) => format!(
+                "{} leads in the end, and still reaches a majority.{}",
+                text::node(id),
+                absences(run, last)
+            ),
+            None => "No fault separates a sensor from its nodes in the end.".to_string(),
+        };
+        return row("The nodes can still act on an alert.", "Get through", cause);
+    };
+    let who = match blocked.len() {
+        1 => run.trace.name(sensor).to_string(),
+        count => format!("{count} sensors"),
+    };
+    let target = if leader.is_some() { "the leader" } else { "a listening node" };
+    let cause = format!("Alerts do not reach {target}{}.", because(run, Some(obstacle), last));
+    row(
+        &format!("In the end, {who} cannot shut the machine down."),
+        &format!("Not from {who}"),
+        cause,
+    )
+}
+
+fn sensor_obstacle(run: &Run, sensor: NodeId) -> Option<Obstacle> {
+    let to = |node| barrier(run, sensor, node, run.trace.last());
+    match final_leader(run) {
+        Some(leader) => to(leader),
+        None => run.settings.listeners(sensor).map(to).reduce(Option::and)?,
+    }
+}
+
+pub(super) fn agreement(run: &Run) -> Outcome {
+    let last = run.trace.last();
+    let row = |outcome: Outcome, cell: &str| {
+        outcome.row("agreement", "The nodes’ states", cell).lasting()
+    };
+    if !is_replicated(run) {
+        let (result, cell, cause) = unreplicated_states(run);
+        return row(Outcome::new(last, result).because(cause), cell);
+    }
+    if let Some((outcome, cell)) = run.trace.verdicts.iter().find_map(violation) {
+        return row(outcome, cell);
+    }
+    let servers = run.end.world.nodes().filter_map(|(_, node)| node.server());
+    let newest = servers.map(|it| it.applied).max().unwrap_or(0);
+    let voters = run.settings.latest_voters(run.end.world);
+    let lagging = running_where(run, last, &|it| it.applied < newest);
+    let behind = nodes_where(run, &|id| voters.has(id) && lagging.has(id));
+    let Some(first) = behind.iter().next() else {
+        let outcome = Outcome::new(last, "No running node is behind in the end.");
+        return row(
+            outcome.because("The running nodes have applied the same entries."),
+            "Running nodes agree",
+        );
+    };
+    let cause = match final_leader(run) {
+        None => why_leaderless(run),
+        Some(leader) => {
+            let why = because(run, barrier(run, first, leader, last), last);
+            format!("{} has not applied the leader’s latest entries{why}.", text::node(first))
+        }
+    };
+    let outcome = Outcome::new(last, format!("The run ends with {} behind.", names::nodes(behind)));
+    row(outcome.because(cause), &format!("{} behind", counted(behind.count(), "node")))
+}
+
+/// Returns the result, the cell and the cause for nodes that act alone. A node that is down counts
+/// too, because a restart would not correct it.
+fn unreplicated_states(run: &Run) -> (&'static str, &'static str, String) {
+    let aware = nodes_where(run, &|id| {
+        run.end.world.node(id).server().is_some_and(|it| it.machine.view.status == Status::ShutDown)
+    });
+    let cause = match aware.count() {
+        0 => "No node has an alert in effect.".to_string(),
+        _ => format!("The alert has reached {}, and no node passes it on.", names::nodes(aware)),
+    };
+    if (1..run.settings.nodes.into()).contains(&aware.count()) {
+        return ("The nodes disagree about the machine for good.", "Disagree", cause);
+    }
+    let cell = if aware.count() == 0 { "None knows of heat" } else { "Agree" };
+    ("The nodes agree on whether the machine is shut down.", cell, cause)
+}
+
+fn violation(verdict: &Verdict) -> Option<(Outcome, &'static str)> {
+    let PropertyStatus::Broken(at, _) = verdict.standing else { return None };
+    let (result, cell, cause) = match verdict.name {
+        COMPLETE | SAME => (
+            "The nodes disagree about an entry that has already been applied.",
+            "Disagree",
+            "A node has acted on an entry that another node’s log does not have in that place.",
+        ),
+        ONCE => {
+            ("A request takes effect twice.", "Input applied twice", "A retry is not recognized.")
+        }
+        _ => return None,
+    };
+    Some((Outcome::new(at, result).because(cause), cell))
+}
+
+pub(super) fn database(run: &Run) -> Outcome {
+    let raft = run.settings;
+    let last = run.trace.last();
+    let servers = run.end.world.nodes().filter_map(|(_, node)| node.server());
+    let changes = servers.map(|it| it.machine.transitions.len()).max().unwrap_or(0);
+    let taken = steps(run, &|it| matches!(it, Note::Took { item: Item::Transition(_), .. }));
+    let is_behind = taken.iter().filter(|it| it.node == raft.database()).count() < changes;
+    let obstacle = barrier(run, raft.database(), raft.stream(), last);
+    let obstacle =
+        obstacle.or(final_leader(run).and_then(|id| barrier(run, raft.stream(), id, last)));
+    let (result, cell) = if is_behind {
+        ("The database misses a change of the machine’s state.", "Out of date")
+    } else if obstacle.is_some() {
+        ("The database would miss the machine’s next change.", "Gets no more news")
+    } else {
+        ("The database has the machine’s state.", "Up to date")
+    };
+    let cause = if is_behind || obstacle.is_some() {
+        format!("News from a leader does not get through{}.", because(run, obstacle, last))
+    } else {
+        "The database has missed no change of the machine’s state.".to_string()
+    };
+    Outcome::new(last, result).because(cause).row("database", "The database", cell).lasting()
+}

@@ -1,0 +1,64 @@
+//! What the factory gets in any run: a row for each alert and each read, one for all readings, and
+//! rows for the state in which the cluster ends.
+
+mod causes;
+mod cluster;
+mod requests;
+
+use super::Run;
+use super::facts::requests::{Request, requests};
+use crate::Replication;
+use crate::engine::machine::Action;
+use crate::engine::message::Command;
+use crate::lesson::telling::{Obstacle, Outcome};
+use pieces::causes::{Order, outage};
+
+/// An order, and its request if the client has sent one.
+type Task<'r> = (Order<'r>, Option<Request>);
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let mut all = Vec::new();
+    let mut readings = Vec::new();
+    for task in tasks(run) {
+        let (order, _) = &task;
+        if asks_for(order, Action::Alert) {
+            all.push(requests::alert(run, &task));
+        } else if asks_for(order, Action::Read) || asks_for(order, Action::Reset) {
+            all.push(requests::operator(run, &task));
+        } else if (run.settings.sensor(1)..run.settings.stream()).contains(&order.node) {
+            readings.push(task);
+        }
+    }
+    all.extend(requests::readings(run, &readings));
+    all.extend([cluster::further_alerts(run), cluster::agreement(run)]);
+    if is_replicated(run) {
+        all.push(cluster::database(run));
+    }
+    all
+}
+
+fn is_replicated(run: &Run) -> bool {
+    run.settings.replication == Replication::Raft
+}
+
+fn asks_for(order: &Order, ask: Action) -> bool {
+    order.command.starts_with(&Command::Ask(ask).to_string())
+}
+
+/// Pairs the orders with their requests. A client sends them in turn, and forgets them in a crash.
+fn tasks<'r>(run: &Run<'r>) -> Vec<Task<'r>> {
+    let mut sent = requests(run);
+    let mut all = Vec::new();
+    for order in Order::all(run.trace) {
+        let follows = |it: &Request| {
+            it.op.at == order.node
+                && order.event.is_some_and(|event| event <= it.sent)
+                && asks_for(&order, it.ask)
+                && outage(run.trace, order.node, order.due, it.sent)
+                    != Some(Obstacle::Down(order.node))
+        };
+        let request = sent.iter().position(follows).map(|index| sent.remove(index));
+        all.push((order, request));
+    }
+    all
+}

@@ -1,0 +1,124 @@
+//! The requests that a run orders, and the faults that get in their way. A story's outcomes are
+//! written from these.
+
+use crate::lesson::Lesson;
+use crate::lesson::telling::{AnyStory, Obstacle, Run};
+use crate::run::Trace;
+use crate::run::trace::{Ending, Message, Source, StretchKind};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{NodeId, Span, Time};
+
+/// A command of the script or the link, whether or not its node takes it.
+pub struct Order<'t> {
+    /// Its description and its number among equal ones, which no fault or later addition changes.
+    pub key: String,
+    pub node: NodeId,
+    /// The command as it is displayed. One that no node takes leaves no typed note.
+    pub command: &'t str,
+    /// The time at which it is due, unless it waits for a condition that never holds.
+    pub time: Option<Time>,
+    /// The event at which it reaches its node, unless that stays paused.
+    pub event: Option<u32>,
+    /// Its own event if that is on time, or else the last event by that time.
+    pub due: u32,
+}
+
+impl<'t> Order<'t> {
+    /// Returns the orders by their times. Those that are never due come last.
+    pub fn all(trace: &'t Trace) -> Vec<Order<'t>> {
+        let mut acts: Vec<_> = trace.acts.iter().filter(|act| !act.skipped).collect();
+        sort_by_key(&mut acts, |act| u32::from(matches!(act.source, Source::Link(_))));
+        let mut all: Vec<Order> = Vec::new();
+        for act in acts {
+            let Some((name, command)) = act.text.split_once(": ") else { continue };
+            let Some(index) = trace.cast.iter().position(|it| it.name == name) else { continue };
+            let node = NodeId(index as u16);
+            let repeats = all.iter().filter(|it| (it.node, it.command) == (node, command)).count();
+            let key = format!("{name}: {command} {}", repeats + 1);
+            let on_time = act.event.filter(|event| Some(trace.record(*event).time) == act.time);
+            let due = on_time.or(act.time.map(|time| trace.event_at(time))).unwrap_or(trace.last());
+            all.push(Order { key, node, command, time: act.time, event: act.event, due });
+        }
+        sort_by_key(&mut all, |order| order.time.unwrap_or(Time(u64::MAX)));
+        all
+    }
+}
+
+/// Returns the first crash or pause of `node` that is in effect between two events.
+pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacle> {
+    let begun = trace.stretches.iter().filter(|it| it.from <= to);
+    begun.filter(|it| it.to.is_none_or(|end| end > from)).find_map(|it| match it.kind {
+        StretchKind::Down(id) if id == node => Some(Obstacle::Down(id)),
+        StretchKind::Paused(id) if id == node => Some(Obstacle::Paused(id)),
+        _ => None,
+    })
+}
+
+/// Returns the fault that keeps two nodes from exchanging messages right after `event`.
+pub fn barrier<L: Lesson>(run: &Run<L>, a: NodeId, b: NodeId, event: u32) -> Option<Obstacle> {
+    let cut = |from, to| run.is_cut_off(from, to, event).then_some(Obstacle::Cut(from, to));
+    run.stoppage(a, event).or(run.stoppage(b, event)).or(cut(a, b)).or(cut(b, a))
+}
+
+/// Returns an obstacle for each wanted message that is lost by `event`, or has by then taken
+/// longer than `usual`. They are in the order of sending.
+pub fn setbacks<L: Lesson>(
+    run: &Run<L>,
+    event: u32,
+    usual: Span,
+    is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
+) -> Vec<Obstacle> {
+    let mut all = Vec::new();
+    for (message, payload) in run.trace.letters.iter().zip(run.end.payloads) {
+        if message.sent_by > event || !is_wanted(message, payload) {
+            continue;
+        }
+        let end = match message.ending {
+            Ending::Lost(at, _) if at <= event => {
+                all.extend(run.obstacle_of(message, event));
+                continue;
+            }
+            Ending::Arrived(at) => at.min(event),
+            _ => event,
+        };
+        let (from, to) = (message.name.from, message.name.to);
+        let stoppage = outage(run.trace, to, message.sent_by, end);
+        let pause = stoppage.filter(|it| matches!(it, Obstacle::Paused(_)));
+        if run.span(message.sent_by, end) > usual {
+            all.push(pause.unwrap_or(Obstacle::Late(from, to)));
+        }
+    }
+    all
+}
+
+/// Returns the name of `node` inside a sentence.
+pub fn noun<L: Lesson>(run: &Run<L>, node: NodeId) -> String {
+    let own = L::story().and_then(|story| AnyStory::noun_of(story, run.trace.name(node)));
+    own.map_or_else(|| run.trace.machine(node), String::from)
+}
+
+/// Returns a clause such as "the store is down". It is in the past tense if the fault is over at
+/// `event`.
+pub fn clause<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> String {
+    let lasts = match obstacle {
+        Obstacle::Down(id) | Obstacle::Paused(id) => run.stoppage(id, event) == Some(obstacle),
+        Obstacle::Cut(from, to) => run.is_cut_off(from, to, event),
+        Obstacle::Lost(..) | Obstacle::Late(..) => false,
+    };
+    let is = if lasts { "is" } else { "was" };
+    let message = |from, to| format!("a message from {} to {}", noun(run, from), noun(run, to));
+    match obstacle {
+        Obstacle::Down(id) => format!("{} {is} down", noun(run, id)),
+        Obstacle::Paused(id) => format!("{} {is} paused", noun(run, id)),
+        Obstacle::Cut(from, to) => {
+            format!("{} {is} cut off from {}", noun(run, from), noun(run, to))
+        }
+        Obstacle::Lost(from, to) => format!("{} was lost", message(from, to)),
+        Obstacle::Late(from, to) => format!("{} was delayed", message(from, to)),
+    }
+}
+
+/// Returns ", because" with the [`clause`], or nothing without an obstacle.
+pub fn because<L: Lesson>(run: &Run<L>, obstacle: Option<Obstacle>, event: u32) -> String {
+    obstacle.map(|it| format!(", because {}", clause(run, it, event))).unwrap_or_default()
+}

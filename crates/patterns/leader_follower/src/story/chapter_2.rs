@@ -4,7 +4,7 @@ use super::Run;
 use super::facts::requests::Request;
 use super::facts::{
     Transit, gets_change, gets_resent_change, is_on, leader_waits, leader_waits_for_all,
-    sessions_cover,
+    sessions_cover, status,
 };
 use super::pages::{anas_page, sees_twice, why_bens_pages};
 use super::phrases::{confirmation_rule, key, keys, next_part, replication, role, session_gap};
@@ -14,7 +14,7 @@ use crate::lesson::telling::{Plot, Question, Telling, label, labels};
 use crate::live::duration;
 use crate::scene::POSITIONS;
 use crate::settings::{Reads, Replication};
-use crate::sim::{NodeId, Span};
+use crate::sim::{NodeId, Span, Status};
 use crate::{HOP, LeaderFollower};
 
 pub(super) const PATTERN: Plot<LeaderFollower> = Plot::new("The pattern", "", tell);
@@ -116,22 +116,24 @@ fn copies_travel(run: &Run, story: &mut Telling, save: &Request, at: u32) -> Opt
         part.say(cause).say("even the slowest follower reaches position 2 before [[Ana]] reloads.");
     } else {
         for follower in followers {
-            part.say(state_of_copy(run, follower, Transit::at(run, follower, at)?));
+            part.say(state_of_copy(run, follower, at)?);
         }
     }
     part.say(state_of_save(run, save, at));
     Some(())
 }
 
-fn state_of_copy(run: &Run, follower: NodeId, transit: Transit) -> String {
+fn state_of_copy(run: &Run, follower: NodeId, at: u32) -> Option<String> {
     let node = role(follower);
     let lag = run.settings.lag;
-    match transit {
+    Some(match Transit::at(run, follower, at)? {
         Transit::Arrived => format!("{node} reaches position 2."),
+        _ if status(run, follower, at) == Status::Paused => format!("{node} is paused."),
+        _ if status(run, follower, at) == Status::Down => format!("{node} is down."),
         Transit::Lagging => format!("With an average lag of {lag}, {node} has no copy yet."),
         Transit::Slow => format!("{node}’s copy is much slower than the average lag."),
         Transit::Lost => format!("{node}’s copy is lost on the way."),
-    }
+    })
 }
 
 fn state_of_save(run: &Run, save: &Request, at: u32) -> String {

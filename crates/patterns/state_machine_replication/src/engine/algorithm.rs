@@ -216,7 +216,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         "entry-before",
         IN_ORDER,
         "A follower must check that it has the entry before the new ones. Otherwise, its log can \
-         differ from the leader's without being repaired (Ongaro and Ousterhout 2014, section 5.3).",
+         differ from the leader's for good (Ongaro and Ousterhout 2014, section 5.3).",
         "latency=constant&skip=all&do=350ms.crash.E~360ms.reading.S1.temperature.71~\
          500ms.restart.E",
     ),

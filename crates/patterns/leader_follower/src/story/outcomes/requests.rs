@@ -58,6 +58,8 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
     }
     let obstacle = outage(run.trace, order.node, order.due, request.ended);
     let obstacle = obstacle.or(own_setback(run, &request)).or(ack_setback(run, &request));
+    let held = request.held.and_then(|_| copy_setback(run, request.node, request.ended));
+    let obstacle = obstacle.or(held);
     let late =
         obstacle.map(|it| format!("The answer is late{}.", because(run, Some(it), request.ended)));
     Outcome::new(request.ended, format!("{subject} {result} after {}.", duration(wait)))
@@ -171,7 +173,7 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     if let Some(obstacle) = own_setback(run, request) {
         let why = clause(run, obstacle, ended);
         return match request.saves {
-            _ if !is_answered => format!("{node} does not get the request in time, because {why}."),
+            _ if !is_answered => format!("The request is not handled in time, because {why}."),
             Some(_) => format!("{node} has saved the change and confirms it, but {why}."),
             None => format!("{node} sends the page, but {why}."),
         };

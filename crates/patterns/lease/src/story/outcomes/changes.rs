@@ -2,7 +2,9 @@
 
 use super::holders::{how_obtained, why_no_lease};
 use super::{ordered_price, overwritten, setback, why_not_begun};
+use crate::engine::message::Message;
 use crate::lesson::telling::Outcome;
+use crate::run::trace::Ending;
 use crate::story::Run;
 use crate::story::facts::leases::time_left;
 use crate::story::facts::requests::{Fate, Update};
@@ -65,7 +67,21 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
             }
         }
     };
-    Some(Outcome::new(ended, result).because(cause).row(&order.key, &subject, cell))
+    let event = first_loss(run, update).filter(|_| update.fate == Fate::Missing).unwrap_or(ended);
+    Some(Outcome::new(event, result).because(cause).row(&order.key, &subject, cell))
+}
+
+/// Returns the event at which the write of `update` is first lost.
+fn first_loss(run: &Run, update: &Update) -> Option<u32> {
+    let mut sent = run.trace.letters.iter().zip(run.end.payloads);
+    sent.find_map(|(message, payload)| match (message.ending, payload) {
+        (Ending::Lost(at, _), Message::Write { number, .. })
+            if (message.name.from, *number) == (update.op.at, update.op.number) =>
+        {
+            Some(at)
+        }
+        _ => None,
+    })
 }
 
 fn why_accepted(run: &Run, update: &Update) -> String {

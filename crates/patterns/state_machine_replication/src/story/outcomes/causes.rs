@@ -5,7 +5,6 @@ use crate::engine::message::Message;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Obstacle;
 use crate::sim::NodeId;
-use crate::sim::simulation::End;
 use crate::story::Run;
 use crate::story::facts::cluster::{nodes_where, reached, wins};
 use crate::story::facts::requests::{Request, requests};
@@ -45,7 +44,7 @@ pub(super) fn absences(run: &Run, event: u32) -> String {
 pub(super) fn why_leaderless(run: &Run) -> String {
     let raft = run.settings;
     let why = text::because(raft, raft.obstacle(run.end.world).or(raft.built_in_obstacle()));
-    format!("No leader has a majority{why}.{}", absences(run, run.trace.last()))
+    format!("Nothing can be committed{why}.{}", absences(run, run.trace.last()))
 }
 
 fn previous_request(run: &Run, order: &Order) -> Option<Request> {
@@ -79,16 +78,16 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     let setback = own_setbacks(run, request, last).pop();
     if !is_replicated(run) {
         let why = because(run, setback, last);
-        return format!("The only try gets no reply{why}.");
+        return format!("That request is sent once and gets no reply{why}.");
     }
     let Some((leader, _)) = run.settings.working_leader(run.end.world) else {
         return why_leaderless(run);
     };
     let obstacle = barrier(run, client, leader, last);
-    if obstacle.is_none() && matches!(run.trace.end, End::Events | End::Messages | End::Time) {
-        return "The simulation reaches its limit first.".to_string();
-    }
-    format!("No retry gets an answer from the leader{}.", because(run, obstacle.or(setback), last))
+    format!(
+        "The run ends before the leader answers a retry{}.",
+        because(run, obstacle.or(setback), last)
+    )
 }
 
 /// Explains why `request` takes effect only at `event`.

@@ -6,7 +6,7 @@ use super::is_replicated;
 use crate::checks::guarantees::{COMPLETE, ONCE, SAME};
 use crate::engine::machine::Status;
 use crate::engine::message::{Item, Note};
-use crate::kit::words::counted;
+use crate::kit::words::{capitalize, counted};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::{PropertyStatus, Verdict};
 use crate::sim::NodeId;
@@ -99,7 +99,7 @@ pub(super) fn agreement(run: &Run) -> Outcome {
         }
     };
     let outcome = Outcome::new(last, format!("The run ends with {} behind.", names::nodes(behind)));
-    row(outcome.because(cause), &format!("{} behind", counted(behind.count(), "node")))
+    row(outcome.because(cause), &format!("{} behind", capitalize(&counted(behind.count(), "node"))))
 }
 
 /// Returns the result, the cell and the cause for nodes that act alone. A node that is down counts
@@ -115,7 +115,7 @@ fn unreplicated_states(run: &Run) -> (&'static str, &'static str, String) {
     if (1..run.settings.nodes.into()).contains(&aware.count()) {
         return ("The nodes disagree about the machine for good.", "Disagree", cause);
     }
-    let cell = if aware.count() == 0 { "None knows of heat" } else { "Agree" };
+    let cell = if aware.count() == 0 { "All miss the alert" } else { "Agree" };
     ("The nodes agree on whether the machine is shut down.", cell, cause)
 }
 

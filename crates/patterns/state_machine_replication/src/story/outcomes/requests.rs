@@ -3,8 +3,7 @@
 use super::causes::{own_setbacks, why_failed, why_late};
 use super::{Task, asks_for, is_replicated};
 use crate::engine::machine::{Action, Status};
-use crate::engine::voters::Voters;
-use crate::kit::words::counted;
+use crate::engine::voters::{Change, Voters};
 use crate::lesson::telling::Outcome;
 use crate::sim::Span;
 use crate::story::Run;
@@ -29,7 +28,9 @@ pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
             None => ("No alert is raised.", "No alert"),
             Some(_) => ("The alert never shuts the machine down.", "Not shut down"),
         };
-        return row(run.trace.last(), result, cell, why_failed(run, task));
+        // Without replication, the sensor does not retry, so a loss is final.
+        let loss = request.and_then(|it| it.loss(run)).filter(|_| !is_replicated(run));
+        return row(loss.map_or(run.trace.last(), |it| it.at), result, cell, why_failed(run, task));
     };
     let node = text::node(first.node);
     if is_replicated(run) && until(&alert.commits(run), first.at + 1).is_empty() {
@@ -40,7 +41,8 @@ pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
     let heat = alert.age(run, first.at);
     if heat < TENTH {
         let cause = if is_replicated(run) {
-            let holders = names::nodes(nodes_of(run, until(&alert.copies(run), first.at + 1)));
+            let copies = nodes_of(run, until(&alert.copies(run), first.at + 1));
+            let holders = names::nodes(copies.after(Change::Add(first.node)));
             format!("{node} leads, and a majority is enough to commit. The alert is on {holders}.")
         } else {
             format!("The alert reaches {node}, which acts alone.")
@@ -113,8 +115,7 @@ pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
         }
         None => "No reading has to be repeated.".to_string(),
     };
-    let result =
-        format!("The sensors get a reply to {confirmed} of {}.", counted(tasks.len(), "reading"));
+    let result = format!("The sensors get a reply to {confirmed} of {} readings.", tasks.len());
     let cell = format!("{confirmed} of {} confirmed", tasks.len());
     Some(Outcome::new(event, result).because(cause).row("readings", "Sensor readings", &cell))
 }

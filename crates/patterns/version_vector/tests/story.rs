@@ -53,6 +53,20 @@ const OTHER_RUNS: &[&str] = &[
     "do=20ms.split.B&note=chapter.2",
     "scheme=last-writer-wins&do=0.clock.B.50ms,100%&note=chapter.2",
     changed!(3, "opening=1", "~25ms.heal"),
+    changed!(1, "~30ms.crash.A~50ms.restart.A"),
+    changed!(1, "&off=say-what-you-read"),
+    changed!(3, "opening=1", "~3ms.crash.A"),
+    changed!(3, "opening=1", "~5ms.heal"),
+    changed!(3, "opening=1&resolve=keep-highest", "~200ms.receive.A.1~210ms.ship.A.1"),
+    changed!(1, "~15ms.receive.B.40"),
+    "do=20ms.crash.A&note=chapter.2",
+    "do=20ms.pause.C~2s.resume.C&note=chapter.2",
+    "do=20ms.split.C~2s.heal&note=chapter.2",
+    "do=0.delay.A-C.2.2s&note=chapter.2",
+    "clerks=1&do=5ms.crash.K1&note=chapter.2",
+    "off=number-once&do=11ms.sync.A~15ms.crash.A~16ms.restart.A&note=chapter.2",
+    "workload=busy&note=chapter.2",
+    "workload=busy&do=5ms.crash.B~100ms.restart.B&note=chapter.2",
     // Added requests
     "do=20ms.read.A&note=chapter.2",
     "clerks=1&do=0.drop.K1-A.1~20ms.in.K1.A.5&note=chapter.2",
@@ -145,6 +159,28 @@ fn the_chapters_fit_and_their_advice_holds_around_each_threshold_of_the_stock() 
                 }
             }
         }
+    }
+}
+
+#[test]
+fn each_row_has_its_cell_and_names_its_cause() {
+    for (query, subject, cell, cause) in [
+        ("do=5ms.crash.B", "Order for 40 at B", "Missed", "B is down"),
+        ("do=5ms.pause.B~20ms.resume.B", "Order for 40 at B", "Shipped late", "resumes"),
+        ("do=20ms.crash.A", "The final records", "Differ: 60 to 130", "never hear"),
+        ("do=0.split.B~20ms.crash.C", "The final records", "Differ: 60 to 130", "cut"),
+        ("do=0.drop.A-C.2", "The final records", "65, right but late", "A to C is lost"),
+        ("off=keep-entries", "The final records", "65, false conflict", "entry"),
+        ("do=1s.crash.C", "The warehouses", "C is down", "no orders"),
+        (changed!(3, "opening=1", ""), "Order for 1 at B", "Sold, but no item", "own record"),
+        (changed!(3, "opening=1", "~3ms.crash.A"), "Order for 1 at B", "Shipped", "luck"),
+    ] {
+        let outcomes =
+            version_vector::guide::lesson().story().expect("a story").outcomes(&run(query));
+        let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(subject);
+        assert_eq!(row.cell, cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
     }
 }
 

@@ -175,7 +175,7 @@ pub(crate) static RULES: [Rule; 11] = [
         ..rule(
             "check-stock",
             NOT_OVERSOLD,
-            "It stops a warehouse from shipping what it knows is gone. Two warehouses can still \
+            "The check stops a warehouse from shipping what it knows is gone. Two can still \
              ship the same last item; only reserved shares prevent that (O'Neil 1986).",
             "opening=0&warehouses=2&skip=all&do=10ms.ship.A.1",
         )
@@ -192,8 +192,8 @@ pub(crate) static RULES: [Rule; 11] = [
         ..rule(
             "say-what-you-read",
             KEEPS,
-            "Only the author knows what was read, so Dynamo asks for this context with every write \
-             (DeCandia and others 2007).",
+            "A write must say which versions its author has read, or it can erase one unseen. \
+             Dynamo asks for this context (DeCandia and others 2007).",
             "warehouses=2&skip=all&do=10ms.receive.A.20~14ms.receive.A.40",
         )
     },
@@ -211,7 +211,7 @@ pub(crate) static RULES: [Rule; 11] = [
         ..rule(
             "keep-entries",
             TRUE_CONFLICTS,
-            "Without its entry, a vector no longer includes the older version. Dynamo drops the \
+            "A vector that loses an entry no longer includes older versions. Dynamo drops the \
              oldest entries and accepts false conflicts (DeCandia and others 2007).",
             "skip=all&do=10ms.receive.A.20~20ms.sync.A~50ms.receive.B.10~60ms.sync.B~\
              90ms.ship.C.30~110ms.sync.C",

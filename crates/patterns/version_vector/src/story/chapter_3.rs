@@ -50,11 +50,10 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if second.write.is_none() {
         return nothing_sold(run, story);
     }
-    too_late(run, story, meeting(run, &first, &second)?)?;
     if run.settings.opening == 1 {
         story.offer(COORDINATE);
     }
-    Some(())
+    too_late(run, story, meeting(run, &first, &second)?)
 }
 
 fn last_item(run: &Run, story: &mut Telling) {

@@ -4,7 +4,9 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
+use super::script::conditional_lines;
 use crate::VersionVectors;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
@@ -12,6 +14,8 @@ use crate::lesson::telling::Story;
 use crate::scene::cue::{ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED};
 
 pub(crate) static STORY: Story<VersionVectors> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .requests(|run| conditional_lines(run.settings))
     .settings(&[
         ("warehouses", "Warehouses"),
         ("scheme", "Versions by"),

@@ -20,7 +20,7 @@ pub(super) fn true_stock(run: &Run, event: u32) -> i64 {
 }
 
 /// Returns the change in stock that a delivery or an order asks for.
-pub(super) fn requested_change(note: &Note) -> Option<i64> {
+fn requested_change(note: &Note) -> Option<i64> {
     match note {
         Note::Booked(StoredWrite { what: WriteKind::Movement(delta), .. }) => Some(*delta),
         Note::TooFew { asked, .. } => Some(-asked),
@@ -85,6 +85,11 @@ pub(super) fn arrivals<'r>(run: &Run<'r>) -> impl Iterator<Item = Arrival<'r>> +
     })
 }
 
+/// Returns the arrivals that change a warehouse's versions.
+pub(super) fn news<'r>(run: &Run<'r>) -> impl Iterator<Item = Arrival<'r>> + use<'r> {
+    arrivals(run).filter(|arrival| arrival.comparison.held.dots != arrival.comparison.had)
+}
+
 /// Finds the first comparison of what A and B have written. If B has rejected its order, that is
 /// the arrival of A's version at B.
 pub(super) fn meeting<'r>(run: &Run<'r>, at_a: &Movement, at_b: &Movement) -> Option<Arrival<'r>> {
@@ -101,8 +106,7 @@ pub(super) fn meeting<'r>(run: &Run<'r>, at_a: &Movement, at_b: &Movement) -> Op
 
 /// Returns the arrivals that give a warehouse exactly these versions, in order.
 pub(super) fn spread<'r>(run: &Run<'r>, versions: &[Dot]) -> Vec<Arrival<'r>> {
-    let is_news = |it: &Comparison| it.held.dots == versions && it.had != versions;
-    arrivals(run).filter(|arrival| is_news(arrival.comparison)).collect()
+    news(run).filter(|arrival| arrival.comparison.held.dots == versions).collect()
 }
 
 /// Returns the event at which every warehouse has the result of `meeting`.

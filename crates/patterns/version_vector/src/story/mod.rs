@@ -9,6 +9,7 @@ mod chapter_scripts;
 pub(crate) mod chapters;
 mod facts;
 mod further_runs;
+mod meaning;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

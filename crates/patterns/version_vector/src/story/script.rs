@@ -4,6 +4,7 @@
 use super::adaptive::{A, B, Now, compared, stored_write};
 use crate::checks::guarantees::have_same_record;
 use crate::engine::message::Command;
+use crate::engine::version::letter;
 use crate::lesson::Cue;
 use crate::sim::{Intervention, NodeId, Span, Time};
 use crate::{VersionVectors, Workload};
@@ -15,6 +16,25 @@ pub(crate) fn script(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
         Workload::Busy => busy(lesson),
         Workload::Empty => Vec::new(),
     }
+}
+
+/// Returns the script's lines that wait for a condition, each with its text in a link.
+pub(super) fn conditional_lines(lesson: &VersionVectors) -> Vec<(u32, String)> {
+    let mut lines: Vec<(u32, String)> = Vec::new();
+    for (line, cue) in (1..).zip(script(lesson)) {
+        let Cue::Once(.., Intervention::Command(id, command)) = cue else { continue };
+        let text = match command {
+            Command::Receive(amount) => format!("receive.{}.{amount}", letter(id)),
+            Command::Ship(amount) => format!("ship.{}.{amount}", letter(id)),
+            Command::Sync => format!("sync.{}", letter(id)),
+            _ => continue,
+        };
+        // A's closing sync changes no record, and a link could not tell it from the earlier one.
+        if lines.iter().all(|(_, earlier)| *earlier != text) {
+            lines.push((line, text));
+        }
+    }
+    lines
 }
 
 fn command_at(at: NodeId, command: Command) -> Intervention<VersionVectors> {

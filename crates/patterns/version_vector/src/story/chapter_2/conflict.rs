@@ -3,11 +3,12 @@
 use crate::Scheme;
 use crate::engine::message::CompareBy;
 use crate::lesson::telling::{Question, Telling, ToldPart};
-use crate::run::trace::Ending;
 use crate::scene::cue::{ABSORBED, CHANGES, HISTORY, NO_REPLY, UNRESOLVED};
 use crate::story::Run;
 use crate::story::chapter_1::say_overwritten;
-use crate::story::facts::{Arrival, B, Movement, Resolution, has_vectors, true_stock};
+use crate::story::facts::{
+    Arrival, B, Movement, Resolution, arrivals, has_vectors, sync_of_a, true_stock,
+};
 use crate::story::phrases::{AT_A, INSET, correct, named, resolves, the_others, unbroken};
 
 const CLOSE_UP: &[&str] = &[HISTORY, NO_REPLY, ABSORBED];
@@ -25,7 +26,9 @@ const KEEPS_130_OR_60: Question = Question {
     options: &["Only 130 items, because 2 is more than 1", BOTH, "Only its own 60 items"],
 };
 
-pub(super) fn sends_record(run: &Run, story: &mut Telling, event: u32, second: &Movement) {
+pub(super) fn sends_record(run: &Run, story: &mut Telling, second: &Movement) {
+    let is_first_contact = |event: &u32| arrivals(run).all(|arrival| *event < arrival.at);
+    let Some(event) = sync_of_a(run, second.at).filter(is_first_contact) else { return };
     let tag = if has_vectors(run) { "vector" } else { "timestamp" };
     let stock = second.stock;
     let content = if has_vectors(run) && Resolution::of(run) == Resolution::MERGES {
@@ -34,15 +37,9 @@ pub(super) fn sends_record(run: &Run, story: &mut Telling, event: u32, second: &
         format!("{stock} and the {tag}")
     };
     let others = the_others(run);
-    let each = if run.settings.warehouses == 2 { "B" } else { "Each warehouse" };
     let part = story.part("sends-record", event, "A sends its record").focus(AT_A);
     part.say(format!("[[Warehouse A]] sends its record to {others}: {content}."));
-    let mut sent = run.trace.record(event).sent.iter();
-    if sent.all(|id| matches!(run.trace.letters[*id as usize].ending, Ending::Arrived(_))) {
-        part.say(format!("{each} will compare that {tag} with its own."));
-    } else {
-        part.say("This time, not every message will arrive.");
-    }
+    part.say(format!("A warehouse that receives it compares that {tag} with its own."));
 }
 
 pub(super) fn compared(
@@ -139,7 +136,7 @@ pub(super) fn join(run: &Run, story: &mut Telling, met: Arrival, [second, order]
     let shown = &met.comparison.held.shows;
     let error = match Resolution::of(run) {
         Resolution::MERGES => {
-            let stock = correct(part, truth);
+            let stock = correct(part, shown.all()[0]);
             part.cues(&[HISTORY, NO_REPLY, ABSORBED, CHANGES]).say(format!(
                 "{rule}: it applies the changes of both to the original {opening} and gets \
                  {stock}. Its vector takes the larger number in each entry: {}.",

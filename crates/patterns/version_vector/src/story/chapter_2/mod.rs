@@ -6,7 +6,7 @@ mod conflict;
 mod writes;
 
 use super::Run;
-use super::facts::{meeting, sync_of_a};
+use super::facts::meeting;
 use crate::VersionVectors;
 use crate::lesson::telling::{Plot, Telling};
 use crate::scene::cue::RESOLVED;
@@ -17,17 +17,16 @@ pub(super) const PATTERN: Plot<VersionVectors> =
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     writes::vector(run, story);
-    let first = writes::own_entry(run, story)?;
-    let order = writes::fork(run, story, &first)?;
-    let second = writes::descends(run, story, &first)?;
-    let met = meeting(run, &second, &order);
-    let sync = sync_of_a(run, second.at).filter(|event| met.is_none_or(|it| *event < it.at));
-    if let Some(event) = sync {
-        conflict::sends_record(run, story, event, &second);
+    let first = writes::own_entry(run, story);
+    let order = writes::fork(run, story, first.as_ref());
+    let second = first.and_then(|first| writes::descends(run, story, &first));
+    if let Some(second) = &second {
+        conflict::sends_record(run, story, second);
     }
     // A pause may move B's order before or after A's steps.
     sort_by_key(&mut story.parts, |part| part.event);
-    let met = met?;
+    let (second, order) = (second?, order?);
+    let met = meeting(run, &second, &order)?;
     conflict::compared(run, story, met, [&second, &order])?;
     if met.comparison.is_conflict() {
         conflict::join(run, story, met, [&second, &order]);

@@ -69,7 +69,7 @@ pub(super) fn own_entry<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Moveme
 pub(super) fn fork<'r>(
     run: &Run<'r>,
     story: &mut Telling,
-    first: &Movement,
+    first: Option<&Movement>,
 ) -> Option<Movement<'r>> {
     let order = Movement::first(run, B, -40).filter(|it| it.stock >= 0)?;
     let part = story.part("fork", order.at, "B gets an order").focus(AT_B).cues(&[HISTORY]);
@@ -85,7 +85,7 @@ pub(super) fn fork<'r>(
         order.stock,
         stamp(write)
     ));
-    if first.at < order.at {
+    if first.is_some_and(|first| first.at < order.at) {
         part.title = "The history forks";
         part.say("The history now has two branches.");
     }

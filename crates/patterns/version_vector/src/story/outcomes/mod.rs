@@ -1,18 +1,32 @@
-//! The outcomes of any run: what the records end up showing, and what became of each request.
+//! The outcomes of any run: what became of each request, what the records end up showing, and
+//! which warehouses can still sync.
 
 mod records;
 mod requests;
+mod syncs;
 
 use super::Run;
 use crate::lesson::telling::Outcome;
+use requests::Request;
 
-/// Returns the outcomes with the most important first, because an ending may not tell them all.
+/// The most requests that are told one by one.
+const LISTED_MAX: usize = 6;
+
+/// Returns the outcomes with the most important first, because the card may not show them all.
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
-    let mut all = requests::missed(run);
-    all.extend(requests::oversold(run));
-    all.extend(records::lagging(run));
-    all.push(records::stock(run));
-    all.extend(records::false_conflict(run));
-    all.extend(requests::handled(run));
+    let requests = Request::all(run);
+    let mut all = Vec::new();
+    let mut deliveries = Vec::new();
+    if requests.len() > LISTED_MAX {
+        all.push(requests::summary(run, &requests));
+    } else {
+        for request in &requests {
+            let list = if request.delta > 0 { &mut deliveries } else { &mut all };
+            list.push(request.outcome(run, &requests));
+        }
+    }
+    all.push(records::stock(run, &requests));
+    all.push(syncs::connections(run));
+    all.append(&mut deliveries);
     all
 }

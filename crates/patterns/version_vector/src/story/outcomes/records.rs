@@ -1,71 +1,19 @@
 //! The outcomes that the records show at the end of a run, with their causes.
 
-use super::requests::BLIND_WRITES;
-use crate::checks::guarantees::{all_warehouses, has_seen_all, prunes, shown_at};
+use super::requests::{BLIND_WRITES, Request};
+use super::syncs::{late_catch_up, why_behind};
+use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Message, Note, ShownStock};
-use crate::engine::record::Record;
-use crate::engine::vectors::causal_order;
-use crate::engine::version::{number, warehouse};
+use crate::engine::message::ShownStock;
+use crate::engine::version::number;
 use crate::lesson::telling::Outcome;
-use crate::run::trace::{Ending, StretchKind};
-use crate::sim::{Loss, NodeId, Status};
+use crate::run::trace::StretchKind;
+use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Resolution, has_vectors, true_stock};
-use crate::text::names::warehouses;
+use crate::text::names::letters;
 
-/// Returns the warehouses that lack a write which another sync would bring them.
-fn behind(run: &Run) -> Vec<NodeId> {
-    let world = run.end.world;
-    let records = || all_warehouses(run.settings, world).map(|(id, it)| (id, &it.record));
-    let would_change = |own: &Record| {
-        let mut merged = own.clone();
-        records().for_each(|(_, other)| merged.sync(other, causal_order));
-        merged.dots() != own.dots()
-    };
-    let behind = records().filter(|(id, own)| !has_seen_all(world, *id) && would_change(own));
-    behind.map(|(id, _)| id).collect()
-}
-
-pub(super) fn lagging(run: &Run) -> Option<Outcome> {
-    let behind = behind(run);
-    let result = match behind.len() {
-        0 => return None,
-        1 => format!("{} keeps an outdated record.", warehouses(&behind)),
-        all if all == usize::from(run.settings.warehouses) => {
-            "Every warehouse keeps an outdated record.".to_string()
-        }
-        _ => format!("{} keep outdated records.", warehouses(&behind)),
-    };
-    Some(Outcome::new(run.trace.last(), result).because(why_behind(run, &behind)))
-}
-
-fn why_behind(run: &Run, behind: &[NodeId]) -> String {
-    let mut suspects = behind.iter().copied().chain(run.settings.ids());
-    if let Some(id) = suspects.find(|id| run.end.status(*id) != Status::Up) {
-        let state = if run.end.status(id) == Status::Down { "down" } else { "paused" };
-        let who = if behind == [id] { "The warehouse".to_string() } else { warehouse(id) };
-        return format!("{who} stays {state}.");
-    }
-    if !run.end.world.cuts().is_empty() {
-        return "The network stays split.".to_string();
-    }
-    if run.settings.sync_period().is_some() {
-        return String::new();
-    }
-    let last_loss = |id: &NodeId| {
-        let mut messages = run.trace.letters.iter().zip(run.end.payloads);
-        let has_record = |it: &Message| matches!(it, Message::Sync { .. } | Message::Back { .. });
-        let (last, _) = messages.rfind(|(it, sent)| it.name.to == *id && has_record(sent))?;
-        let Ending::Lost(_, loss) = last.ending else { return None };
-        let fate = if loss == Loss::Down { "arrives during a crash" } else { "is lost" };
-        Some(format!("A sync from {} {fate} and is not repeated.", warehouse(last.name.from)))
-    };
-    let cause = behind.iter().find_map(last_loss);
-    cause.unwrap_or_else(|| "No further sync takes place in this run.".to_string())
-}
-
-pub(super) fn stock(run: &Run) -> Outcome {
+pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
     let end = run.trace.last();
     let truth = true_stock(run, end);
     let right = number(truth);
@@ -78,9 +26,10 @@ pub(super) fn stock(run: &Run) -> Outcome {
     };
     let extremes = [stocks().min(), stocks().max()].map(|stock| stock.unwrap_or(truth));
     let [least, most] = extremes.map(number);
-    let [low, high] = extremes.map(|stock| warehouses(&holders(stock)));
-    let result = if low != high {
-        format!("The true stock is {right}, but records say {least} at {low} and {most} at {high}.")
+    let [low, high] = extremes.map(|stock| letters(&holders(stock)));
+    let mut result = if low != high {
+        let range = format!("{least} at {low} to {most} at {high}");
+        format!("The true stock is {right}, but records range from {range}.")
     } else if least != most {
         format!("The true stock is {right}, but both {least} and {most} remain at {low}.")
     } else if most == right {
@@ -88,17 +37,60 @@ pub(super) fn stock(run: &Run) -> Outcome {
     } else {
         format!("The records end at {most} instead of {right}.")
     };
-    let is_wrong = stocks().any(|stock| stock != truth);
-    // The outcome of the warehouses that are behind has its own cause.
-    let cause = if is_wrong && behind(run).is_empty() { why_wrong(run) } else { "" };
-    Outcome::new(end, result).because(cause)
+    let (mut cell, mut cause) = if least != most {
+        (format!("Differ: {least} to {most}"), why_untrue(run))
+    } else if most != right {
+        (format!("{most} instead of {right}"), why_untrue(run))
+    } else if let Some(cause) = late_catch_up(run) {
+        (format!("{right}, right but late"), cause)
+    } else {
+        (format!("{right}, the true stock"), why_true(run, requests))
+    };
+    if run.settings.pruning().is_some() && run.end.world.history().false_conflict().is_some() {
+        result += " A replaced version comes back as a false conflict.";
+        if extremes == [truth; 2] {
+            cell = format!("{right}, false conflict");
+            cause = "A vector has dropped an entry, so it no longer looks newer.".to_string();
+        }
+    }
+    Outcome::new(end, result).because(cause).row("stock", "The final records", &cell).lasting()
+}
+
+fn why_true(run: &Run, requests: &[Request]) -> String {
+    let history = run.end.world.history();
+    let reason = if history.acknowledged().next().is_none() {
+        "No warehouse has changed the stock."
+    } else if history.losses() > 0 || why_behind(run).is_some() {
+        "That is luck: some record lacks a write."
+    } else if history.max_versions() < 2 {
+        "No two writes conflict in this run, so the syncs lose nothing."
+    } else {
+        "Enough syncs get through, and the vectors keep conflicting writes from being lost."
+    };
+    match requests.iter().find(|request| request.delta != 0 && request.is_missed()) {
+        Some(missed) => {
+            let who = run.trace.name(missed.node);
+            format!("A request that {who} misses moves no items. {reason}")
+        }
+        None => reason.to_string(),
+    }
+}
+
+fn why_untrue(run: &Run) -> String {
+    match why_behind(run) {
+        Some(cause) if run.end.world.history().losses() == 0 => cause,
+        Some(cause) => format!("{cause} {}", why_wrong(run)),
+        None => why_wrong(run).to_string(),
+    }
 }
 
 /// Explains a wrong stock that no further sync would correct.
 fn why_wrong(run: &Run) -> &'static str {
     let history = run.end.world.history();
     let is_skewed = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Skewed(_)));
-    if history.losses() == 0 {
+    if history.acknowledged().any(|dot| history.is_reused(dot)) {
+        "A restarted warehouse reuses a number, so a new write looks like an old one."
+    } else if history.losses() == 0 {
         match Resolution::of(run) {
             _ if history.max_versions() < 2 => "",
             Resolution::MERGES => "",
@@ -106,8 +98,11 @@ fn why_wrong(run: &Run) -> &'static str {
                 "The conflict waits for a person to decide."
             }
             Resolution::AddsStocks => "The stocks of conflicting versions are added up.",
+            Resolution::PrefersOwn => "In a conflict, each warehouse counts only one version.",
             _ => "Only one of the conflicting versions counts.",
         }
+    } else if !run.settings.is_enabled(Line::SayWhatYouRead) && !has_vectors(run) {
+        "Each write starts from the opening stock, and only the latest one is kept."
     } else if !run.settings.is_enabled(Line::SayWhatYouRead) {
         BLIND_WRITES
     } else if !run.settings.is_enabled(Line::ByEntry) {
@@ -117,16 +112,6 @@ fn why_wrong(run: &Run) -> &'static str {
     } else if is_skewed {
         "The latest timestamp wins even if a clock is wrong."
     } else {
-        "Only the version with the latest timestamp is kept."
+        "The latest timestamp wins, which erases another write."
     }
-}
-
-pub(super) fn false_conflict(run: &Run) -> Option<Outcome> {
-    let (_, old, new) = run.end.world.history().false_conflict()?;
-    let has_both = |dots: &[_]| dots.contains(&old) && dots.contains(&new);
-    let events = run.events(|note| matches!(note, Note::Compared(it) if has_both(&it.held.dots)));
-    let event = events.first().copied().unwrap_or(run.trace.last());
-    let result = "A replaced version comes back as a false conflict.";
-    let cause = if prunes(run.settings) { "A vector has dropped one of its entries." } else { "" };
-    Some(Outcome::new(event, result).because(cause))
 }

@@ -1,101 +1,194 @@
 //! The outcomes of orders, deliveries and reads.
 
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Command, Note};
-use crate::engine::version::warehouse;
+use crate::engine::message::{Note, Read, StoredWrite};
+use crate::engine::version::{letter, warehouse};
+use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
-use crate::run::trace::PlannedIntervention;
-use crate::sim::{NodeId, OpId};
+use crate::run::trace::{PlannedIntervention, Source};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{NodeId, Time};
 use crate::story::Run;
-use crate::story::facts::{requested_change, true_stock};
-use crate::text::names::items;
+use crate::story::facts::{news, true_stock};
+use crate::text::names::{describe_movement, items};
 
 pub(super) const BLIND_WRITES: &str =
     "A write ignores the record and starts from the opening stock.";
 
-/// Returns the outcomes of the orders and reads that a node has handled.
-pub(super) fn handled(run: &Run) -> Vec<Outcome> {
-    let outcome = |(event, id, note): &(u32, NodeId, Note)| {
-        let who = run.settings.writer(*id);
-        let result = match note {
-            Note::TooFew { asked, known } => {
-                let result = format!("{who} rejects an order for {}.", items(*asked));
-                let cause = format!("Its record shows {}.", items(*known));
-                return Some(Outcome::new(*event, result).because(cause));
+const SHIPPED: &str = "Shipped";
+const RECORDED: &str = "Recorded";
+
+/// A request that becomes due, whether or not its node takes it.
+pub(super) struct Request<'r> {
+    act: &'r PlannedIntervention,
+    due: Time,
+    /// Number of equal requests before it.
+    repeats: usize,
+    pub node: NodeId,
+    /// The change in stock, or 0 for a read.
+    pub delta: i64,
+}
+
+impl<'r> Request<'r> {
+    /// Returns the requests of the script, and then those of the link.
+    pub fn all(run: &Run<'r>) -> Vec<Request<'r>> {
+        let mut acts: Vec<_> = run.trace.acts.iter().filter(|act| !act.skipped).collect();
+        sort_by_key(&mut acts, |act| u32::from(matches!(act.source, Source::Link(_))));
+        let mut all: Vec<Request> = Vec::new();
+        for act in acts {
+            let (Some(due), Some((node, delta))) = (act.time, command_of(run, act)) else {
+                continue;
+            };
+            let repeats = all.iter().filter(|other| other.act.text == act.text).count();
+            all.push(Request { act, due, repeats, node, delta });
+        }
+        all
+    }
+
+    pub fn is_missed(&self) -> bool {
+        self.act.void.is_some() || self.act.event.is_none()
+    }
+
+    fn noun(&self) -> String {
+        match self.delta {
+            0 => "read".to_string(),
+            1.. => format!("delivery of {}", self.delta),
+            _ => format!("order for {}", -self.delta),
+        }
+    }
+
+    /// Returns its outcome. It is one of `all`.
+    pub fn outcome(&self, run: &Run, all: &[Request]) -> Outcome {
+        let (mut outcome, mut cell) = self.result(run, all);
+        if self.act.event.is_some_and(|event| run.trace.record(event).time > self.due) {
+            let who = run.trace.name(self.node);
+            outcome.cause = format!("The request waits until {who} resumes. {}", outcome.cause);
+            if cell == SHIPPED || cell == RECORDED {
+                cell += " late";
+            }
+        }
+        let next = if self.repeats > 0 { "next " } else { "" };
+        let code = &run.trace.cast[self.node.index()].code;
+        let subject = capitalize(&format!("{next}{} at {code}", self.noun()));
+        outcome.row(&format!("{} {}", self.act.text, self.repeats), &subject, &cell)
+    }
+
+    /// Returns its outcome without a row, and its cell.
+    fn result(&self, run: &Run, all: &[Request]) -> (Outcome, String) {
+        let who = run.trace.name(self.node);
+        let start = self.act.event.unwrap_or(run.trace.event_at(self.due));
+        let told = |event, predicate: &str, cause: &str, cell: &str| {
+            (Outcome::new(event, format!("{who} {predicate}.")).because(cause), cell.to_string())
+        };
+        if self.is_missed() {
+            let state = if self.act.void.is_some() { "down" } else { "paused" };
+            let cause = format!("{who} is {state} at that moment, and no other takes its place.");
+            return told(start, &format!("misses the {}", self.noun()), &cause, "Missed");
+        }
+        let Some((event, note)) = self.reply(run, start) else {
+            let cause = "A message does not arrive, and a clerk never retries.";
+            return told(start, "gets no reply", cause, "No reply");
+        };
+        match note {
+            Note::TooFew { known, .. } => {
+                let sync = news(run).filter(|it| it.node == self.node && it.at < event).last();
+                let since =
+                    sync.map(|it| format!(" after a sync from {}", letter(it.comparison.from)));
+                let cause =
+                    format!("{who} knows of {}{}.", items(*known), since.unwrap_or_default());
+                told(event, &format!("rejects the {}", self.noun()), &cause, "Rejected")
             }
             Note::Said { held } | Note::HasRead { held, .. } => {
-                format!("{who} reads a stock of {}.", held.shows)
+                let predicate = format!("reads a stock of {}", held.shows);
+                let cell = held.shows.agreed().map_or("Siblings".to_string(), items);
+                told(event, &predicate, "A read asks only one warehouse.", &cell)
             }
-            Note::Sends { op, .. } if !is_confirmed(run, *op) => {
-                format!("{who} gets no reply to a write.")
+            _ if self.delta > 0 => {
+                let cause = "A warehouse records a delivery without asking the others.";
+                told(event, &describe_movement(self.delta), cause, RECORDED)
             }
-            _ => {
-                let delta = requested_change(note).filter(|delta| *delta < 0)?;
-                format!("{who} ships {}.", items(-delta))
+            _ if true_stock(run, event) < 0 && true_stock(run, run.trace.last()) < 0 => {
+                let cause = why_oversold(run, event);
+                told(event, "sells an item that does not exist", &cause, "Sold, but no item")
             }
-        };
-        Some(Outcome::new(*event, result))
-    };
-    run.notes(0).iter().filter_map(outcome).collect()
-}
-
-fn is_confirmed(run: &Run, write: OpId) -> bool {
-    run.notes(0).iter().any(|(.., note)| matches!(note, Note::Confirmed { op, .. } if *op == write))
-}
-
-/// Returns the outcomes of the orders and deliveries that no warehouse has handled.
-pub(super) fn missed(run: &Run) -> Vec<Outcome> {
-    let outcome = |act: &PlannedIntervention| {
-        let (id, delta) = planned_movement(run, act)?;
-        let who = warehouse(id);
-        let kind = if delta < 0 { "an order for" } else { "a delivery of" };
-        let request = format!("{kind} {}", items(delta.abs()));
-        // A request that never becomes due has no customer who could miss it.
-        let time = act.time?;
-        let is_handled = run.notes(0).iter().any(|(event, node, note)| {
-            *node == id
-                && requested_change(note) == Some(delta)
-                && run.trace.record(*event).time >= time
-        });
-        let cause = match act.void {
-            Some(_) => "The warehouse is down at that moment.",
-            None if is_handled => return None,
-            None => "The warehouse is paused.",
-        };
-        let event = act.event.unwrap_or(run.trace.last());
-        Some(Outcome::new(event, format!("{who} misses {request}.")).because(cause))
-    };
-    run.trace.acts.iter().filter(|act| !act.skipped).filter_map(outcome).collect()
-}
-
-/// Returns the warehouse and the change in stock of an order or a delivery. If no warehouse handles
-/// it, the trace has only its description.
-fn planned_movement(run: &Run, act: &PlannedIntervention) -> Option<(NodeId, i64)> {
-    let id = run.settings.ids().find(|id| act.text.starts_with(&warehouse(*id)))?;
-    let amount: i64 = act.text.replace(|it: char| !it.is_ascii_digit(), "").parse().ok()?;
-    let movements = [(Command::Receive(amount), amount), (Command::Ship(amount), -amount)];
-    let (_, delta) = movements.iter().find(|it| act.text.ends_with(&it.0.to_string()))?;
-    Some((id, *delta))
-}
-
-pub(super) fn oversold(run: &Run) -> Option<Outcome> {
-    if true_stock(run, run.trace.last()) >= 0 {
-        return None;
+            _ => told(event, &describe_movement(self.delta), &why_shipped(run, all), SHIPPED),
+        }
     }
-    let (event, write) = run.notes(0).iter().rev().find_map(|(event, _, note)| match note {
-        Note::Booked(write) if requested_change(note)? < 0 => Some((*event, write)),
-        _ => None,
-    })?;
-    let is_known = write.held.shows.agreed().is_some_and(|stock| stock < 0);
-    let was_informed = run.before(event, |world| world.history().has_seen_all(write.dot.who));
-    let cause = if is_known && !run.settings.is_enabled(Line::CheckStock) {
-        "A warehouse ships without checking its stock."
-    } else if !was_informed {
-        "The seller has not heard of every change."
-    } else if !run.settings.is_enabled(Line::SayWhatYouRead) {
-        BLIND_WRITES
-    } else {
-        ""
+
+    /// Returns the note that ends the request, which its node takes at `start`.
+    fn reply<'n>(&self, run: &Run<'n>, start: u32) -> Option<(u32, &'n Note)> {
+        let mut notes = run.notes(start).iter().filter(|(_, id, _)| *id == self.node);
+        let (.., first) = notes.clone().next()?;
+        let (event, _, note) = notes.find(|(.., note)| match first {
+            _ if self.delta == 0 => matches!(note, Note::Said { .. } | Note::HasRead { .. }),
+            Note::Sends { op: sent, .. } => {
+                matches!(note, Note::Confirmed { op, .. } if op == sent)
+            }
+            _ => true,
+        })?;
+        Some((*event, note))
+    }
+}
+
+/// Reads the description of `act`, because a request that no node takes leaves no note.
+fn command_of(run: &Run, act: &PlannedIntervention) -> Option<(NodeId, i64)> {
+    let (name, command) = act.text.split_once(": ")?;
+    let index = run.trace.cast.iter().position(|actor| actor.name == name)?;
+    let amount: i64 = command.replace(|it: char| !it.is_ascii_digit(), "").parse().unwrap_or(0);
+    let delta = match command.split(' ').next()? {
+        "receive" | "read" => amount,
+        "ship" => -amount,
+        _ => return None,
     };
-    Some(Outcome::new(event, "A customer pays for an item that does not exist.").because(cause))
+    Some((NodeId(index as u16), delta))
+}
+
+fn why_shipped(run: &Run, all: &[Request]) -> String {
+    let left = true_stock(run, run.trace.last());
+    match all.iter().find(|other| other.is_missed() && other.delta < 0 && left + other.delta < 0) {
+        Some(rival) => format!(
+            "By luck the stock is enough, because {} misses an order.",
+            run.trace.name(rival.node)
+        ),
+        None => "A warehouse ships on its own record, without asking the others.".to_string(),
+    }
+}
+
+/// Explains the latest write up to `event`, which sells more than there is.
+fn why_oversold(run: &Run, event: u32) -> String {
+    let latest = run.notes(0).iter().rev().find_map(|(at, _, note)| match note {
+        Note::Booked(write) if *at <= event => Some((*at, write)),
+        _ => None,
+    });
+    let Some((at, StoredWrite { held, dot, read, .. })) = latest else { return String::new() };
+    let is_known = held.shows.agreed().is_some_and(|stock| stock < 0);
+    if is_known && !run.settings.is_enabled(Line::CheckStock) {
+        "A warehouse ships without checking its stock.".to_string()
+    } else if !run.before(at, |world| world.history().has_seen_all(dot.who)) {
+        format!("{} checks only its own record, which lacks an earlier change.", warehouse(dot.who))
+    } else if *read == Read::Nothing {
+        BLIND_WRITES.to_string()
+    } else {
+        "The sale relies on a stock that is too high.".to_string()
+    }
+}
+
+/// Counts the orders and deliveries that fail, and tells the last of them.
+pub(super) fn summary(run: &Run, all: &[Request]) -> Outcome {
+    let mut failed = 0;
+    let mut cause = "No warehouse needs another for its own requests.".to_string();
+    for request in all.iter().filter(|request| request.delta != 0) {
+        let (outcome, cell) = request.result(run, all);
+        if cell != SHIPPED && cell != RECORDED {
+            failed += 1;
+            cause = format!("{} {}", outcome.result, outcome.cause);
+        }
+    }
+    let result = match failed {
+        0 => "Every order and delivery succeeds.".to_string(),
+        1 => "One request fails.".to_string(),
+        _ => format!("In all, {failed} requests fail."),
+    };
+    let outcome = Outcome::new(run.trace.last(), result).because(cause);
+    outcome.row("failed", "Failed requests", &failed.to_string())
 }

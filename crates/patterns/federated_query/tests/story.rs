@@ -42,6 +42,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "sources=8"),
     changed!(2, "query=movers"),
     changed!(2, "workload=burst"),
+    changed!(2, "workload=burst&asks=2"),
     changed!(2, "off=time-at-source"),
     changed!(2, "catalog=stale&client=3&join=bind&off=prove-first"),
     changed!(2, "off=sell-once&do=0.dup.M-FB1.1"),
@@ -58,6 +59,24 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "do=5s.crash.FB2"),
     changed!(3, "~1s.crash.FA2"),
     changed!(3, "~8s.crash.FA1~8s.crash.FA2"),
+    changed!(1, "do=3s.crash.E~5s.restart.E"),
+    changed!(1, "do=5s.split.FB1"),
+    changed!(1, "do=5s.split.E"),
+    changed!(2, "do=2.02s.crash.M~7s.restart.M"),
+    changed!(2, "do=2.02s.crash.E"),
+    changed!(2, "do=3s.crash.FB1"),
+    changed!(2, "do=5s.crash.FB1"),
+    changed!(2, "do=5s.pause.FB1"),
+    changed!(2, "do=6s.pause.M~8s.resume.M"),
+    changed!(2, "do=0.drop.FB1-FB2.5"),
+    changed!(2, "do=0.delay.FB1-FB2.5.3s"),
+    changed!(2, "do=1s.slow.FB2.1"),
+    changed!(2, "timeout=2s&do=1s.slow.FA2.2"),
+    changed!(2, "do=9s.cut.FA1-FA2"),
+    changed!(2, "do=1s.split.R1,R2"),
+    changed!(2, "replicas=1&do=5s.crash.FB1"),
+    changed!(2, "workload=burst&workers=1&work=100ms"),
+    changed!(3, "~5s.crash.FB1"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -128,7 +147,9 @@ fn run(query: &str) -> Trace {
 
 fn results(query: &str) -> Vec<String> {
     let outcomes = lesson().story().expect("a story").outcomes(&run(query));
-    outcomes.into_iter().map(|outcome| outcome.result).collect()
+    let requests =
+        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting));
+    requests.map(|outcome| outcome.result).collect()
 }
 
 #[test]
@@ -154,6 +175,28 @@ fn a_second_replica_helps_under_every_bound_for_which_it_is_advised() {
         let script = "skip=2~6&do=2.8s.cut.FB1-FB2~8.2s.crash.FB1";
         let trace = run(&format!("freshness={bound}&replicas=3&{script}"));
         assert!(!(0..=trace.last()).any(|event| says(&trace, event, "It is partial")), "{bound}");
+    }
+}
+
+#[test]
+fn each_row_has_its_cell_and_names_its_cause() {
+    for (query, subject, cell, cause) in [
+        ("do=2.013271s.crash.R1", "The first query", "Correct", "no primary"),
+        ("do=2.013271s.crash.R1", "Later queries", "Analytics data old", "primary of Analytics"),
+        ("do=1s.crash.R2", "The first query", "Correct, late", "replica of Analytics is down"),
+        ("do=3s.crash.FB1", "The second query", "Correct", "luck"),
+        ("do=5s.crash.FB1", "The third query", "Old prices", "primary is down"),
+        ("do=5s.crash.FB2", "The sale", "As expected", "primary of Feed B"),
+        ("do=3s.pause.M", "The sale", "No sale", "paused"),
+        (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Feed B data old", "central copy"),
+        (changed!(3, "~2s.split.E"), "The second query", "Partial, late", "retry"),
+        (changed!(3, "~2s.crash.FA1"), "The second query", "Without Feed A", "too old"),
+    ] {
+        let outcomes = lesson().story().expect("a story").outcomes(&run(query));
+        let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(subject);
+        assert_eq!(row.cell, cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
     }
 }
 

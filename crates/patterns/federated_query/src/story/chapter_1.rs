@@ -32,7 +32,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     sources(run, story);
     let feed = Feed::find(run)?;
-    market::fall(run, story, "market-drops", &feed)?;
+    market::fall(run, story, "market-drops", &feed);
     let query = Query::find(run, 2)?;
     let price = feed.price_in(run, &query)?;
     asks_again(run, story, &feed, &query, &price)?;

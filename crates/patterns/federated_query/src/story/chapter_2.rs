@@ -16,6 +16,7 @@ use crate::lesson::telling::{Plot, Question, Telling, ToldPart, label};
 use crate::scene::cue::{CLOSE_UP, JOIN, LATENCY, RESULT, ROWS};
 use crate::scene::format::price as dollars;
 use crate::sim::Span;
+use crate::sim::sorted::sort_by_key;
 use crate::text::{rounded_rest, short_duration};
 
 pub(super) const PATTERN: Plot<Federation> = Plot::new("The pattern", "", tell).cues(&[CLOSE_UP]);
@@ -41,16 +42,20 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     let first = if is_central(run) { from_copy(run, story) } else { from_sources(run, story) };
-    first_query::over_bound(run, story, &first?);
+    if let Some(first) = &first {
+        first_query::over_bound(run, story, first);
+    }
     let feed = Feed::find(run)?;
-    market::fall(run, story, "falls-behind", &feed)?;
+    market::fall(run, story, "falls-behind", &feed);
+    // A slow first query may end after the fall.
+    sort_by_key(&mut story.parts, |part| part.event);
     let query = Query::find(run, 2)?;
     let price = feed.price_in(run, &query)?;
     let mut part = market::next_result(run, "stale-result", &feed, &query, &price)?;
     ask_for_price(part.lasting(), &feed, &query, &price);
     cost_of_sale(run, &mut part, &price);
     story.parts.push(part);
-    Some(())
+    first.map(|_| ())
 }
 
 /// Tells the first query if it reads a central copy.
@@ -75,7 +80,7 @@ fn from_sources<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Query<'r>> {
     data_stays(run, story);
     let query = Query::find(run, 1).filter(|it| it.wait(run) < run.settings.manager_timeout())?;
     split(run, story, &query);
-    if !query.is_sound(run) {
+    if !query.is_sound(run) || !query.is_uninterrupted(run) {
         return None;
     }
     let filtered = pushdown(run, story, &query)?;
@@ -126,11 +131,7 @@ fn split(run: &Run, story: &mut Telling, query: &Query) {
         let replicas =
             if it.replicas == 2 { "a replica that copies" } else { "replicas that copy" };
         part.say(format!("Each source has a primary with the live data, and {replicas} it."));
-        part.say(if query.sub_queries.iter().all(|it| it.retry.is_none()) {
-            "Replicas answer, so the primaries have less work."
-        } else {
-            "The engine tries the replicas first."
-        });
+        part.say("Replicas are asked first, to spare the primaries.");
     }
     if !it.known.is_stale() {
         part.detail(

@@ -12,12 +12,15 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Why;
 use crate::lesson::telling::{Plot, Question, Telling, ToldPart, labels};
 use crate::scene::cue::{BOUND, CLOSE_UP, FEED, LATENCY, PRICE, RESULT};
-use crate::sim::Span;
+use crate::sim::{Span, Time};
 use crate::text::short_duration;
 use crate::{Federation, Moment};
 
 pub(super) const LIMIT: Plot<Federation> =
     Plot::new("Where it breaks", "freshness=3s&do=7.5s.crash.FB1", tell).cues(&[CLOSE_UP, FEED]);
+
+/// The last moment before the chapter's own crash.
+const BEFORE_CRASH: Time = Time(7_499_999);
 
 const OLD_PRICES: &str = "A full result with old prices";
 const PARTIAL: &str = "A result marked as partial";
@@ -39,10 +42,13 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         first_query::over_bound(run, story, &first);
     }
     let feed = Feed::find(run)?;
-    falls_behind(run, story, &feed)?;
-    let second = Query::find(run, 2)?;
-    at_replica(run, story, &feed, &second);
-    second_result(run, story, &feed, &second)?;
+    falls_behind(run, story, &feed);
+    let next = asked(run, 3).unwrap_or(u32::MAX);
+    let second = Query::find(run, 2).filter(|it| it.received < next);
+    if let Some(second) = &second {
+        at_replica(run, story, &feed, second);
+        second_result(run, story, &feed, second);
+    }
     let third = Query::find(run, 3)?;
     if !feed.at(run, third.asked)?.is_primary_down {
         return None;
@@ -50,8 +56,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if third.answer.absent.is_empty() {
         return stale_but_complete(run, story, &feed, &third);
     }
-    waits_for_primary(run, story, &feed, &second, &third)?;
-    partial_result(run, story, &feed, &second, &third)
+    waits_for_primary(run, story, &feed, second.as_ref(), &third)?;
+    partial_result(run, story, &feed, &third)
 }
 
 /// Returns the age that a healthy replica's data reaches before its next update arrives.
@@ -176,8 +182,12 @@ fn second_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) -> 
 }
 
 /// Begins the part about the crash, up to its first comma.
-fn crash<'s>(story: &'s mut Telling, feed: &Feed, event: u32) -> &'s mut ToldPart {
+fn crash<'s>(run: &Run, story: &'s mut Telling, feed: &Feed, event: u32) -> &'s mut ToldPart {
     let part = story.part("primary-down", event, "The primary crashes").focus(feed.keys);
+    if feed.at(run, run.trace.event_at(BEFORE_CRASH)).is_some_and(|it| it.is_primary_down) {
+        part.title = "The primary is still down";
+        return part.say(format!("The primary of [[{}]] stays down,", feed.name));
+    }
     part.say(format!("The primary of [[{}]] crashes,", feed.name))
 }
 
@@ -198,7 +208,10 @@ fn stale_but_complete(run: &Run, story: &mut Telling, feed: &Feed, query: &Query
         ),
         _ => return None,
     };
-    crash(story, feed, query.asked).cues(chart(run)).say(effect).say(age_at_query(run, data_age));
+    crash(run, story, feed, query.asked)
+        .cues(chart(run))
+        .say(effect)
+        .say(age_at_query(run, data_age));
     let part = story.part("partial-result", query.received, "The result after the crash");
     let shown = marked(part, price.shown, Color::Bad);
     let live = marked(part, price.live, feed.color);
@@ -215,7 +228,7 @@ fn waits_for_primary(
     run: &Run,
     story: &mut Telling,
     feed: &Feed,
-    second: &Query,
+    second: Option<&Query>,
     query: &Query,
 ) -> Option<()> {
     let sub_query = query.sub_query(feed.source)?;
@@ -223,9 +236,10 @@ fn waits_for_primary(
     let replies = query.sub_queries.iter().filter(|it| query.read(it.source).is_some());
     let replies = replies.map(|it| it.ended).filter(|event| *event < sub_query.ended);
     let event = replies.clone().fold(retry.at, u32::max);
-    let has_answered = second.read(feed.source).is_some_and(|it| it.from != retry.to);
+    let earlier = second.and_then(|second| second.read(feed.source));
+    let has_answered = earlier.is_some_and(|it| it.from != retry.to);
     let since = if has_answered { "now" } else { "still" };
-    let part = crash(story, feed, event).cues(&[LATENCY]);
+    let part = crash(run, story, feed, event).cues(&[LATENCY]);
     part.say(format!("and its {} is {since} too old.", feed.replica));
     if Order::of(run) == Order::OneByOne {
         part.say(
@@ -242,23 +256,20 @@ fn waits_for_primary(
     Some(())
 }
 
-fn partial_result(
-    run: &Run,
-    story: &mut Telling,
-    feed: &Feed,
-    second: &Query,
-    query: &Query,
-) -> Option<()> {
+fn partial_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) -> Option<()> {
     if query.answer.absent.len() > 1 || query.read(feed.source).is_some() {
         return None;
     }
     let name = &feed.name;
+    let it = run.settings;
+    let held_at = |source: u8| it.holdings(source, it.client.into()).count();
+    let holdings: usize = it.portfolios().into_iter().map(held_at).sum();
     let part = story.part("partial-result", query.received, "The engine stops waiting");
     part.focus(SCREEN).cues(&[LATENCY, RESULT]).lasting().say(format!(
         "After a {} timeout, the engine returns a partial result with {} of the {} holdings.",
         short_duration(run.settings.timeout),
         query.answer.rows.rows().len(),
-        second.answer.rows.rows().len()
+        holdings
     ));
     if query.answer.missing.is_empty() {
         part.say("The rule “say-missing” is off, so the total looks complete but is too low.");

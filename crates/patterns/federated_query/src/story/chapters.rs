@@ -6,6 +6,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::{NOUNS, meaning};
 use super::outcomes::outcomes;
 use crate::Federation;
 use crate::draw::Color;
@@ -14,6 +15,8 @@ use crate::lesson::telling::Story;
 use crate::scene::cue::{CLOSE_UP, FEED, RESULT};
 
 pub(crate) static STORY: Story<Federation> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(NOUNS)
     .settings(&[
         ("centralised", "Central copy"),
         ("execution", "Sub-queries"),

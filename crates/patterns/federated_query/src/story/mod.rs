@@ -10,6 +10,7 @@ mod durations;
 mod facts;
 mod first_query;
 mod market;
+mod meaning;
 mod outcomes;
 pub(crate) mod script;
 

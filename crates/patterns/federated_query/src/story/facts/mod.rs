@@ -6,9 +6,18 @@ pub(super) mod query;
 use super::Run;
 use crate::engine::message::Note;
 use crate::lesson::Switch;
+use crate::lesson::telling::Obstacle;
+use crate::sim::NodeId;
 
 pub(super) fn is_central(run: &Run) -> bool {
     run.settings.centralised == Switch::On
+}
+
+/// Returns the first crash or pause of `node` that begins between two events, with its event.
+pub(super) fn interruption(run: &Run, node: NodeId, from: u32, to: u32) -> Option<(u32, Obstacle)> {
+    let starts = run.trace.stretches.iter().map(|stretch| stretch.from);
+    let mut between = starts.filter(|event| (from..=to).contains(event));
+    between.find_map(|event| Some((event, run.stoppage(node, event)?)))
 }
 
 /// Returns the first wanted note from event `from` on. Unlike `Run::first`, it is compiled once.

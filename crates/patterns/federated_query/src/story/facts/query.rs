@@ -1,7 +1,8 @@
 //! The course of one query that the manager got a result for.
 
-use super::{Run, first_note};
+use super::{Run, first_note, interruption};
 use crate::engine::answer::{Answer, Read};
+use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::{Note, Why};
 use crate::sim::{NodeId, Span};
 use crate::{Execution, Moment};
@@ -136,6 +137,14 @@ impl<'r> Query<'r> {
     /// Returns the manager's wait.
     pub fn wait(&self, run: &Run) -> Span {
         run.span(self.asked, self.received)
+    }
+
+    /// Whether it needs no retry, and neither the manager nor the engine stops during it.
+    pub fn is_uninterrupted(&self, run: &Run) -> bool {
+        let keeps_running = |node, until| interruption(run, node, self.asked, until).is_none();
+        self.wait(run) < run.settings.manager_timeout()
+            && keeps_running(MANAGER, self.received)
+            && keeps_running(ENGINE, self.answered)
     }
 
     /// Whether the result has every source, and is right for the data that was read.

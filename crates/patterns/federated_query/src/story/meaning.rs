@@ -1,0 +1,76 @@
+//! The meaning of the reader's faults for the manager, the engine and the sources.
+
+use super::Run;
+use super::facts::is_central;
+use crate::engine::cast::{ENGINE, MANAGER};
+use crate::lesson::telling::Disturbance;
+
+pub(super) const LAPTOP: &str = "the manager's laptop";
+
+/// A primary has the name of its source, which may still answer without it.
+pub(super) const NOUNS: &[(&str, &str)] = &[
+    (crate::text::MANAGER, LAPTOP),
+    ("Query engine", "the query engine"),
+    ("Central database", "the central database"),
+    ("Portfolio DB", "Portfolio DB's primary"),
+    ("Portfolio DB replica", "Portfolio DB's replica"),
+    ("Feed A", "Feed A's primary"),
+    ("Feed A replica", "Feed A's replica"),
+    ("Feed B", "Feed B's primary"),
+    ("Feed B replica", "Feed B's replica"),
+    ("Analytics", "the Analytics primary"),
+    ("Analytics replica", "the Analytics replica"),
+];
+
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+    let text = match *fault {
+        Disturbance::Crash(MANAGER) => {
+            "The manager loses the result on her screen, and cannot query or sell until her \
+             laptop is back."
+        }
+        Disturbance::Crash(ENGINE) if is_central(run) => {
+            "Every query goes through this one machine. It loses its copy, and answers nothing \
+             until it is back."
+        }
+        Disturbance::Crash(ENGINE) => {
+            "Every query goes through the engine. It forgets its open queries, but the data is \
+             safe at the sources."
+        }
+        Disturbance::Crash(_) if run.settings.replicas == 1 && is_central(run) => {
+            "The primary is this source's only machine. The central copy keeps the rows that it \
+             has, but gets no newer ones from there."
+        }
+        Disturbance::Crash(_) if run.settings.replicas == 1 => {
+            "This source has no replica, so no machine is left to serve its sub-queries."
+        }
+        Disturbance::Crash(id) if run.settings.replica_of(id) == 0 => {
+            "The primary has the source's live data. A replica keeps its copy, but that copy now \
+             ages, because no more updates are sent."
+        }
+        Disturbance::Crash(_) => {
+            "The engine asks replicas first, and is not told of the crash. It notices only that \
+             no rows come back."
+        }
+        Disturbance::Restart(ENGINE) if is_central(run) => {
+            "It has lost its copy in the crash, so it starts a new one at once."
+        }
+        Disturbance::Split(_) if run.is_cut_off(MANAGER, ENGINE, event) => {
+            "While the cut lasts, the manager's queries and their results are lost. Her screen \
+             keeps what it shows."
+        }
+        Disturbance::Split(_) if is_central(run) => {
+            "Queries read the central copy, so they need not cross the cut. A new copy or a sale \
+             has to reach the source."
+        }
+        Disturbance::Split(_) => {
+            "No sub-query, update or sale crosses the cut. To the engine, a machine on the other \
+             side looks as if it had crashed."
+        }
+        Disturbance::Command(_, "slow" | "speed") => {
+            "This machine now serves sub-queries at another speed. A join has to wait for its \
+             slowest source."
+        }
+        _ => return None,
+    };
+    Some(text.to_string())
+}

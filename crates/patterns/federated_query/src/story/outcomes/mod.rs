@@ -1,0 +1,114 @@
+//! What the manager gets in any run: a row for each query and each sale, and one for what later
+//! queries would get.
+
+mod later;
+mod obstacles;
+mod queries;
+mod sales;
+
+use super::Run;
+use super::facts::first_note;
+use crate::Workload;
+use crate::engine::cast::MANAGER;
+use crate::engine::message::{Command, Note};
+use crate::kit::words::capitalize;
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::run::trace::PlannedIntervention;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{Span, Time};
+
+/// The shortest wait that the manager notices.
+const LONG_WAIT: Span = Span::ms(400);
+const ORDINALS: [&str; 5] = ["first", "second", "third", "fourth", "fifth"];
+
+/// An outcome before it has a subject.
+struct Told {
+    event: u32,
+    /// The rest of a sentence that begins with the request.
+    predicate: String,
+    cell: String,
+    cause: String,
+}
+
+impl Told {
+    fn new(event: u32, predicate: &str, cell: &str, cause: &str) -> Told {
+        Told { event, predicate: predicate.into(), cell: cell.into(), cause: capitalize(cause) }
+    }
+
+    fn outcome(self, key: &str, subject: &str) -> Outcome {
+        let outcome = Outcome::new(self.event, format!("{subject} {}.", self.predicate));
+        outcome.because(self.cause).row(key, subject, &self.cell)
+    }
+}
+
+pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
+    let mut all = Vec::new();
+    let key = |act: &PlannedIntervention| format!("{:?}", act.source);
+    let asks = commands(run, &Command::Ask);
+    if run.settings.workload == Workload::Story && asks.len() <= ORDINALS.len() {
+        for ((due, act), ordinal) in asks.into_iter().zip(ORDINALS) {
+            let told = match taken(run, due, act) {
+                Ok((event, Note::Asked { op })) => queries::tell(run, op.number, event, due),
+                Ok((event, limit)) => queries::no_result(event, &limit.to_string()),
+                Err((event, cause)) => queries::no_result(event, &cause),
+            };
+            all.push((due, told.outcome(&key(act), &format!("The {ordinal} query"))));
+        }
+    } else {
+        all.push((Time(0), summary(run)));
+    }
+    for (due, act) in commands(run, &Command::Sell(MANAGER)) {
+        let told = match taken(run, due, act) {
+            Ok((event, note)) => sales::tell(run, note, event, due),
+            Err((event, cause)) => sales::no_sale(event, &cause),
+        };
+        all.push((due, told.outcome(&key(act), "The sale")));
+    }
+    sort_by_key(&mut all, |(due, _)| *due);
+    let mut all: Vec<Outcome> = all.into_iter().map(|(_, outcome)| outcome).collect();
+    all.push(later::tell(run).outcome("later", "Later queries").lasting());
+    all
+}
+
+/// Returns each time at which `command` is due, in order. It goes by the description, because a
+/// command that no node takes leaves no note.
+fn commands<'r>(run: &Run<'r>, command: &Command) -> Vec<(Time, &'r PlannedIntervention)> {
+    let text = command.to_string();
+    let acts = run.trace.acts.iter().filter(|act| !act.skipped && act.text.ends_with(&text));
+    let mut all: Vec<_> = acts.filter_map(|act| Some((act.time?, act))).collect();
+    sort_by_key(&mut all, |(due, _)| *due);
+    all
+}
+
+/// Returns the event and the note with which the manager takes `act`, or else when and why not.
+fn taken<'r>(
+    run: &Run<'r>,
+    due: Time,
+    act: &PlannedIntervention,
+) -> Result<(u32, &'r Note), (u32, String)> {
+    let start = act.event.filter(|_| act.void.is_none());
+    start.and_then(|event| first_note(run, event, &|_| true)).ok_or_else(|| {
+        let state = if act.void.is_some() { Obstacle::Down } else { Obstacle::Paused };
+        let cause = format!("{}, so she cannot send it.", obstacles::clause(run, state(MANAGER)));
+        (act.event.unwrap_or(run.trace.event_at(due)), cause)
+    })
+}
+
+/// Counts the queries with a correct and prompt result, and explains the last other one.
+fn summary(run: &Run) -> Outcome {
+    let (mut good, mut total) = (0, 0);
+    let mut cause = "Only the queries that her laptop sends are counted.".to_string();
+    for (event, _, note) in run.notes(0) {
+        let Note::Asked { op } = note else { continue };
+        let told = queries::tell(run, op.number, *event, run.trace.record(*event).time);
+        total += 1;
+        if told.cell == queries::CORRECT {
+            good += 1;
+        } else {
+            cause = told.cause;
+        }
+    }
+    let cell = format!("{good} of {total}");
+    let result = format!("The manager gets a correct and prompt result for {cell} queries.");
+    Outcome::new(run.trace.last(), result).because(cause).row("queries", "Good results", &cell)
+}

@@ -1,0 +1,240 @@
+//! The result of one query, and the causes of its flaws and of its wait.
+
+use super::obstacles::{clause, failed_attempts, hindered, name, why_behind};
+use super::{LONG_WAIT, Told, commands};
+use crate::Asked;
+use crate::engine::algorithm::Line;
+use crate::engine::cast::{ENGINE, MANAGER};
+use crate::engine::message::{Command, Message, Why};
+use crate::kit::words::{capitalize, listed};
+use crate::lesson::telling::Obstacle;
+use crate::run::trace::{Stretch, StretchKind};
+use crate::sim::{Span, Time};
+use crate::story::Run;
+use crate::story::facts::feed::Feed;
+use crate::story::facts::query::{Origin, Query};
+use crate::story::facts::{interruption, is_central};
+use crate::story::script::FALL;
+use crate::text::short_duration;
+
+pub(super) const CORRECT: &str = "Correct";
+
+pub(super) fn no_result(event: u32, cause: &str) -> Told {
+    Told::new(event, "gives the manager no result", "No result", cause)
+}
+
+/// Tells the query with this number, which is `due` at some time and sent at the event `asked`.
+pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
+    let obstacles = hindered(run, &|message| match message {
+        Message::Ask { number: it } => *it == number,
+        Message::Answer(answer) => answer.number == number,
+        _ => false,
+    });
+    let Some(query) = Query::find(run, number) else { return unanswered(run, asked, &obstacles) };
+    let mut told = quality(run, &query);
+    let wait = run.trace.record(query.received).time.since(due);
+    let is_partial = !query.answer.absent.is_empty();
+    let hold_up = hold_up(run, &query, wait, &obstacles);
+    if told.cause.is_empty() && (wait < LONG_WAIT || hold_up.is_some()) {
+        told.cause = how_served(run, &query);
+    }
+    if wait < LONG_WAIT || (is_partial && hold_up.is_none()) {
+        return told;
+    }
+    told.predicate += &format!(" after {}", short_duration(wait));
+    told.cell = format!("{}, late", if is_partial { "Partial" } else { &told.cell });
+    let why = capitalize(&hold_up.unwrap_or_else(|| slowest_source(run, &query)));
+    told.cause = format!("{why} {}", told.cause).trim_end().to_string();
+    told
+}
+
+fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, Obstacle)]) -> Told {
+    let first = obstacles.first().map_or(run.trace.last(), |(event, _)| *event);
+    let last = obstacles.last().map_or(first, |(event, _)| *event);
+    if let Some((event, Obstacle::Down(_))) = interruption(run, MANAGER, asked, last) {
+        return no_result(event, "Her laptop crashes and forgets the open query.");
+    }
+    let Some(&(_, obstacle)) = obstacles.last() else {
+        let has_no_copy =
+            run.end.world.node(ENGINE).engine().is_some_and(|it| it.copies.is_empty());
+        if is_central(run) && has_no_copy {
+            return no_result(asked, "No table reaches the central database before its timeout.");
+        }
+        return no_result(asked, "She stops waiting.");
+    };
+    let event = interruption(run, ENGINE, asked, first).map_or(first, |(event, _)| event);
+    let retries =
+        if obstacles.len() > 1 { ", so sending the query again does not help" } else { "" };
+    no_result(event, &format!("{}{retries}.", clause(run, obstacle)))
+}
+
+/// Explains a `wait` that is due to the manager's laptop, the engine or the way between them.
+fn hold_up(run: &Run, query: &Query, wait: Span, obstacles: &[(u32, Obstacle)]) -> Option<String> {
+    let obstacle = if wait > query.wait(run) {
+        Obstacle::Paused(MANAGER)
+    } else {
+        let first = obstacles.first().copied();
+        first.or_else(|| interruption(run, ENGINE, query.asked, query.answered))?.1
+    };
+    let why = clause(run, obstacle);
+    Some(match obstacle {
+        Obstacle::Paused(id) => format!("The query waits until {} resumes.", name(run, id)),
+        _ if query.wait(run) < run.settings.manager_timeout() => format!("{why}."),
+        _ => format!("At first {why}, but a retry gets through."),
+    })
+}
+
+fn slowest_source(run: &Run, query: &Query) -> String {
+    let slowest = query.sub_queries.iter().max_by_key(|it| run.span(it.sent, it.ended));
+    let is_queued = run.span(query.asked, query.planned) > run.span(query.planned, query.answered);
+    let Some(slowest) = slowest.filter(|_| !is_queued) else {
+        return "The query has to wait its turn.".to_string();
+    };
+    match (slowest.retry, failed_attempts(run, query, slowest.source).last()) {
+        (Some(retry), Some(why)) if retry.why == Why::TimedOut => {
+            let is_primary = run.settings.replica_of(retry.to) == 0;
+            let next = if is_primary { "the primary" } else { "another replica" };
+            format!("{why}, so the engine times out and asks {next}.")
+        }
+        _ => {
+            let source = run.settings.source_name(slowest.source);
+            format!("The join waits for {source}, its slowest source.")
+        }
+    }
+}
+
+/// Tells the worst flaw of the result. A correct one has a cause only if it is lucky.
+fn quality(run: &Run, query: &Query) -> Told {
+    let it = run.settings;
+    let answer = query.answer;
+    let noun = match it.query {
+        Asked::Holdings => "result",
+        Asked::Sectors => "list of sectors",
+        Asked::Limits => "list of clients",
+        Asked::Movers => "list of price moves",
+        Asked::Largest | Asked::Crowded => "ranking of holdings",
+    };
+    let told = |result: String, cell: &str, cause: &str| {
+        Told::new(query.received, &format!("gives the manager {result}"), cell, cause)
+    };
+    if !answer.absent.is_empty() {
+        let names = match &answer.names_of(&answer.missing)[..] {
+            few @ ([_] | [_, _]) => listed(few),
+            many => format!("{} sources", many.len()),
+        };
+        let partial = format!("a partial {noun} without {names}");
+        let (result, cell) = match answer.missing[..] {
+            [] => (format!("a partial {noun} that looks complete"), "Partial, no warning".into()),
+            _ if answer.rows.rows().is_empty() => {
+                (format!("an empty {noun}, because the join lacks {names}"), "Empty".into())
+            }
+            [only] => (partial, format!("Without {}", it.short_source_name(only))),
+            _ => (partial, format!("Without {} sources", answer.missing.len())),
+        };
+        return told(result, &cell, &why_partial(run, query));
+    }
+    if !query.is_sound(run) {
+        let cause = match it.misread_feed() {
+            Some(_) => "The engine takes one feed's cents for dollars.",
+            None => "A rule of the engine is switched off.",
+        };
+        return told(format!("a wrong {noun}"), "Wrong", cause);
+    }
+    let mut reads = answer.reads.iter().filter(|read| it.depends_on(answer, read));
+    let Some(read) = reads.find(|read| query.misses_jump(run, read)) else {
+        if answer.stale.is_empty() {
+            return told(format!("a correct {noun}"), CORRECT, luck(run, query));
+        }
+        let cause = "By then, some rows are older than the freshness bound.";
+        return told(format!("a {noun} marked as stale"), "Marked stale", cause);
+    };
+    let earlier = |holder| format!("{holder} has prices from before the sudden change.");
+    let cause = match query.origin(run, read) {
+        Origin::Copy => earlier("the query reads only the central copy, which"),
+        Origin::Cache => earlier("the engine's cache"),
+        Origin::Snapshot => earlier("the common moment"),
+        Origin::Replica | Origin::Primary => {
+            let why = why_behind(run, read.from, query.planned);
+            format!("{} answers with old prices, because {why}.", name(run, read.from))
+        }
+    };
+    if answer.stale.contains(&read.source) {
+        return told(format!("a stale {noun} with a warning"), "Old, flagged", &cause);
+    }
+    told(format!("a stale {noun} without a warning"), "Old prices", &cause)
+}
+
+fn why_partial(run: &Run, query: &Query) -> String {
+    let it = run.settings;
+    let lacking =
+        query.answer.absent.iter().map(|at| it.split.parts[usize::from(*at)].query.source);
+    // The chapters explain the feed that they follow, so any other source is the news.
+    let source = lacking.min_by_key(|source| *source == it.last_feed()).unwrap_or(0);
+    match &failed_attempts(run, query, source)[..] {
+        [] => String::new(),
+        [only] if it.replicas == 1 => format!("{only}, and that source has no replica."),
+        [only] if !it.is_enabled(Line::NextReplica) => {
+            format!("{only}, and with a rule off the engine asks no other node.")
+        }
+        [only] => format!("{only}."),
+        [first, .., last] => format!("{first}, and {last}."),
+    }
+}
+
+/// Says that a fault has kept the script's prices from falling by `event`, if it has.
+pub(super) fn no_fall(run: &Run, event: u32) -> Option<&'static str> {
+    let &(due, fall) = commands(run, &Command::Tick(FALL)).first()?;
+    let has_fallen = fall.void.is_none() && fall.event.is_some_and(|at| at < event);
+    let is_overdue = !has_fallen && due < run.trace.record(event).time;
+    is_overdue.then_some("That is luck: the feed was stopped when its prices would have fallen.")
+}
+
+/// Names the luck to which a result owes being correct, if any.
+fn luck(run: &Run, query: &Query) -> &'static str {
+    let it = run.settings;
+    let Some(read) = query.read(it.last_feed()) else { return "" };
+    if query.misses_jump(run, read) {
+        return "That is luck: none of its rows uses the stale feed's prices.";
+    }
+    if !follows_fall(run, query) {
+        return no_fall(run, query.planned).unwrap_or_default();
+    }
+    let is_cut = run.is_cut_off(read.from, it.replica(read.source, 1), query.planned);
+    match query.origin(run, read) {
+        Origin::Copy => "By luck, a new copy has been made since the prices fell.",
+        Origin::Primary if is_cut && it.replicas > 1 && it.freshness.is_none() => {
+            "By luck, she avoids the replica's old prices."
+        }
+        _ => "",
+    }
+}
+
+fn follows_fall(run: &Run, query: &Query) -> bool {
+    Feed::find(run).is_some_and(|feed| feed.fall < query.planned)
+}
+
+/// Says where a correct and prompt result comes from.
+fn how_served(run: &Run, query: &Query) -> String {
+    let it = run.settings;
+    let rejected = query.sub_queries.iter().filter(|sub| sub.rejected_age.is_some());
+    let read = rejected.filter_map(|sub| query.read(sub.source));
+    if let Some(read) = read.min_by_key(|read| read.source == it.last_feed()) {
+        return format!("A replica is too old, so {} answers instead.", name(run, read.from));
+    }
+    let all_from = |origin| query.answer.reads.iter().all(|read| query.origin(run, read) == origin);
+    let is_healed_cut = |fault: &Stretch| {
+        matches!(fault.kind, StretchKind::Cut(_)) && fault.to.is_some_and(|to| to < query.planned)
+    };
+    let text = if all_from(Origin::Copy) {
+        "The central copy answers, so the query needs no source."
+    } else if query.sub_queries.len() < query.answer.reads.len() {
+        "The engine's cache still has rows for this query."
+    } else if !all_from(Origin::Replica) {
+        "Every source answers in time."
+    } else if follows_fall(run, query) && run.trace.stretches.iter().any(is_healed_cut) {
+        "By then the network has healed, and an update has brought the replica the new prices."
+    } else {
+        "A replica of each source answers, so the query needs no primary."
+    };
+    text.to_string()
+}

@@ -1,0 +1,105 @@
+//! The proceeds of one sale, and their cause.
+
+use super::obstacles::{clause, hindered, name};
+use super::queries::no_fall;
+use super::{LONG_WAIT, Told};
+use crate::engine::answer::Answer;
+use crate::engine::cast::{MANAGER, Node};
+use crate::engine::message::{Message, Note};
+use crate::kit::words::dollars;
+use crate::lesson::telling::Obstacle;
+use crate::run::trace::Ending;
+use crate::scene::format::price;
+use crate::sim::Time;
+use crate::story::Run;
+use crate::story::facts::first_note;
+use crate::story::facts::query::{Origin, Query, asked};
+
+pub(super) fn no_sale(event: u32, cause: &str) -> Told {
+    Told::new(event, "does not take place", "No sale", cause)
+}
+
+/// Tells the sale that is `due` at some time, and begins with `note` at the event `start`.
+pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
+    let (order, has_result) = run.at(start, |shot| match shot.world.node(MANAGER) {
+        Node::Manager(manager) => (manager.orders, manager.last.is_some()),
+        _ => (0, false),
+    });
+    if !has_result {
+        return no_sale(start, "The manager has no result on her screen to choose a holding from.");
+    }
+    if matches!(note, Note::NothingToSell) {
+        return no_sale(
+            start,
+            "The holding that she would sell is missing from her latest result.",
+        );
+    }
+    let is_order = |it: &Message| matches!(it, Message::Sell { number, .. } if *number == order);
+    let is_reply = |it: &Message| matches!(it, Message::Sold { number, .. } if *number == order);
+    let hindrance = hindered(run, &|it| is_order(it) || is_reply(it)).pop();
+    let messages = run.trace.letters.iter().zip(run.end.payloads);
+    let replies: Vec<_> = messages.filter(|(_, it)| is_reply(it)).map(|(it, _)| it).collect();
+    let repeats = run.events(|note| matches!(note, Note::SoldAgain { .. }));
+    if let Some(again) = replies.iter().find(|reply| repeats.contains(&reply.sent_by)) {
+        let cause = "The order arrives twice, and with a rule off its number is not checked.";
+        return Told::new(again.sent_by, "is carried out twice", "Sold twice", cause);
+    }
+    if let Some(mut told) = replies.iter().find_map(|reply| proceeds(run, start, reply.ending)) {
+        if run.trace.record(told.event).time.since(due) >= LONG_WAIT {
+            told.cell += ", late";
+            let is_deferred = run.trace.record(start).time > due;
+            let pause = is_deferred.then_some((start, Obstacle::Paused(MANAGER)));
+            if let Some((_, obstacle)) = hindrance.or(pause) {
+                told.cause += &format!(" The sale ends late, because {}.", clause(run, obstacle));
+            }
+        }
+        return told;
+    }
+    // If every message arrives, only a crash can have made the laptop forget the order.
+    let (event, obstacle) = hindrance.unwrap_or((start, Obstacle::Down(MANAGER)));
+    let why = clause(run, obstacle);
+    if replies.is_empty() {
+        return no_sale(
+            event,
+            &format!("Her order goes straight to the live feed, once, but {why}."),
+        );
+    }
+    let cause = format!("The shares are sold, but {why}.");
+    Told::new(event, "is never confirmed to the manager", "Not confirmed", &cause)
+}
+
+/// Tells the sale from `start`, if the reply with this `ending` confirms it.
+fn proceeds(run: &Run, start: u32, ending: Ending) -> Option<Told> {
+    let Ending::Arrived(event) = ending else { return None };
+    let (_, note) = first_note(run, event, &|_| true).filter(|(at, _)| *at == event)?;
+    let &Note::Sold { shares, expected, paid, ref answer, .. } = note else { return None };
+    let source = run.settings.source_of(run.trace.record(run.trace.record(event).cause?).node?);
+    let origin = price_origin(run, answer, source, start)?;
+    let mut cause = format!("Her screen shows {} from {origin}", price(expected));
+    if paid == expected {
+        cause += ", and that is the live price.";
+        if let Some(luck) = no_fall(run, event) {
+            cause = format!("{cause} {luck}");
+        }
+        return Some(Told::new(event, "brings what the manager expects", "As expected", &cause));
+    }
+    cause += &format!(", but the live price is {}.", price(paid));
+    let direction = if paid < expected { "less" } else { "more" };
+    let cell = format!("{} {direction}", dollars(((paid - expected).abs() * shares + 50) / 100));
+    let predicate = format!("brings {direction} than the manager expects");
+    Some(Told::new(event, &predicate, &cell, &cause))
+}
+
+/// Names where the prices of `source` in `answer` come from, which is on the screen at `event`.
+fn price_origin(run: &Run, answer: &Answer, source: u8, event: u32) -> Option<String> {
+    if asked(run, answer.number + 1).is_some_and(|next| next < event) {
+        return Some("an earlier query, as the latest has no result yet".to_string());
+    }
+    let query = Query::find(run, answer.number)?;
+    let read = query.read(source)?;
+    Some(match query.origin(run, read) {
+        Origin::Copy => "the central copy".to_string(),
+        Origin::Cache => "the engine's cache".to_string(),
+        _ => name(run, read.from),
+    })
+}

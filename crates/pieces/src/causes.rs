@@ -4,7 +4,7 @@
 use crate::lesson::Lesson;
 use crate::lesson::telling::{AnyStory, Obstacle, Run};
 use crate::run::Trace;
-use crate::run::trace::{Ending, Message, Source, StretchKind};
+use crate::run::trace::{Ending, Message, PlannedIntervention, Source, StretchKind};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span, Time};
 
@@ -12,6 +12,7 @@ use crate::sim::{NodeId, Span, Time};
 pub struct Order<'t> {
     /// Its description and its number among equal ones, which no fault or later addition changes.
     pub key: String,
+    pub act: &'t PlannedIntervention,
     pub node: NodeId,
     /// The command as it is displayed. One that no node takes leaves no typed note.
     pub command: &'t str,
@@ -26,6 +27,13 @@ pub struct Order<'t> {
 impl<'t> Order<'t> {
     /// Returns the orders by their times. Those that are never due come last.
     pub fn all(trace: &'t Trace) -> Vec<Order<'t>> {
+        let mut all = Order::listed(trace);
+        sort_by_key(&mut all, |order| order.time.unwrap_or(Time(u64::MAX)));
+        all
+    }
+
+    /// Returns the orders of the script, and then those of the link.
+    pub fn listed(trace: &'t Trace) -> Vec<Order<'t>> {
         let mut acts: Vec<_> = trace.acts.iter().filter(|act| !act.skipped).collect();
         sort_by_key(&mut acts, |act| u32::from(matches!(act.source, Source::Link(_))));
         let mut all: Vec<Order> = Vec::new();
@@ -37,9 +45,8 @@ impl<'t> Order<'t> {
             let key = format!("{name}: {command} {}", repeats + 1);
             let on_time = act.event.filter(|event| Some(trace.record(*event).time) == act.time);
             let due = on_time.or(act.time.map(|time| trace.event_at(time))).unwrap_or(trace.last());
-            all.push(Order { key, node, command, time: act.time, event: act.event, due });
+            all.push(Order { key, act, node, command, time: act.time, event: act.event, due });
         }
-        sort_by_key(&mut all, |order| order.time.unwrap_or(Time(u64::MAX)));
         all
     }
 }

@@ -43,7 +43,7 @@ pub const GUARANTEES: Guarantees<Caching> = guarantees![
     .checked(|id| guarantee(id, Always, check_no_stale_set).given(has_leases_and_deletes)),
     Guarantee::new(
         ONE_FILL,
-        "At most one lease to fill the cache is valid at a time",
+        "Only one reader at a time has the right to fill the cache",
         "A lease ends with a fill, a Delete or an Update, or after 1\u{a0}s, even if its query is \
          still running. Without leases, every miss counts as one.",
     )

@@ -27,3 +27,8 @@ impl Comparison {
 pub(crate) fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {
     outcomes.iter().filter_map(|outcome| outcome.row.as_ref()).find(|row| row.key == key)
 }
+
+/// Whether `outcome` is about the state in which the run ends.
+pub(crate) fn is_lasting(outcome: &Outcome) -> bool {
+    outcome.row.as_ref().is_some_and(|row| row.is_lasting)
+}

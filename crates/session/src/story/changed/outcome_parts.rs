@@ -1,7 +1,7 @@
 //! Gives a part to each outcome that the written parts leave out. Its title is the outcome's
 //! subject, and its text is the result and the cause, as the pattern wrote them.
 
-use super::comparison::Comparison;
+use super::comparison::{Comparison, is_lasting};
 use super::{Teller, numbered};
 use crate::lesson::telling::{Outcome, Telling, ToldPart, label};
 use crate::sim::sorted::sort_by_key;
@@ -68,7 +68,7 @@ impl Teller<'_> {
         outcome.event.max(self.edits.onset()).max(self.trace.opening)
     }
 
-    /// Returns the outcomes that get a part, in order, and at most one for each event. If the
+    /// Returns the outcomes that get a part, in order, and normally one for each event. If the
     /// chapter has stopped early, the unchanged ones after it count too.
     fn untold<'c>(&self, telling: &Telling, comparison: &'c Comparison) -> Vec<&'c Outcome> {
         let told = telling.parts.last().map_or(0, |part| part.event);
@@ -79,7 +79,10 @@ impl Teller<'_> {
             all.filter(|it| !telling.fits && it.event > told && it.event >= self.edits.onset());
         let mut chosen: Vec<&Outcome> = Vec::new();
         for outcome in changed.chain(remaining) {
-            if chosen.iter().all(|other| self.event_of(other) != self.event_of(outcome)) {
+            // Lasting harm is told even if a request ends at the same event.
+            let is_harm = is_lasting(outcome) && comparison.is_changed(outcome);
+            let mut rivals = chosen.iter().filter(|other| !is_harm || is_lasting(other));
+            if rivals.all(|other| self.event_of(other) != self.event_of(outcome)) {
                 chosen.push(outcome);
             }
         }
@@ -95,7 +98,6 @@ impl Teller<'_> {
         let Some(before) = telling.parts.iter().rfind(|part| part.event <= event) else {
             return true;
         };
-        let is_lasting = outcome.row.as_ref().is_some_and(|row| row.is_lasting);
-        before.quiz.is_none() && (before.event < event || is_lasting)
+        before.quiz.is_none() && (before.event < event || is_lasting(outcome))
     }
 }

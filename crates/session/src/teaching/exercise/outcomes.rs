@@ -4,6 +4,7 @@ use crate::Session;
 use crate::lesson::telling::Outcome;
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
+use crate::story::changed::comparison::is_lasting;
 
 /// Maximum number of outcomes that are told.
 const TOLD_MAX: usize = 3;
@@ -17,12 +18,16 @@ impl Session {
     }
 
     /// Returns a few outcomes of this run, in order. It prefers those that the `starting` run
-    /// lacks, and then the latest. A cause is given only once.
+    /// lacks, and then the latest requests. A cause is given only once.
     #[doc(hidden)]
     pub fn attempt_outcomes(&self, starting: &[Outcome]) -> Vec<Outcome> {
         let all = self.outcomes_of(&self.trace);
         let mut chosen: Vec<&Outcome> = Vec::new();
-        for outcome in missing_from(&all, starting).into_iter().rev().chain(all.iter().rev()) {
+        let mut candidates = missing_from(&all, starting);
+        candidates.reverse();
+        candidates.extend(all.iter().rev().filter(|outcome| !is_lasting(outcome)));
+        candidates.extend(all.iter().filter(|outcome| is_lasting(outcome)));
+        for outcome in candidates {
             if chosen.len() < TOLD_MAX && chosen.iter().all(|it| it.result != outcome.result) {
                 chosen.insert(0, outcome);
             }

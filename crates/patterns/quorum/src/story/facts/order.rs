@@ -2,10 +2,10 @@
 
 use super::Request;
 use crate::engine::message::{Command, OpKind};
-use crate::run::trace::{PlannedIntervention, Source, StretchKind};
-use crate::sim::sorted::sort_by_key;
+use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Time};
 use crate::story::Run;
+use pieces::causes;
 
 pub(crate) struct Order<'r> {
     /// Its description and its number among equal ones, which no fault or later addition changes.
@@ -22,15 +22,14 @@ pub(crate) struct Order<'r> {
 impl<'r> Order<'r> {
     /// Returns the orders of the script, and then those of the link.
     pub fn all(run: &Run, requests: &'r [Request]) -> Vec<Order<'r>> {
-        let mut acts: Vec<_> = run.trace.acts.iter().filter(|act| !act.skipped).collect();
-        sort_by_key(&mut acts, |act| u32::from(matches!(act.source, Source::Link(_))));
         let mut all = Vec::new();
-        for (index, act) in acts.iter().enumerate() {
-            let Some((clinic, kind)) = command_of(run, act) else { continue };
-            let repeats = acts[..index].iter().filter(|other| other.text == act.text).count();
-            let key = format!("{} {}", act.text, repeats + 1);
-            let taken = requests.iter().find(|request| Some(request.begin) == act.event);
-            all.push(Order { key, kind, clinic, time: act.time, event: act.event, taken });
+        for causes::Order { key, node, command, time, event, .. } in
+            causes::Order::listed(run.trace)
+        {
+            let is_read = command.starts_with(&Command::Read.to_string());
+            let kind = if is_read { OpKind::Read } else { OpKind::Write };
+            let taken = requests.iter().find(|request| Some(request.begin) == event);
+            all.push(Order { key, kind, clinic: node, time, event, taken });
         }
         all
     }
@@ -60,12 +59,4 @@ pub(crate) fn follows_write(run: &Run, event: u32) -> bool {
     let now = run.trace.record(event).time;
     let is_due = |order: &Order| order.time.is_some_and(|time| time <= now);
     Order::all(run, &[]).iter().any(|order| order.kind == OpKind::Write && is_due(order))
-}
-
-/// Reads the description of `act`, because a request that no clinic takes leaves no note.
-fn command_of(run: &Run, act: &PlannedIntervention) -> Option<(NodeId, OpKind)> {
-    let (name, command) = act.text.split_once(": ")?;
-    let clinic = run.settings.replicas().find(|id| run.trace.name(*id) == name)?;
-    let is_read = command.starts_with(&Command::Read.to_string());
-    Some((clinic, if is_read { OpKind::Read } else { OpKind::Write }))
 }

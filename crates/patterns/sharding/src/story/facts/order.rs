@@ -2,8 +2,8 @@
 
 use super::Run;
 use crate::engine::placement::Key;
-use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span, Time};
+use pieces::causes;
 
 pub(crate) struct Order<'r> {
     /// Its description and time, which no fault or other request changes.
@@ -20,16 +20,14 @@ impl<'r> Order<'r> {
     /// Returns the orders for `node`, earliest first.
     pub fn all(run: &Run<'r>, node: NodeId) -> Vec<Order<'r>> {
         let mut all: Vec<Order> = Vec::new();
-        for act in run.trace.acts.iter().filter(|act| act.text.starts_with(run.trace.name(node))) {
-            let Some(due) = act.time.filter(|_| !act.skipped) else { continue };
-            let Some((_, command)) = act.text.split_once(": ") else { continue };
+        for causes::Order { act, command, node: own, .. } in causes::Order::all(run.trace) {
+            let Some(due) = act.time.filter(|_| own == node) else { continue };
             let repeats = all.iter().filter(|it| (it.command, it.due) == (command, due)).count();
             let key = format!("{command}/{}/{repeats}", due.0);
             let event = act.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));
             let is_taken = act.event.is_some() && act.void.is_none();
             all.push(Order { key, command, due, event, is_taken });
         }
-        sort_by_key(&mut all, |order| order.due);
         all
     }
 

@@ -35,9 +35,8 @@ struct Order<'r> {
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let banks = bank_states(run.settings, run.end.world);
-    // A request that is never taken leaves no note, so only its description identifies it.
-    let prefix = format!("{}: ", run.trace.name(COORDINATOR));
-    let acts = run.trace.acts.iter().filter(|act| !act.skipped && act.text.starts_with(&prefix));
+    let listed = pieces::causes::Order::listed(run.trace).into_iter();
+    let acts = listed.filter(|order| order.node == COORDINATOR).map(|order| order.act);
     let orders: Vec<Order> =
         acts.map(|act| Order { act, taken: Transaction::find(run, &banks, act) }).collect();
     let (scripted, added): (Vec<&Order>, Vec<&Order>) =

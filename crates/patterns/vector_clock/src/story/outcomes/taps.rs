@@ -6,11 +6,11 @@ use crate::engine::slot::server;
 use crate::kit::words::listed;
 use crate::lesson::telling::Outcome;
 use crate::live::duration;
-use crate::run::trace::PlannedIntervention;
 use crate::settings::USERS;
 use crate::sim::{NodeId, Time};
 use crate::story::facts::Run;
 use crate::story::phrases::plural;
+use pieces::causes::Order;
 
 /// A user's attempt to like the post.
 pub(super) struct Tap {
@@ -34,16 +34,13 @@ enum Fate {
 }
 
 pub(super) fn find(run: &Run) -> Vec<Tap> {
-    run.trace.acts.iter().filter(|act| !act.skipped).filter_map(|act| read(run, act)).collect()
+    Order::all(run.trace).iter().filter_map(|order| read(run, order)).collect()
 }
 
-/// A request that no server handles leaves only its description in the trace.
-fn read(run: &Run, act: &PlannedIntervention) -> Option<Tap> {
+fn read(run: &Run, &Order { act, node: id, command, .. }: &Order) -> Option<Tap> {
     let time = act.time?;
-    let is_liker = |user: &&str| act.text.ends_with(&Command::Like(user.to_string()).to_string());
+    let is_liker = |user: &&str| command == Command::Like(user.to_string()).to_string();
     let user = USERS.iter().copied().find(is_liker)?;
-    // "Server 12" also starts with "Server 1".
-    let id = run.settings.ids().filter(|id| act.text.starts_with(&server(*id))).max()?;
     let counted = run.notes(0).iter().find(|(event, node, note)| {
         let is_theirs = matches!(note, Note::Liked(it) if it.user == user);
         is_theirs && *node == id && run.trace.record(*event).time >= time

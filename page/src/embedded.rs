@@ -9,6 +9,7 @@ use crate::stage::caption::caption;
 use crate::stage::{Props, Stage, lanes_style};
 use crate::story;
 use crate::trade_offs::Part;
+use crate::what_if::what_if_card;
 use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::session::Embed;
 use yew::prelude::*;
@@ -25,6 +26,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
     // Show the exercise's task above the stage. This is not needed with `Embed::Story`, which shows
     // the task in place of the story.
     let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
+    let with_card = session.has_what_if().then_some("with-card");
     html! {
         <div {class} style={lanes_style(session)}>
             if exercise.is_some() || is_assigned {
@@ -51,12 +53,13 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                         </>
                     },
                     Embed::Story => html! {
-                        <div class="column">
+                        <div class={classes!("column", with_card)}>
                             if session.starts_over() {
                                 <p class="part-count" data-test="new-run">
                                     { "A new run starts here" }</p>
                             }
                             { story::current_part(&panel, &session.page()) }
+                            { what_if_card(&panel) }
                         </div>
                     },
                     Embed::Code => lazy(LazyView::Listing, &panel),

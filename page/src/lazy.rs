@@ -11,8 +11,8 @@ use crate::free_play;
 use crate::logs::save::SaveLogProps;
 use crate::panel::{Panel, anchored};
 use crate::present;
-use crate::stage::partition_gesture::CutMenu;
-use crate::stage::{self, blame, effects, selection_menu};
+use crate::stage::menu::split::CutMenu;
+use crate::stage::{self, blame, effects, menu};
 use crate::trade_offs::Part;
 use crate::worksheet::View;
 use patternscope::link::Link;
@@ -54,7 +54,7 @@ pub enum LazyView {
     /// The state of a node.
     State(Panel),
     /// The menu for the node or message that is selected on the stage.
-    SelectionMenu(selection_menu::Props),
+    SelectionMenu(menu::Props),
     /// Computes the effects of clicks on a recorded run's scene.
     Twin(effects::Props),
     /// Finds the rule that is to blame for a broken guarantee.
@@ -71,6 +71,8 @@ pub enum LazyView {
     Reason(Panel),
     /// A view of what a setting buys and costs, which is in a separate chunk (page/src/trade_offs).
     TradeOffs(Part, Panel),
+    /// The **What if** card.
+    WhatIf(Panel),
     /// A link in a player of its own: a run (page/src/replay) or a text lesson
     /// (page/src/text_lesson).
     Replay(AppContext, Link),

@@ -66,6 +66,7 @@ mod text;
 mod text_lesson;
 mod theme;
 mod trade_offs;
+mod what_if;
 mod widgets;
 mod workers;
 mod worksheet;

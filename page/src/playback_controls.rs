@@ -35,12 +35,12 @@ pub fn playback_bar(panel: &Panel) -> Html {
     }
 }
 
-/// Whether the bar has Undo. After a changed setting the card has it, and in a chapter as it is
-/// written, the last step was only the move to that chapter.
+/// Whether the bar has Undo. After a changed setting or a fault a card has it, and in a chapter as
+/// it is written, the last step was only the move to that chapter.
 fn offers_undo(session: &Session) -> bool {
     let is_written = !session.is_further_run()
         && session.written_part_link().is_some_and(|it| it.same_experiment(&session.link));
-    !session.has_changed_setting() && !is_written
+    !session.has_changed_setting() && !session.has_what_if() && !is_written
 }
 
 /// The playback bar of an embedded run.

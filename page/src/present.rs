@@ -14,6 +14,7 @@ use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::measure::place::values_cover;
 use crate::stage::mechanism_class;
 use crate::trade_offs::Part;
+use crate::what_if::what_if_card;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -100,7 +101,11 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
                 }
                 { values_cover(&panel) }
             </main>
-            { change_card(&panel) }
+            if session.has_what_if() {
+                <div class="slide-cards">{ what_if_card(&panel) }{ change_card(&panel) }</div>
+            } else {
+                { change_card(&panel) }
+            }
             <aside ref={story_area}
                 class={classes!("speech", title.is_none().then_some("untitled"))}
                 aria-label="Story">

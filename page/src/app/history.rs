@@ -8,13 +8,21 @@ use crate::chunks::{LATER, is_loaded};
 use crate::owner::tab;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
+use patternscope::chunk;
+use patternscope::lesson::Catalog;
 use patternscope::session::{Action, Credit, Route, Session, Undo};
+use patternscope::split::Chunk;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::Context;
 
 const UNDO_KEY: &str = "patternscope-undo";
 const CREDIT_KEY: &str = "patternscope-credit";
+
+type Update = fn(&Session, &Catalog, Action) -> Session;
+
+/// The reducer that keeps a fault in its chapter. Every edit of a run waits for its chunk.
+const UPDATE: Chunk<Update> = chunk!("later__update", Update, Session::update_keeping_chapter);
 
 thread_local! {
     /// Whether the stored memory was deleted, and the one in use has yet to follow.
@@ -81,6 +89,9 @@ impl App {
         let session = self.session().filter(|it| !it.embedded() && self.arrival.is_none());
         let Some(session) = session else { return };
         let undo = &mut self.memory.borrow_mut().undo;
+        if by < 0 && undo.returns_to_story(&session) {
+            return self.send.emit(Action::BackToStory);
+        }
         if let Some(link) = if by < 0 { undo.undo(&session) } else { undo.redo(&session) } {
             ctx.link().send_message(Msg::Open(link.into()));
         }
@@ -89,7 +100,8 @@ impl App {
     /// Applies an action to the session. Returns whether to re-render.
     pub(super) fn apply(&mut self, action: Action) -> bool {
         let Some(before) = self.session() else { return false };
-        let mut next = before.update(&self.catalog, action.clone());
+        let update = UPDATE.get().unwrap_or(Session::update);
+        let mut next = update(&before, &self.catalog, action.clone());
         self.is_clock_stale |= matches!(action, Action::Open(_)) && next != *before;
         if self.arrival.is_some() {
             match action {

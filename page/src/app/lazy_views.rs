@@ -31,14 +31,14 @@ use crate::share::Share;
 use crate::share::files::Files;
 use crate::stage::blame::BlameSearch;
 use crate::stage::effects::Twin;
-use crate::stage::partition_gesture::cut_menu;
+use crate::stage::menu::selection_menu;
 use crate::stage::ring;
-use crate::stage::selection_menu::selection_menu;
 use crate::story::closing::Closing;
 use crate::story::definition::definition;
 use crate::story::end;
 use crate::story::experiments::experiments;
 use crate::trade_offs;
+use crate::what_if;
 use crate::worksheet::{self, BarIfActive};
 use crate::{replay, text_lesson};
 use patternscope::chunk;
@@ -176,7 +176,8 @@ fn later(view: &LazyView) -> Html {
         LazyView::Found(panel) => html! { <Found ..panel.clone() /> },
         LazyView::Definition(name) => definition(name),
         LazyView::Present(props) => html! { <Present ..(**props).clone() /> },
-        LazyView::CutMenu(it) => cut_menu(&it.panel, it.effect, &it.line, it.side, it.set.clone()),
+        LazyView::CutMenu(menu) => menu.view(),
+        LazyView::WhatIf(panel) => html! { <what_if::Card ..panel.clone() /> },
         LazyView::Shortcuts => help::shortcut_table(),
         LazyView::Progress(session) => html! {
             <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>

@@ -3,12 +3,12 @@
 //! A button of free play has a preset target and preset arguments, which could give away the answer
 //! or waste the budget. So a button here acts at once only if the exercise leaves no choice.
 
-use crate::stage::choices::{Choice, fault_time, message_choices, node_choices};
+use crate::stage::choices::{Choice, fault_time, message_choices, node_choices, status};
 use crate::widgets::node_picker::nodes;
 use patternscope::exercise::is_repair;
 use patternscope::live::{Act, Button, Style};
 use patternscope::run::trace::Message;
-use patternscope::session::{NodeId, Session, Span, Time};
+use patternscope::session::{NodeId, Session, Span, Status, Time};
 use patternscope::sim::fault::MessageFault;
 use patternscope::sim::time::TRUE_RATE_PPM;
 use patternscope::view::Target;
@@ -94,7 +94,9 @@ fn picks(session: &Session, verb: &'static str) -> Vec<Pick> {
     if let Some(spec) = session.declared.commands.iter().find(|spec| spec.verb == verb) {
         return at_nodes(&|node| {
             let act = Act::command(node, verb, []);
-            (trace.cast[node.index()].kind == spec.to && session.accepts(&act))
+            // The menu of a crashed node has no form for the arguments.
+            let is_offered = spec.args.is_empty() || status(session, node) != Status::Down;
+            (is_offered && trace.cast[node.index()].kind == spec.to && session.accepts(&act))
                 .then(|| at(node, spec.args.is_empty().then_some((act, None))))
         });
     }

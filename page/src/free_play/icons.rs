@@ -3,6 +3,17 @@
 use patternscope::live::Style;
 use yew::prelude::*;
 
+pub const CLOCK: &str = "M8 1.6a6.4 6.4 0 1 0 .01 0zM8 4.6V8l2.2 1.6";
+pub const COPY: &str = "M5.5 5.5h8v8h-8zM2.5 10.5v-8h8";
+pub const DISK: &str = "M2.5 4a5.5 2 0 1 0 11 0a5.5 2 0 1 0-11 0v8a5.5 2 0 0 0 11 0V4";
+pub const FORBIDDEN: &str = "M8 1.6a6.4 6.4 0 1 0 .01 0zM3.5 12.5l9-9";
+pub const LEFT_ARROW: &str = "M13.5 8h-11M7 3.5L2.5 8 7 12.5";
+
+/// The icon with the path `d`.
+pub fn outline(d: &'static str) -> Html {
+    drawn("icon", d)
+}
+
 /// The icon of `style`.
 pub fn glyph(style: Style) -> Html {
     let (class, d) = match style {
@@ -19,6 +30,10 @@ pub fn glyph(style: Style) -> Html {
         Style::Notice => ("icon filled", "M5.5 4v8L12 8z"),
         Style::Incident => ("icon", "M8 3.5v5.5M8 12.4v.1"),
     };
+    drawn(class, d)
+}
+
+fn drawn(class: &'static str, d: &'static str) -> Html {
     html! {
         <svg {class} viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
             <path {d} />

@@ -10,11 +10,11 @@ use crate::stage::choices::Effect;
 use crate::stage::clicks::{Acting, use_listeners};
 use crate::stage::effects::{acting, clicks_in};
 use crate::stage::key_settings::key_settings;
-use crate::stage::menu_box::Place;
-use crate::stage::partition_gesture::{CutLine, cut_menu, draw_line, on_drag};
+use crate::stage::menu::split::CutMenu;
+use crate::stage::menu::{self, Place, selection_menu};
+use crate::stage::partition_gesture::{CutLine, draw_line, on_drag};
 use crate::stage::scene::{Fitted, rooms};
 use crate::stage::scene_patch::{Handle, Handled};
-use crate::stage::selection_menu::{self, selection_menu};
 use crate::stage::{Props as Run, Stage};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
 use crate::widgets::size::use_stage_sizes;
@@ -132,7 +132,15 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
             {handles} framing={*framing} holds={*is_covered || cut_line.is_some()} />
     };
     let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
-    let menu = session.selected.zip(fitted).map(|(target, fitted)| selection_menu::Props {
+    let cut_menu = cut_line.filter(|line| line.done).map(|cut_line| CutMenu {
+        panel: panel.clone(),
+        effect,
+        line: cut_line.clone(),
+        fitted: fitted.clone(),
+        side: Side::Top,
+        set: line.setter(),
+    });
+    let menu = session.selected.zip(fitted).map(|(target, fitted)| menu::Props {
         panel: panel.clone(),
         target,
         effect,
@@ -162,8 +170,8 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
                 }
             </section>
             <Announcer ..panel.clone() />
-            if let Some(cut_line) = cut_line.filter(|line| line.done) {
-                { cut_menu(&panel, effect, cut_line, Side::Top, line.setter()) }
+            if let Some(menu) = &cut_menu {
+                { menu.view() }
             } else if let Some(menu) = &menu {
                 { selection_menu(menu) }
             }

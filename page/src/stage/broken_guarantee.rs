@@ -4,6 +4,7 @@
 
 use super::blame;
 use crate::algorithm::disabled_lines;
+use crate::break_it::warning;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::{Panel, anchored, event_button};
 use crate::text::{capitalize, prose};
@@ -61,6 +62,10 @@ fn may_blame_a_rule(session: &Session) -> bool {
 }
 
 fn banner(panel: &Panel, blame: &Blame) -> Html {
+    // The What if card says what a fault breaks. The banner would add what the chapter breaks.
+    if panel.session.has_what_if() && warning(&panel.session).is_none() {
+        return html! {};
+    }
     let violation = panel.session.violation(blame);
     let Some(violation) = violation.filter(|_| !panel.session.embedded()) else {
         return html! {};

@@ -3,6 +3,7 @@
 
 use crate::app::navigate;
 use crate::panel::Panel;
+use patternscope::lesson::CommandSpec;
 use patternscope::live::{Act, Style, duration};
 use patternscope::run::trace::Message;
 use patternscope::session::{Action, NodeId, Session, Span, Status, Time};
@@ -30,11 +31,17 @@ impl Choice {
         Choice { label: label.to_string(), style, test_id, act, time: None }
     }
 
+    /// Returns the choice of a command, without its arguments.
+    pub fn command(node: NodeId, spec: &CommandSpec) -> Choice {
+        let choice = Choice::new(spec.label, Style::Request, Act::command(node, spec.verb, []));
+        Choice { test_id: format!("do-{}", spec.verb), ..choice }
+    }
+
     /// Returns the name for a screen reader, such as "Crash Node A". It begins with the label.
     pub fn spoken(&self, subject: &str) -> String {
         match self.act {
             Act::Heal => self.label.clone(),
-            Act::Message(_, MessageFault::Delay(_) | MessageFault::Deliver) => {
+            Act::Command(..) | Act::Message(_, MessageFault::Delay(_) | MessageFault::Deliver) => {
                 format!("{}: {subject}", self.label)
             }
             _ => format!("{} {subject}", self.label),
@@ -69,11 +76,18 @@ pub enum Effect {
     Branch,
 }
 
+impl Effect {
+    /// Returns where `act` takes effect. A fault stays in its chapter.
+    pub fn of(self, session: &Session, act: &Act) -> Effect {
+        if session.keeps(act) { Effect::InPlace } else { self }
+    }
+}
+
 /// Closes the menu and carries out `act`, at `time` or else at the current moment.
 pub fn perform(panel: &Panel, effect: Effect, act: &Act, time: Option<Time>) {
     let session = &panel.session;
     panel.send.emit(Action::Select(None));
-    match effect {
+    match effect.of(session, act) {
         Effect::InPlace => panel.send.emit(action(session, act, time)),
         Effect::Branch => {
             let time = time.unwrap_or_else(|| session.act_time());
@@ -84,10 +98,14 @@ pub fn perform(panel: &Panel, effect: Effect, act: &Act, time: Option<Time>) {
     }
 }
 
+pub fn status(session: &Session, node: NodeId) -> Status {
+    session.trace.stage().statuses(session.cursor)[node.index()]
+}
+
 /// Returns the choices that apply to the node's status: crash, pause, resume or restart.
 pub fn status_choices(session: &Session, node: NodeId) -> Vec<Choice> {
     let crash = Choice::new("Crash", Style::Crash, Act::crash(node));
-    let mut all = match session.trace.stage().statuses(session.cursor)[node.index()] {
+    let mut all = match status(session, node) {
         Status::Up => vec![crash, Choice::new("Pause", Style::Pause, Act::pause(node))],
         Status::Paused => vec![crash, Choice::new("Resume", Style::Repair, Act::resume(node))],
         Status::Down => vec![Choice::new("Restart", Style::Repair, Act::restart(node))],
@@ -133,16 +151,15 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
         time,
         ..Choice::new(label, style, Act::Message(message.name, fault))
     };
-    // In an exercise the length of a delay matters, so the learner sets it.
-    let delay = delay(session, message).filter(|_| session.exercise.is_none()).map(|span| {
+    let delay = suggested_delay(session, message).map(|span| {
         fault(&format!("Delay by {}", duration(span)), Style::Pause, MessageFault::Delay(span))
     });
     let deliver = fault("Deliver now", Style::Request, MessageFault::Deliver);
     let all = [
         Some(fault("Drop", Style::Crash, MessageFault::Drop)),
-        delay,
-        Some(fault("Duplicate", Style::Split, MessageFault::Duplicate)),
         Some(fault("Hold", Style::Pause, MessageFault::Hold)),
+        Some(fault("Duplicate", Style::Split, MessageFault::Duplicate)),
+        delay,
         is_in_flight.then_some(Choice { time: None, ..deliver }),
     ];
     let allowed = all.into_iter().flatten().filter(|choice| session.accepts(&choice.act));
@@ -151,8 +168,12 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
         .collect()
 }
 
-/// Returns a delay for `message` that is long enough to be noticed.
-fn delay(session: &Session, message: &Message) -> Option<Span> {
+/// Returns a delay for `message` that is long enough to be noticed. An exercise gets none, because
+/// it could give the answer away.
+pub fn suggested_delay(session: &Session, message: &Message) -> Option<Span> {
+    if session.exercise.is_some() {
+        return None;
+    }
     if let Some(run) = session.trace.live() {
         return Some(run.setup.screen_ms(DELAY_MS));
     }

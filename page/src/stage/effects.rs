@@ -117,7 +117,9 @@ pub fn apply(panel: &Panel, effect: Effect, click: &Click) {
     let open_menu = |node| panel.send.emit(Action::Select(Some(Target::Node(node))));
     let session = &panel.session;
     match click {
-        Click::Act(_, act) if effect == Effect::Branch || session.live.is_some() => {
+        Click::Act(_, act)
+            if effect.of(session, act) == Effect::Branch || session.live.is_some() =>
+        {
             perform(panel, effect, act, None);
         }
         Click::Act(_, act) => {

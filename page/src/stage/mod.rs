@@ -6,26 +6,21 @@
 
 pub mod animation;
 mod announcer;
+mod arguments;
 pub mod blame;
 mod broken_guarantee;
 pub mod caption;
 pub mod choices;
 pub mod clicks;
-mod clock_dial;
-pub mod clock_form;
 pub mod command_form;
-mod delay_form;
-pub mod disk_form;
 pub mod effects;
 mod first_touch;
 pub mod key_settings;
-pub mod menu_box;
-mod operator_rows;
+pub mod menu;
 pub mod partition_gesture;
 pub mod ring;
 pub mod scene;
 pub mod scene_patch;
-pub mod selection_menu;
 mod setting_lines;
 
 use crate::lazy::{Lazy, LazyView};
@@ -39,8 +34,9 @@ use broken_guarantee::VerdictBanner;
 use choices::Effect;
 use first_touch::{FirstTouch, use_first_touch};
 use key_settings::key_settings;
-use menu_box::Place;
-use partition_gesture::{CutLine, CutMenu, draw_line, on_drag};
+use menu::Place;
+use menu::split::CutMenu;
+use partition_gesture::{CutLine, draw_line, on_drag};
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Target, TopologyOptions};
@@ -50,8 +46,6 @@ use setting_lines::use_setting_lines;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Approximate width and height of the menu for a partition line, in CSS pixels.
-const MENU_SIZE: (f64, f64) = (470.0, 44.0);
 /// The default minimum size of a scene's text on the screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
 /// Maximum zoom factor of the ring of cards, which is shown when there is no scene.
@@ -156,8 +150,7 @@ pub fn Stage(props: &Props) -> Html {
     let effect = if branches { Effect::Branch } else { Effect::InPlace };
     let FirstTouch { touch, loader, acting } = use_first_touch(&panel, effect, (*scene).as_ref());
     let setting_lines = use_setting_lines(&panel, &fitted);
-    let menu = if cut_line.is_some() { MENU_SIZE } else { selection_menu::SIZE };
-    let size = (menu.0 / zoom, menu.1 / zoom);
+    let size = (menu::SIZE.0 / zoom, menu::SIZE.1 / zoom);
     // Place the menu near the selection, where it hides as little of the drawing as possible.
     let menu_position = match (session.selected, &fitted) {
         (Some(target), Some(fitted)) => {
@@ -179,7 +172,7 @@ pub fn Stage(props: &Props) -> Html {
             onpointermove={touch.reform(drop)} onpointerdown={touch.reform(drop)}
             onfocusin={touch.reform(drop)}>
             { loader }
-            if let Some((fitted, acting)) = fitted.zip(acting) {
+            if let Some((fitted, acting)) = fitted.clone().zip(acting) {
                 <SceneView session={session.clone()} {fitted} {gestures} {acting} />
                 { setting_lines }
             } else if let Some(ring) = ring.filter(|_| measured) {
@@ -203,11 +196,11 @@ pub fn Stage(props: &Props) -> Html {
         </section>
         if let Some(cut_line) = cut_line {
             if cut_line.done {
-                <Lazy view={LazyView::CutMenu(Rc::new(CutMenu { panel, effect, side,
+                <Lazy view={LazyView::CutMenu(Rc::new(CutMenu { panel, effect, side, fitted,
                     line: cut_line.clone(), set: line.setter() }))} />
             }
         } else if let Some(target) = session.selected {
-            <Lazy view={LazyView::SelectionMenu(selection_menu::Props { panel, target, effect,
+            <Lazy view={LazyView::SelectionMenu(menu::Props { panel, target, effect,
                 place: menu_position, side, inspect: props.inspect.clone() })} />
         }
         </>

@@ -1,21 +1,14 @@
 //! Partitioning the network by dragging a line across the stage. If the line has nodes on both
-//! sides, a menu lists the first few nodes of each side and offers "Split" and "Cut only →".
-//! Otherwise the line is discarded. If the stage shows the nodes as a ring of cards, the drag must
-//! start on the background.
+//! sides, `menu/split.rs` offers the split. Otherwise the line is discarded. If the stage shows the
+//! nodes as a ring of cards, the drag must start on the background.
 
-use super::choices::{Effect, perform};
 use super::ring::Ring;
 use super::scene::Fitted;
 use crate::by_address::ByAddress;
-use crate::panel::Panel;
 use crate::widgets::gesture::{Drag, Phase};
-use crate::widgets::icon::icon;
 use crate::widgets::svg::number;
-use patternscope::live::Act;
-use patternscope::patterns::kit::words::listed;
 use patternscope::run::Trace;
 use patternscope::session::{NodeId, Session};
-use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Point, TopologyOptions};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -74,66 +67,5 @@ pub fn draw_line(line: &CutLine, (width, height): (f64, f64)) -> Html {
             viewBox={format!("0 0 {} {}", number(width), number(height))}>
             <line x1={number(from.x)} y1={number(from.y)} x2={number(to.x)} y2={number(to.y)} />
         </svg>
-    }
-}
-
-/// The arguments of [`cut_menu`], for a stage that loads the menu on demand.
-#[derive(PartialEq)]
-pub struct CutMenu {
-    pub panel: Panel,
-    pub effect: Effect,
-    pub line: CutLine,
-    pub side: Side,
-    pub set: UseStateSetter<Option<CutLine>>,
-}
-
-/// The menu that chooses which directions to cut.
-pub fn cut_menu(
-    panel: &Panel,
-    effect: Effect,
-    line: &CutLine,
-    at: Side,
-    set: UseStateSetter<Option<CutLine>>,
-) -> Html {
-    let trace = &panel.session.trace;
-    let (left, right) = (line.sides.0.iter().copied(), line.sides.1.iter().copied());
-    let close = {
-        let set = set.clone();
-        Callback::from(move |_: MouseEvent| set.set(None))
-    };
-    let button = |label: &'static str, title: String, test: &'static str, act: Act| {
-        let (panel, set) = (panel.clone(), set.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            set.set(None);
-            perform(&panel, effect, &act, None);
-        });
-        html! {
-            <button class="button small" data-test={test} aria-label={format!("{label}: {title}")}
-                {title} {onclick}>{ label }</button>
-        }
-    };
-    let (one, other) = (abbreviate(trace, &line.sides.0), abbreviate(trace, &line.sides.1));
-    let lost = |from: &str, to: &str| format!("messages from {from} to {to} are lost");
-    html! {
-        <div class="picked" role="group" aria-label="Split the network" data-test="knife"
-            data-side={at.word()}>
-            <span class="name">{ format!("{one} | {other}") }</span>
-            { button("Split", "messages are lost both ways".to_string(), "knife-split",
-                Act::split(left.clone())) }
-            { button("Cut only →", lost(&one, &other), "knife-there",
-                Act::cut(left.clone(), right.clone())) }
-            { button("Cut only ←", lost(&other, &one), "knife-back", Act::cut(right, left)) }
-            <button class="button square small bare close" aria-label="Cut nothing"
-                title="Cut nothing" onclick={close}>{ icon("cross") }</button>
-        </div>
-    }
-}
-
-/// Lists the names of `nodes`, abbreviating a long list.
-fn abbreviate(trace: &Trace, nodes: &[NodeId]) -> String {
-    let all: Vec<&str> = nodes.iter().map(|id| trace.name(*id)).collect();
-    match all.len() {
-        0..=3 => listed(&all),
-        many => format!("{} and {} more", all[..2].join(", "), many - 2),
     }
 }

@@ -21,6 +21,7 @@ use crate::break_it::{change_card, found_banner, risk_line};
 use crate::deferred_redraw::{Region, use_deferred};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
+use crate::what_if::what_if_card;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::scroll::scroll_into_view;
 use scrolling::{on_scroll, on_show_question, use_scrolling};
@@ -82,6 +83,7 @@ fn Story(panel: &Panel) -> Html {
                 } else {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
+                    { what_if_card(panel) }
                     { risk_line(panel) }
                     { ways_on(session) }
                     if is_over && session.detour_origin().is_none() {

@@ -94,7 +94,7 @@ fn divergence(panel: &Panel) -> Option<Html> {
         // The user has undone every change, and is back at the pattern's default run.
         return None;
     }
-    if panel.session.is_prepared() {
+    if panel.session.is_prepared() || panel.session.has_what_if() {
         // An experiment or a chapter explains its own run.
         return None;
     }

@@ -18,7 +18,7 @@ pub fn ways_on(session: &Session) -> Html {
             if index + 1 == chapters {
                 <AllExperiments />
             }
-            if session.page().number == 1 {
+            if session.page().number == 1 && !session.has_what_if() {
                 <p class="tap-hint">{ "Tap a node to act on it." }</p>
             }
         }

@@ -5,6 +5,7 @@
 use crate::break_it::risk::Risk;
 use crate::break_it::search::button;
 use crate::browser::{adopt_styles, href};
+use crate::free_play::icons::outline;
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::icon::icon;
@@ -84,7 +85,7 @@ pub fn Card(panel: &Panel) -> Html {
         }
     });
     let card = use_node_ref();
-    let kept_height = use_kept_height(&card, is_resting);
+    let kept_height = use_kept_height(&card, is_resting).filter(|_| !session.is_change_older());
     let own_run = content.own_run.as_ref().and_then(|run| run.sentence(session));
     let is_folded = use_folding(same, session);
     let Some(change) = &content.change else {
@@ -110,7 +111,7 @@ pub fn Card(panel: &Panel) -> Html {
         let is_shown = is_showing(session, &subject).then_some("shown");
         html! {
             <div class={classes!("effect-row", format!("is-{test}"), is_shown)} data-test={test}>
-                <h3>{ glyph(sign) }{ label }</h3>
+                <h3>{ outline(sign) }{ label }</h3>
                 { sentence(&text) }
                 if claim.shown.is_some() { { show_me(panel, subject, label) } }
             </div>
@@ -183,14 +184,15 @@ fn use_kept_height(card: &NodeRef, is_resting: bool) -> Option<String> {
     style
 }
 
-/// Returns whether the card is folded. A change unfolds it, and another part of the story folds it.
+/// Returns whether the card is folded. A change unfolds it, and a fault or another part folds it.
 #[hook]
 fn use_folding(change: SameChange, session: &Session) -> UseStateHandle<bool> {
     let part = session.live.is_none().then(|| session.page().number);
     let changed_in = *use_memo(change.clone(), |_| part);
-    let is_folded = use_state_eq(|| false);
+    let is_older = session.is_change_older();
+    let is_folded = use_state_eq(|| is_older);
     let fold = is_folded.setter();
-    use_effect_with((change, part), move |_| fold.set(part != changed_in));
+    use_effect_with((change, part), move |_| fold.set(is_older || part != changed_in));
     is_folded
 }
 
@@ -290,12 +292,4 @@ fn Announcement(AnnouncementProps { text }: &AnnouncementProps) -> Html {
         move || drop(delay)
     });
     html! { <p class="hidden" role="status">{ &*told }</p> }
-}
-
-fn glyph(d: &'static str) -> Html {
-    html! {
-        <svg class="icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
-            <path {d} />
-        </svg>
-    }
 }

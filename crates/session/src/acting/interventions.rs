@@ -8,7 +8,7 @@
 
 use crate::link::Link;
 use crate::link::intervention::Act;
-use crate::run::trace::{RecordKind, Source};
+use crate::run::trace::{PlannedIntervention, RecordKind, Source};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::{NodeId, Span, Time};
 use crate::{Action, Session};
@@ -127,12 +127,42 @@ impl Session {
     /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
     /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
     pub(crate) fn with_arrival(&self, message: u32, time: Time) -> Link {
+        let span = time.since(self.trace.letters[message as usize].sent);
+        self.with_intervention(self.delay_intervention(message, span))
+    }
+
+    /// Returns the actions that make the message with index `message` take `span`. Unlike
+    /// `Action::Arrive`, they play the result in an exercise.
+    #[doc(hidden)]
+    pub fn delay_actions(&self, message: u32, span: Span) -> Vec<Action> {
+        let (index, text) = self.delay_intervention(message, span);
+        let earlier = (index < self.link.acts.len()).then_some(Action::RemoveAct(index as u32));
+        earlier.into_iter().chain([Action::Insert(text)]).collect()
+    }
+
+    /// Prepares the delay of a message. Returns its index in `link.acts` and its text.
+    fn delay_intervention(&self, message: u32, span: Span) -> (usize, String) {
         let message = &self.trace.letters[message as usize];
-        let delay = MessageFault::Delay(Span(time.since(message.sent).0.max(1)));
+        let delay = MessageFault::Delay(Span(span.0.max(1)));
         let index = self.position_of(&|_, act| {
             matches!(act, Act::Message(name, MessageFault::Delay(_)) if *name == message.name)
         });
-        let text = Act::Message(message.name, delay).text_at(message.sent, &self.trace.cast);
-        self.with_intervention((index, text))
+        (index, Act::Message(message.name, delay).text_at(message.sent, &self.trace.cast))
+    }
+
+    /// Describes an intervention for a list. A message is named by its title, if it is ever sent.
+    #[doc(hidden)]
+    pub fn describe_intervention(&self, planned: &PlannedIntervention) -> String {
+        let with_title = || {
+            let Source::Link(index) = planned.source else { return None };
+            let text = self.link.acts.get(index as usize)?;
+            let (_, act) = Act::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
+            let Act::Message(name, _) = act else { return None };
+            let message = self.trace.letters.iter().find(|message| message.name == name)?;
+            let title = self.trace.message_title(message).replace(['“', '”'], "");
+            let (_, route_and_fault) = planned.text.split_once(" from ")?;
+            Some(format!("“{title}” from {route_and_fault}"))
+        };
+        with_title().unwrap_or_else(|| planned.text.clone())
     }
 }

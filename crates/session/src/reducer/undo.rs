@@ -38,6 +38,8 @@ pub struct Undo {
     is_dragging: bool,
     /// Whether that change returned to the start of its step, which removed the step.
     is_at_start: bool,
+    /// The live run that an action on a story opened last.
+    branch: Option<Link>,
 }
 
 impl Undo {
@@ -59,7 +61,11 @@ impl Undo {
         }
         self.gesture = None;
         let is_new = self.open.earlier.is_empty() || !self.open.shows(next);
-        if let Some(stem) = before.and_then(|it| next.before_branch_from(it)).filter(|_| is_new) {
+        let stem = before.and_then(|it| next.before_branch_from(it));
+        if stem.is_some() {
+            self.branch = Some(next.link.clone());
+        }
+        if let Some(stem) = stem.filter(|_| is_new) {
             if self.open.shows(next) {
                 self.open.current = stem;
             } else {
@@ -112,6 +118,12 @@ impl Undo {
     /// Whether [`undo`](Self::undo) has a step.
     pub fn can_undo(&self, session: &Session) -> bool {
         !self.open.earlier.is_empty() || has_own_action(&self.open.current, session)
+    }
+
+    /// Whether the last action of `session` is the one that left the story, so that taking it back
+    /// returns there.
+    pub fn returns_to_story(&self, session: &Session) -> bool {
+        self.branch.as_ref().is_some_and(|branch| branch.same_experiment(&session.link))
     }
 
     /// Whether [`redo`](Self::redo) has a step.

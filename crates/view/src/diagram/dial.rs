@@ -1,6 +1,6 @@
 //! The geometry of the dial that sets a node's clock. Converts between angles and the clock's
 //! offset and rate. Defines the range of rates, the snapping to 100%, the smallest offset step and
-//! the time per revolution. `page/src/stage/clock_dial.rs` draws the dial.
+//! the time per revolution. `page/src/stage/menu/clock_dial.rs` draws the dial.
 //!
 //! The dial's outer ring sets the clock's rate, from 10% to 1000% with 100% at the top. The dial
 //! has two hands. The main hand shows the clock's reading, and turning that hand changes the

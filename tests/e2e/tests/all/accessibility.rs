@@ -111,9 +111,12 @@ fn click_targets_in_node_forms_are_large_enough() {
     for size in [DESKTOP, PHONE] {
         let page = Page::open_sized("#/quorum?at=14&select=B", size.0, size.1);
         page.wait_for("[data-test=stage] .node");
-        page.exec("document.querySelectorAll('.picked details').forEach((one) => one.open = true)");
-        page.wait_for(".picked .forms button");
-        assert_eq!(small_targets(&page), Vec::<String>::new(), "{size:?}");
+        for form in ["write", "add", "clock"] {
+            page.click(&format!("[data-test=open-{form}]"));
+            page.wait_for(".picked .menu-form button");
+            assert_eq!(small_targets(&page), Vec::<String>::new(), "{form}, {size:?}");
+            page.click("[data-test=menu-back]");
+        }
     }
 }
 

@@ -82,13 +82,15 @@ fn own_work_is_remembered_across_reloads() {
 }
 
 #[test]
-fn a_command_shows_its_node_argument_beside_its_button() {
+fn a_command_shows_its_node_argument_above_its_button() {
     let page = open("#/leader-follower?exercise=back-in-time&select=Ben");
-    page.wait_for("[data-test=selected] .quick select");
-    let (_, button) = page.center("[data-test=selected] .quick button");
-    let (_, argument) = page.center("[data-test=selected] .quick select");
-    assert!((button - argument).abs() < 4.0, "{button}, {argument}");
-    assert_eq!(page.count("[data-test=more]"), 0);
+    page.wait_for("[data-test=selected] .menu-form select");
+    let (_, button) = page.center("[data-test=selected] .menu-form button");
+    let (_, argument) = page.center("[data-test=selected] .menu-form select");
+    assert!(argument < button, "{button}, {argument}");
+    page.click("[data-test=menu-back]");
+    page.wait_for("[data-test=show-state]");
+    assert_eq!(page.count("[data-test=open-clock], [data-test=open-disk]"), 0);
 }
 
 #[test]
@@ -173,8 +175,8 @@ fn the_action_bar_leads_to_the_delay_of_a_message() {
     let page = open("#/quorum?goal=break.fresh&may=delay.1&at=2");
     page.click("[data-test=press-delay]");
     page.click("[data-test=pick]");
-    page.type_keys("[data-test=quick-delay] input", "70ms");
-    page.click("[data-test=quick-delay] button");
+    page.type_keys("[data-test=delay] input", "70ms");
+    page.click("[data-test=delay] button");
     page.wait_until("the new address", r"/\.delay\..*\.70ms/.test(location.hash)");
 }
 

@@ -121,8 +121,8 @@ fn the_verdict_and_a_broken_guarantee_show_at_every_width() {
 
 /// The card is removed, and the line about the risk is inserted before it, in one render.
 #[test]
-fn a_crash_after_a_changed_setting_replaces_the_card() {
-    let page = Page::open("#/quorum?at=2");
+fn outside_a_chapter_a_crash_after_a_changed_setting_replaces_the_card() {
+    let page = Page::open("#/quorum?seed=77&at=2");
     panels::open(&page, "settings");
     page.click("#param-read_repair");
     page.wait_for("[data-test=change]");
@@ -135,7 +135,7 @@ fn a_crash_after_a_changed_setting_replaces_the_card() {
 
 #[test]
 fn undo_appears_once_there_is_something_to_undo() {
-    let page = Page::open("#/quorum?at=5");
+    let page = Page::open("#/quorum?seed=77&at=5");
     panels::unfold(&page, "faults");
     assert_eq!(page.count("[data-test=undo]"), 0);
     page.click("[data-test=faults] [data-test=crash]");

@@ -268,12 +268,14 @@ fn every_action_is_in_view_and_every_label_is_legible_in_every_window() {
 }
 
 #[test]
-fn acting_on_a_story_leads_to_free_play_and_back_to_the_same_part() {
+fn a_fault_continues_in_free_play_and_leads_back_to_the_same_part() {
     let page = Page::open("#/quorum?at=12");
-    let part = page.text("[data-test=beat-text]");
     page.click("[data-test=stage] .node[data-target=n1]");
     assert_eq!(page.text("[data-test=selected] .choice"), "Crash");
     page.click("[data-test=selected] [data-test=crash]");
+    page.wait_for("[data-test=what-if-card]");
+    let part = page.text("[data-test=beat-text]");
+    page.click("[data-test=continue-free]");
     page.wait_text(FEED, "You crashed Clinic");
     wait(&page, 0.5);
     let time = page.text(TIME);

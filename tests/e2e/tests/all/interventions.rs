@@ -76,7 +76,7 @@ fn a_line_across_the_stage_splits_the_network() {
     // A vertical line left of the center, where A and B are.
     let line = ((x + width * 0.425, y + 12.0), (x + width * 0.425, y + height - 14.0));
     page.drag_from_to(line.0, line.1);
-    page.wait_text("[data-test=knife]", "Clinic A and Clinic B");
+    page.wait_text("[data-test=knife] ul:first-child", "Clinic B");
     page.click("[data-test=knife-split]");
     page.wait_until("the address", "location.hash.includes('.split.')");
     page.wait_for("[data-test=stage] [data-key^=cut-]");
@@ -115,12 +115,12 @@ fn a_line_across_a_ring_of_cards_cuts_its_connections() {
 fn a_node_gets_a_command_and_a_clock_offset_from_its_menu() {
     let page = open("#/quorum?skip=all&at=0");
     page.click("[data-test=stage] .node[data-target=n2]");
-    page.click("[data-test=selected] [data-test=more] summary");
-    page.click("[data-test=selected] [data-test=command-write] button");
+    page.click("[data-test=selected] [data-test=open-write]");
+    page.click("[data-test=selected] [data-test=do-write]");
     page.wait_until("the address", "location.hash.includes('.write.C.')");
     page.wait_for("[data-test=free] [data-test=stage] .letter");
     page.click("[data-test=stage] .node[data-target=n2]");
-    page.click("[data-test=selected] [data-test=more] summary");
+    page.click("[data-test=selected] [data-test=open-clock]");
     page.exec("document.querySelector('[data-test=clock-typed] input').value = '+5ms'");
     page.click("[data-test=selected] [data-test=clock-typed] button");
     page.wait_until("the address", "location.hash.includes('.clock.C.5ms,100%')");
@@ -134,7 +134,7 @@ fn a_node_gets_a_command_and_a_clock_offset_from_its_menu() {
 fn disk_speed_can_be_set_in_a_pattern_that_uses_fsync() {
     let page = open("#/two-phase-commit?at=0");
     page.click("[data-test=stage] .node[data-target=n1]");
-    page.click("[data-test=selected] [data-test=more] summary");
+    page.click("[data-test=selected] [data-test=open-disk]");
     page.click("[data-test=selected] [data-test=disk] button");
     page.wait_until("the address", "location.hash.includes('.disk.N1.500ms')");
     panels::unfold(&page, "interventions");
@@ -197,8 +197,8 @@ fn a_command_offers_the_node_that_its_pattern_suggests() {
         ("leader-follower?skip=all&select=Ana", "reload", "reload.Ana.C"),
     ] {
         let page = Page::open(&format!("#/{link}"));
-        page.click("[data-test=more] summary");
-        page.click(&format!("[data-test=selected] [data-test=command-{verb}] button"));
+        page.click(&format!("[data-test=open-{verb}]"));
+        page.click(&format!("[data-test=selected] [data-test=do-{verb}]"));
         page.wait_until(expected, &format!("location.hash.includes('{expected}')"));
     }
 }

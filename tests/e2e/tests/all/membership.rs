@@ -45,7 +45,7 @@ fn a_run_can_do_without_the_script() {
 #[test]
 fn the_node_to_add_defaults_to_the_standby() {
     let page = Page::open("#/raft?standby=2&skip=all&select=A");
-    page.click("[data-test=more] summary");
-    page.click("[data-test=selected] [data-test=command-add] button");
+    page.click("[data-test=open-add]");
+    page.click("[data-test=do-add]");
     page.wait_until("its link", "location.hash.includes('add.A.D')");
 }

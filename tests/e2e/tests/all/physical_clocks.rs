@@ -9,7 +9,7 @@ use crate::panels;
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     panels::open(&page, "diagram");
-    page.click("[data-test=selected] [data-test=more] summary");
+    page.click("[data-test=selected] [data-test=open-clock]");
     page.wait_for("[data-test=dial]");
     page
 }

@@ -229,7 +229,7 @@ fn an_exercise_and_free_play_are_completed_with_the_keyboard_alone() {
     enter(&page);
     tab_to(&page, "[data-test=stage] .node[data-target=n1]");
     enter(&page);
-    tab_to(&page, "[data-test=selected] .quick button");
+    tab_to(&page, "[data-test=selected] [data-test=do-read]");
     enter(&page);
     page.wait_for("[data-test=next-exercise]:focus");
     enter(&page);

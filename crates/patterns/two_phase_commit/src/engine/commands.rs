@@ -2,7 +2,7 @@
 //! them, and sets the amount's range and default. `share` splits a payment from one account among
 //! all others, and `collect` does the reverse.
 //!
-//! Labels are in `text/commands.rs`. `page/src/stage/command_form.rs` preselects the accounts.
+//! Labels are in `text/commands.rs`. `page/src/stage/arguments.rs` preselects the accounts.
 
 use super::message::Command;
 use super::record::{Changes, Task};

@@ -1,6 +1,7 @@
 //! The latest change of settings: what the learner changed, what moved with it, and the run before
 //! it. `trade_offs/` says what the change buys and costs.
 
+mod older;
 mod place;
 
 use crate::Session;
@@ -36,6 +37,8 @@ pub(crate) struct Before {
     pub(crate) changed_at: Time,
     /// The event right after the latest change, if that change interrupted a question.
     interrupted_at: Option<u32>,
+    /// Whether the reader has edited the faults since.
+    is_older: bool,
 }
 
 /// A change of settings, in words.
@@ -139,6 +142,7 @@ impl Session {
             adapted,
             changed_at,
             interrupted_at,
+            is_older: false,
         };
         self.before = Some(Rc::new(before));
         self
@@ -163,6 +167,7 @@ impl Session {
             adapted: 0,
             changed_at: self.act_time(),
             interrupted_at: None,
+            is_older: false,
         }));
         self
     }

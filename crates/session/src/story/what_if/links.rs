@@ -27,13 +27,13 @@ impl Session {
         has_story && self.follows() && self.place.is_in_chapter()
     }
 
-    /// Whether `action` adds a request, and not a fault or a repair.
+    /// Whether `act` is a fault or a repair that stays in this run's story.
     #[doc(hidden)]
-    pub fn adds_request(&self, action: &Action) -> bool {
-        let (Some(lesson), Action::AddAct(text)) = (self.lesson, action) else { return false };
-        let (_, timed) = self.intervention(text);
-        let parsed = Act::parse(&self.declared.commands, &self.trace.cast, &timed);
-        parsed.is_ok_and(|(_, act)| is_request(lesson, &act))
+    pub fn keeps(&self, act: &Act) -> bool {
+        let needs_free_play =
+            matches!(act, Act::Repair | Act::Traffic(_) | Act::ChaosOn | Act::ChaosOff);
+        let is_fault = self.lesson.is_some_and(|lesson| !is_request(lesson, act));
+        self.keeps_faults() && is_fault && !needs_free_play
     }
 
     /// Returns the link to open in place of `action`, which edits the chapter's interventions.
@@ -112,6 +112,11 @@ impl WhatIf {
         // The run without the change may end before the time of that change.
         let event = before.min(session.lesson?.run(&link).last()).max(session.trace.opening);
         Some(Action::Open(Box::new(Link { at: Some(event.to_string()), ..link })))
+    }
+
+    /// Returns the link that continues in free play at the cursor, but not before the first fault.
+    pub fn continued(&self, session: &Session) -> Link {
+        session.live_until(session.cursor.max(self.edits.onset()))
     }
 
     /// Whether one of the reader's faults is in effect at the cursor, and can be repaired.

@@ -8,6 +8,7 @@ mod headings;
 mod links;
 mod printed;
 mod rows;
+mod update;
 
 pub use headings::{Heading, Mark, Repaired};
 pub use rows::Row;
@@ -51,6 +52,11 @@ pub struct Luck {
 impl WhatIf {
     /// The remark about a [late](WhatIf::is_late) fault.
     pub const LATE: &str = "Every request has already ended.";
+
+    /// Returns the remark about luck, once it gives no row away.
+    pub fn revealed_luck(&self, session: &Session) -> Option<&Luck> {
+        self.luck.as_ref().filter(|_| self.rows.iter().all(|row| session.reveals(row.event)))
+    }
 }
 
 impl Session {

@@ -6,6 +6,7 @@ use crate::lesson::telling::Outcome;
 use crate::story::changed::comparison::{Comparison, row_in};
 
 const ROWS_MAX: usize = 4;
+const PRESENTED_ROWS_MAX: usize = 2;
 /// The cell of a request that only the other run has.
 const NOT_MADE: &str = "Not made";
 
@@ -78,16 +79,30 @@ pub(super) fn is_late(comparison: &Comparison, onset: u32) -> bool {
     ended > 0 && ended == requests.count() && ended == usual
 }
 
+impl Row {
+    /// Whether a part of the story tells this row's result and cause.
+    pub fn has_own_part(&self, session: &Session) -> bool {
+        let parts = session.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
+        parts.iter().any(|part| part.title == self.subject && part.event == self.event)
+    }
+}
+
 impl WhatIf {
+    /// Returns the rows that the page has room for. A slide prefers changed ones.
+    pub fn shown_rows(&self, session: &Session) -> Vec<&Row> {
+        let mut rows: Vec<&Row> = self.rows.iter().collect();
+        while session.is_presented() && rows.len() > PRESENTED_ROWS_MAX {
+            rows.remove(rows.iter().rposition(|row| !row.is_changed).unwrap_or(rows.len() - 1));
+        }
+        rows
+    }
+
     /// Returns the row whose cause the card shows: the latest revealed one whose cause the story
     /// does not tell. A changed row outranks the others.
     pub fn explained_row(&self, session: &Session) -> Option<&Row> {
-        let parts = session.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
-        let has_own_part = |row: &Row| {
-            parts.iter().any(|part| part.title == row.subject && part.event == row.event)
-        };
-        let revealed = self.rows.iter().filter(|row| session.reveals(row.event));
-        let untold = revealed.filter(|row| !row.cause.is_empty() && !has_own_part(row));
+        let revealed =
+            self.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
+        let untold = revealed.filter(|row| !row.cause.is_empty() && !row.has_own_part(session));
         untold.rev().max_by_key(|row| (row.is_changed, row.event))
     }
 }

@@ -1,9 +1,8 @@
-//! The form that surrounds the dial of a node's clock. It appears under "More" in the node's menu.
-//! The form shows the clock's reading ("Its clock shows"), and has fields for typing an offset and
-//! a rate. Its buttons are "Set clock" and "make it true".
+//! The form that surrounds the dial of a node's clock. It shows the clock's reading, and has fields
+//! for typing an offset and a rate.
 
-use crate::stage::clock_dial::{ClockDial, Setting, format_offset};
-use crate::stage::disk_form::DURATION;
+use super::clock_dial::{ClockDial, Setting, format_offset};
+use super::duration_form::{DURATION, parse_duration};
 use crate::text;
 use patternscope::live::Act;
 use patternscope::session::{Action, LocalTime, NodeId, Session, parse_us};
@@ -56,15 +55,14 @@ pub fn Clock(props: &Props) -> Html {
                 {on_preview}
                 set={set.clone()} />
             <div class="reads">
-                <p>{ "Its clock shows " }<b class="mono">{ text::local_time(reading) }</b>
-                    { ", true is " }<span class="mono">{ text::local_time(true_time) }</span></p>
-                <ExactFields key={format!("{preview:?}")} props={props.clone()} {preview} />
+                <p>{ "Its clock shows " }<b>{ text::local_time(reading) }</b></p>
+                <p>{ "The true time is " }<b>{ text::local_time(true_time) }</b></p>
                 if !is_true {
-                    <button class="inline" data-test="clock-true" onclick={reset}>
-                        { "make it true" }</button>
+                    <button class="quiet" data-test="clock-true" onclick={reset}>
+                        { "Reset the clock" }</button>
                 }
-                <p class="hint">{ "The hand sets what it shows, the ring how fast it runs." }</p>
             </div>
+            <ExactFields key={format!("{preview:?}")} props={props.clone()} {preview} />
         </div>
     }
 }
@@ -77,7 +75,7 @@ struct ExactFieldsProps {
 
 /// Reads an offset such as "-1.5s" and a rate such as "120%", which must be 10% to 1000%.
 fn read(offset: &str, rate: &str) -> Option<Setting> {
-    let size = i64::try_from(parse_us(offset.trim_start_matches(['+', '-']))?).ok()?;
+    let size = i64::try_from(parse_duration(offset.trim_start_matches(['+', '-']))?.0).ok()?;
     // Read as seconds, 100% gives 100,000,000 µs.
     let rate_ppm = parse_us(&format!("{}s", rate.trim_end_matches('%')))? / 100;
     let rate_ppm = rate_ppm.clamp(100_000, 10_000_000) as u32;
@@ -103,14 +101,20 @@ fn ExactFields(ExactFieldsProps { props, preview }: &ExactFieldsProps) -> Html {
         })
     };
     html! {
-        <form class="row command" {onsubmit} data-test="clock-typed">
-            <input ref={offset} class="text mono" aria-label="Offset"
-                title="How far it is off: 5ms, -1.5s" value={format_offset(preview.0)}
-                required=true pattern={format!(r"[+\-−]?{DURATION}")} />
-            <input ref={rate} class="text mono" aria-label="Speed"
-                title="How fast it runs: 100%, 120%" required=true pattern=r"\d{1,9}(\.\d{1,4})?%?"
-                value={format!("{}%", f64::from(preview.1) / 10_000.0)} />
-            <button class="button small">{ "Set clock" }</button>
+        <form class="menu-form" {onsubmit} data-test="clock-typed">
+            <label class="menu-field">
+                <span>{ "Offset (the hand)" }</span>
+                <input ref={offset} class="text" title="How far it is off: 5ms, -1.5s"
+                    value={format_offset(preview.0)} required=true
+                    pattern={format!(r"[+\-−]?{DURATION}")} />
+            </label>
+            <label class="menu-field">
+                <span>{ "Speed (the ring)" }</span>
+                <input ref={rate} class="text" title="How fast it runs: 100%, 120%"
+                    value={format!("{}%", f64::from(preview.1) / 10_000.0)} required=true
+                    pattern=r"\d{1,9}(\.\d{1,4})?%?" />
+            </label>
+            <button class="button primary">{ "Set clock" }</button>
         </form>
     }
 }

@@ -1,12 +1,14 @@
-//! The box around the menu of the selected node or message. Once placed, it moves only if it grows,
-//! or if the selection or the stage changes. Its lines are in `selection_menu.rs`, and
+//! The box around every menu, with its heading. Once placed, it moves only if it grows, or if the
+//! selection or the stage changes.
 //! `crates/view/src/stage/placement.rs` chooses the position in a scene.
 //!
 //! A menu that the user opens takes the focus, and gives it back when it closes.
 
-use super::scene::Fitted;
-use crate::browser::window;
+use crate::browser::{adopt_styles, focus, window};
 use crate::focus::should_focus_menu;
+use crate::stage::scene::Fitted;
+use crate::text::prose;
+use crate::widgets::icon::icon;
 use patternscope::draw::Rect;
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::stage::menu_position;
@@ -16,6 +18,8 @@ use yew::prelude::*;
 
 /// Maximum horizontal distance between a menu and its subject, in the scene's units.
 const REACH: f64 = 120.0;
+/// A menu points at its subject if the gap between them is less than this, in the scene's units.
+const POINTER_GAP: f64 = 20.0;
 
 /// The position of a menu on the stage.
 #[derive(Clone, PartialEq)]
@@ -33,6 +37,14 @@ pub struct Props {
     pub side: Side,
     /// The subject's name and state, for a screen reader.
     pub label: String,
+    pub title: AttrValue,
+    #[prop_or_default]
+    pub subtitle: String,
+    pub test_id: &'static str,
+    /// Leaves the form that the box shows.
+    #[prop_or_default]
+    pub back: Option<Callback<MouseEvent>>,
+    pub close: Callback<()>,
     #[prop_or_default]
     pub class: Classes,
     pub children: Html,
@@ -46,7 +58,9 @@ struct Placed {
 }
 
 #[component]
-pub fn MenuBox(Props { place, side, label, class, children }: &Props) -> Html {
+pub fn MenuBox(props: &Props) -> Html {
+    adopt_styles(include_str!("style.css"));
+    let Props { place, side, label, class, children, .. } = props;
     let root = use_node_ref();
     let placed = use_mut_ref(|| None);
     {
@@ -57,11 +71,11 @@ pub fn MenuBox(Props { place, side, label, class, children }: &Props) -> Html {
             }
         });
     }
-    use_effect_with(root.clone(), |root| {
+    use_effect_with((), |()| {
         let focused = || window().document()?.active_element();
         let opener = focused().filter(|_| should_focus_menu());
-        if let Some(menu) = root.cast::<HtmlElement>().filter(|_| opener.is_some()) {
-            let _ = menu.focus();
+        if opener.is_some() {
+            take_focus();
         }
         move || {
             let is_lost = focused()
@@ -73,11 +87,40 @@ pub fn MenuBox(Props { place, side, label, class, children }: &Props) -> Html {
         }
     });
     let side = if place.is_some() { "near" } else { side.word() };
+    // The page's shortcut reaches neither a field nor the menu of a split.
+    let close = props.close.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            event.prevent_default();
+            close.emit(());
+        }
+    };
     html! {
-        <div ref={root} class={classes!("picked", "action-menu", class.clone())}
-            data-test="selected" data-side={side} role="group" aria-label={label.clone()}
-                tabindex="-1">
-            { children.clone() }
+        <div ref={root} class={classes!("picked", class.clone())} data-test={props.test_id}
+            data-side={side} role="group" aria-label={label.clone()} tabindex="-1" {onkeydown}>
+            { heading(props) }
+            <div class="menu-body">{ children.clone() }</div>
+            <button class="button square small bare close" aria-label="Close the menu" title="Esc"
+                onclick={props.close.reform(|_: MouseEvent| ())}>{ icon("cross") }</button>
+        </div>
+    }
+}
+
+/// Moves the focus to the open menu, or to its field if it asks only for a duration.
+pub fn take_focus() {
+    if !focus(".picked .duration input") {
+        focus(".picked");
+    }
+}
+
+fn heading(Props { title, subtitle, back, .. }: &Props) -> Html {
+    html! {
+        <div class="menu-head">
+            if let Some(back) = back {
+                <button class="button square small bare" aria-label="Back" data-test="menu-back"
+                    onclick={back}>{ icon("previous") }</button>
+            }
+            <p><strong>{ prose(title) }</strong>{ " " }<small>{ prose(subtitle) }</small></p>
         </div>
     }
 }
@@ -103,10 +146,23 @@ fn position(menu: &HtmlElement, place: Option<&Place>, before: Option<Placed>) -
     let nearby = Rect::new(left, frame.y, right - left, frame.height);
     let (_, at) = menu_position(&fitted.scene, *subject, &[(width, height)], nearby);
     set_corner(menu, Some(((at.x - frame.x) * scale, (at.y - frame.y) * scale)));
+    set_pointer(menu, Rect::new(at.x, at.y, width, height), *subject, scale);
     Some(Placed { frame, scale, size })
 }
 
+/// Gives a menu with these `bounds` a pointer, if it stands right beside its subject.
+fn set_pointer(menu: &HtmlElement, bounds: Rect, subject: Rect, scale: f64) {
+    let y = subject.center().y - bounds.y;
+    let gaps = [("right", subject.x - bounds.right()), ("left", bounds.x - subject.right())];
+    let edge = gaps.into_iter().find(|(_, gap)| (0.0..POINTER_GAP).contains(gap));
+    let Some((edge, _)) = edge.filter(|_| (0.0..bounds.height).contains(&y)) else { return };
+    let corner = menu.get_attribute("style").unwrap_or_default();
+    let _ = menu.set_attribute("style", &format!("{corner};--pointer:{}px", (y * scale) as i32));
+    let _ = menu.set_attribute("data-pointer", edge);
+}
+
 fn set_corner(menu: &HtmlElement, corner: Option<(f64, f64)>) {
+    let _ = menu.remove_attribute("data-pointer");
     let style = corner.map(|(x, y)| format!("left:{}px;top:{}px", x as i32, y as i32));
     let _ = menu.set_attribute("style", &style.unwrap_or_default());
 }

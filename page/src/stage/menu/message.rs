@@ -1,0 +1,107 @@
+//! The contents of a message's menu: its faults, its delay and its delivery.
+
+use super::duration_form::DurationForm;
+use super::parts::{list, note, nothing_allowed};
+use super::{Contents, Form, Menu};
+use crate::panel::Panel;
+use crate::stage::choices::{Choice, fault_time, is_in_flight, message_choices};
+use crate::stage::choices::{message_name, status, suggested_delay};
+use crate::text::time;
+use patternscope::live::Act;
+use patternscope::run::trace::Message;
+use patternscope::session::{Action, Session, Span, Status};
+use patternscope::sim::fault::MessageFault;
+use patternscope::view::labels;
+use yew::prelude::*;
+
+/// Returns the contents for the message with index `id`, if the run has it.
+pub(super) fn contents(menu: &Menu, id: u32) -> Option<Contents> {
+    let session = &menu.panel.session;
+    let trace = &session.trace;
+    let message = trace.letters.get(id as usize)?;
+    Some(Contents {
+        name: trace.message_title(message).to_string(),
+        state: format!("{} → {}", trace.name(message.name.from), trace.name(message.name.to)),
+        label: describe(session, id, message),
+        body: match menu.form {
+            Some(_) => delay_form(menu, id, message),
+            None => overview(menu, id, message),
+        },
+    })
+}
+
+pub(super) fn can_delay(session: &Session, id: u32) -> bool {
+    let Some(message) = session.trace.letters.get(id as usize) else { return false };
+    (session.live.is_none() || is_in_flight(session, id))
+        && session.accepts(&Act::Message(message.name, MessageFault::Delay(Span(1))))
+}
+
+pub(super) fn has_one_click_action(session: &Session, id: u32) -> bool {
+    let message = session.trace.letters.get(id as usize);
+    message.is_some_and(|message| !message_choices(session, id, message).is_empty())
+}
+
+/// Returns the message's name with its current state.
+fn describe(session: &Session, id: u32, message: &Message) -> String {
+    let trace = &session.trace;
+    if !is_in_flight(session, id) {
+        return labels::message_label(trace, message);
+    }
+    let now = trace.record(session.cursor).time;
+    let is_paused = status(session, message.name.to) == Status::Paused;
+    labels::message_label_so_far(trace, message, now, is_paused && message.sent < now)
+}
+
+fn overview(menu: &Menu, id: u32, message: &Message) -> Html {
+    let session = &menu.panel.session;
+    let name = message_name(session, message);
+    let mut tiles: Vec<Choice> = Vec::new();
+    let mut lines = Vec::from_iter(can_delay(session, id).then(|| menu.opener(Form::Delay, &name)));
+    for choice in message_choices(session, id, message) {
+        match choice.act {
+            Act::Message(_, MessageFault::Delay(_)) => {}
+            Act::Message(_, MessageFault::Deliver) => lines.push(menu.line(choice, &name)),
+            _ => tiles.push(choice),
+        }
+    }
+    let is_empty = tiles.is_empty() && lines.is_empty();
+    html! {
+        <>
+            if is_empty && session.exercise.is_some() { { nothing_allowed(session) } }
+            if !tiles.is_empty() && !is_in_flight(session, id) { { note("When it is sent") } }
+            { menu.tiles(tiles, &name) }
+            { list(lines) }
+            { menu.footer(&[], &name) }
+        </>
+    }
+}
+
+fn delay_form(menu: &Menu, id: u32, message: &Message) -> Html {
+    let session = &menu.panel.session;
+    let is_exercise = session.exercise.is_some();
+    let submit = if is_exercise {
+        on_flight_time(menu.panel, id)
+    } else {
+        let name = message.name;
+        let time = fault_time(session, id, message).filter(|_| session.live.is_none());
+        menu.perform(time).reform(move |span| Act::Message(name, MessageFault::Delay(span)))
+    };
+    html! {
+        <DurationForm label="Arrives after" button="Delay" test_id="delay" {submit}
+            suggested={suggested_delay(session, message)}>
+            if is_exercise || !is_in_flight(session, id) {
+                { note(&format!("Counted from {}, when it is sent.", time(message.sent))) }
+            }
+        </DurationForm>
+    }
+}
+
+fn on_flight_time(panel: &Panel, id: u32) -> Callback<Span> {
+    let Panel { session, send } = panel.clone();
+    Callback::from(move |span| {
+        send.emit(Action::Select(None));
+        for action in session.delay_actions(id, span) {
+            send.emit(action);
+        }
+    })
+}

@@ -1,0 +1,47 @@
+//! Tells a screen reader each row and remark of the card, when it is revealed or has changed.
+
+use gloo_timers::callback::Timeout;
+use patternscope::session::Session;
+use patternscope::session::what_if::{Row, WhatIf};
+use yew::prelude::*;
+
+/// Delay in ms, which lets the story's text come first. A live region is also silent about the
+/// text that it is created with.
+const DELAY_MS: u32 = 300;
+
+/// Returns one text for each thing that the card has revealed.
+pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
+    let spoken = |row @ Row { subject, usual, now, .. }: &Row| {
+        let cause = if row.has_own_part(session) { "" } else { &row.cause };
+        format!("{subject}. {}: {usual}. Now: {now}. {cause}", card.usual_column)
+    };
+    let rows = card.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
+    let broken = card.broken.as_ref().filter(|broken| session.reveals(broken.event));
+    let mut all = Vec::from_iter(card.is_late.then(|| WhatIf::LATE.to_string()));
+    all.extend(rows.map(spoken));
+    all.extend(broken.map(|broken| format!("Now broken: {}.", broken.title)));
+    all.extend(card.revealed_luck(session).map(|luck| luck.text.to_string()));
+    all
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub sentences: Vec<String>,
+}
+
+#[component]
+pub fn Announcer(Props { sentences }: &Props) -> Html {
+    let heard = use_mut_ref(Vec::new);
+    let news = use_state_eq(String::new);
+    let tell = news.setter();
+    use_effect_with(sentences.clone(), move |sentences| {
+        let mut sentences = sentences.clone();
+        let delay = Timeout::new(DELAY_MS, move || {
+            let earlier = heard.replace(sentences.clone());
+            sentences.retain(|sentence| !earlier.contains(sentence));
+            tell.set(sentences.join(" "));
+        });
+        move || drop(delay)
+    });
+    html! { <p class="hidden" role="status" data-test="what-if-news">{ &*news }</p> }
+}

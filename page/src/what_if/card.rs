@@ -1,0 +1,145 @@
+//! The card's frame, its remarks and its buttons. It stays open across parts, and folds only for
+//! the card of a setting that has just changed.
+
+use super::announcer::{Announcer, revealed_sentences};
+use super::heading::heading;
+use super::table::Table;
+use crate::browser::{adopt_styles, href};
+use crate::by_address::ByAddress;
+use crate::free_play::icons::{LEFT_ARROW, glyph, outline};
+use crate::panel::Panel;
+use crate::text::prose;
+use crate::widgets::icon::icon;
+use patternscope::lesson::Catalog;
+use patternscope::link::Link;
+use patternscope::live::Style;
+use patternscope::patterns::catalog;
+use patternscope::session::what_if::WhatIf;
+use patternscope::session::{Action, Session};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[component]
+pub fn Card(panel: &Panel) -> Html {
+    adopt_styles(include_str!("style.css"));
+    let session = &panel.session;
+    let card = use_memo(ByAddress(session.trace.clone()), |_| session.what_if().map(Rc::new));
+    let is_folded = use_folding(session);
+    let Some(card) = &*card else { return html! {} };
+    let is_open = !*is_folded;
+    let fold = is_folded.setter();
+    let broken = card.broken.as_ref().filter(|broken| session.reveals(broken.event));
+    html! {
+        <section class={classes!("fault-card", is_folded.then_some("folded"))} aria-label="What if"
+            data-test="what-if-card">
+            <div class="fault-head">
+                <h2>
+                    <button data-test="fold-what-if" aria-expanded={is_open.to_string()}
+                        onclick={move |_: MouseEvent| fold.set(is_open)}>
+                        { "What if" }{ icon(if is_open { "up" } else { "down" }) }</button>
+                </h2>
+                <ul>{ for card.headings.iter().map(|it| heading(session, it)) }</ul>
+                <button class="quiet" data-test="undo-fault" onclick={on_undo(panel, card)}>
+                    { "Undo" }</button>
+            </div>
+            if is_open {
+                if card.is_late { { late_remark(panel, card) } }
+                if !card.rows.is_empty() {
+                    <Table panel={panel.clone()} card={ByAddress(card.clone())} />
+                }
+                if let Some(broken) = broken {
+                    <p class="fault-broken" data-test="now-broken">
+                        { icon("cross") }
+                        <span><b>{ "Now broken: " }</b>{ prose(broken.title) }</span>
+                    </p>
+                }
+                { luck_remark(session, card) }
+                { buttons(panel, card) }
+            }
+            <Announcer sentences={revealed_sentences(session, card)} />
+        </section>
+    }
+}
+
+/// Returns whether the card is folded. It makes room for a newer card until the next part.
+#[hook]
+fn use_folding(session: &Session) -> UseStateHandle<bool> {
+    let run = ByAddress(session.trace.clone());
+    let part = session.page().number;
+    let changed_in = *use_memo(run.clone(), |_| part);
+    let gives_way =
+        session.has_changed_setting() && !session.is_change_older() && part == changed_in;
+    let is_folded = use_state_eq(|| gives_way);
+    let fold = is_folded.setter();
+    use_effect_with((run, gives_way), move |_| fold.set(gives_way));
+    is_folded
+}
+
+fn on_undo(panel: &Panel, card: &Rc<WhatIf>) -> Callback<MouseEvent> {
+    let (panel, card) = (panel.clone(), card.clone());
+    Callback::from(move |_| {
+        if let Some(action) = card.undo(&panel.session) {
+            panel.send.emit(action);
+        }
+    })
+}
+
+/// Returns the handler that opens a link. Finding the link takes runs, so it waits for the click.
+fn on_open(
+    panel: &Panel,
+    card: &Rc<WhatIf>,
+    link: fn(&WhatIf, &Catalog, &Session) -> Option<Link>,
+) -> Callback<MouseEvent> {
+    let (panel, card) = (panel.clone(), card.clone());
+    Callback::from(move |_| {
+        if let Some(link) = link(&card, &catalog(), &panel.session) {
+            panel.send.emit(Action::Open(link.into()));
+        }
+    })
+}
+
+fn late_remark(panel: &Panel, card: &Rc<WhatIf>) -> Html {
+    html! {
+        <div class="fault-remark" data-test="late">
+            <p>{ WhatIf::LATE }</p>
+            if card.can_move_earlier(&panel.session) {
+                <button class="quiet" data-test="move-earlier"
+                    onclick={on_open(panel, card, WhatIf::moved_earlier)}>
+                    { outline(LEFT_ARROW) }{ "Try it before the last request" }</button>
+            }
+        </div>
+    }
+}
+
+fn luck_remark(session: &Session, card: &WhatIf) -> Html {
+    let Some(luck) = card.revealed_luck(session) else { return html! {} };
+    let link = Link { embed: session.link.embed.clone(), ..luck.counterexample.clone() };
+    html! {
+        <div class="fault-remark" data-test="luck">
+            <p>{ luck.text }</p>
+            <a class="quiet" href={href(&link)}>
+                { "See a run that needs the rule" }{ glyph(Style::Request) }</a>
+        </div>
+    }
+}
+
+fn buttons(panel: &Panel, card: &Rc<WhatIf>) -> Html {
+    let session = &panel.session;
+    let can_repair = card.can_repair(session);
+    html! {
+        if can_repair || session.can_branch() {
+            <div class="fault-foot">
+                if can_repair {
+                    <button class="quiet" data-test="repair-fault"
+                        onclick={on_open(panel, card, WhatIf::repaired)}>
+                        { glyph(Style::Repair) }{ "Repair" }</button>
+                }
+                if session.can_branch() {
+                    <a class="quiet" data-test="continue-free"
+                        href={href(&card.continued(session))}>
+                        { "Continue in Free play" }{ glyph(Style::Request) }</a>
+                }
+            </div>
+        }
+    }
+}

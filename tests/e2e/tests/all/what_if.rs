@@ -1,0 +1,149 @@
+//! Tests the What if card: a fault stays in its chapter, and the card compares the outcomes.
+
+use e2e::{Key, Page};
+
+use crate::panels;
+
+const CARD: &str = "[data-test=what-if-card]";
+const HEADING: &str = "[data-test=fault-heading]";
+const REVEAL: &str = "[data-test=reveal]";
+const UNDO: &str = "[data-test=undo-fault]";
+const LAST_PART: &str = ".bar[data-test=beat]:last-child";
+const BLOCKED_BANK: &str = "#/two-phase-commit?do=29.544ms.crash.C&note=chapter.2";
+
+fn crash(page: &Page, node: u32) {
+    page.click(&format!("[data-test=stage] .node[data-target=n{node}]"));
+    page.click("[data-test=selected] [data-test=crash]");
+    page.wait_for(&format!("[data-test=stage] .node.down[data-target=n{node}]"));
+    page.wait_for(CARD);
+}
+
+#[test]
+fn crashes_stay_in_the_chapter_and_are_undone_one_by_one() {
+    let page = Page::open("#/quorum?at=12");
+    crash(&page, 1);
+    page.wait_text(".telling h2", "Clinic B crashes");
+    assert_eq!(page.count("[data-test=now], [data-test=undo], [data-test=differs]"), 0);
+    crash(&page, 2);
+    page.wait_count(HEADING, 2);
+    page.wait_text(CARD, "Without them");
+    page.click(UNDO);
+    page.wait_count(HEADING, 1);
+    page.wait_text(HEADING, "Clinic B");
+    page.click(UNDO);
+    page.wait_gone(CARD);
+    page.wait_until("the written chapter", "!/do=|note=/.test(location.hash)");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
+    let page = Page::open("#/quorum?at=12");
+    crash(&page, 1);
+    page.click(REVEAL);
+    page.wait_text(".fault-card .cause", "Clinic");
+    let now = page.text("[data-test=now]");
+    assert_eq!(page.text("[data-test=usual]"), now);
+    page.wait_text("[data-test=what-if-news][role=status]", &format!("Now: {now}"));
+    page.click(LAST_PART);
+    page.wait_gone(REVEAL);
+    let explained = page.text(".fault-card .explained th");
+    page.click("[data-test=why][aria-expanded=false]");
+    assert_ne!(page.text(".fault-card .explained th"), explained);
+    assert_eq!(page.axe(), [""; 0]);
+}
+
+#[test]
+fn a_fault_from_the_drawer_keeps_the_request_that_it_would_stall() {
+    let page = Page::open("#/quorum?at=0");
+    panels::unfold(&page, "faults");
+    page.click("[data-test=faults] [data-test=crash]");
+    page.wait_until("the kept read", r"/crash\.A.*read\.D/.test(location.hash)");
+    page.wait_count(HEADING, 1);
+    crate::undo(&page);
+    page.wait_until("the written chapter", "!/do=|skip=/.test(location.hash)");
+}
+
+#[test]
+fn repairing_the_blocked_bank_changes_its_outcome() {
+    let page = Page::open(BLOCKED_BANK);
+    page.click(LAST_PART);
+    page.wait_text("[data-test=now-broken]", "termination");
+    let blocked = page.text("[data-test=now]");
+    page.click("[data-test=repair-fault]");
+    page.wait_for("[data-test=repaired]");
+    page.click(LAST_PART);
+    page.wait_gone(REVEAL);
+    assert_ne!(page.text("[data-test=now]"), blocked);
+    assert_eq!(page.count("[data-test=now-broken], [data-test=repair-fault]"), 0);
+}
+
+#[test]
+fn a_late_fault_moves_before_the_last_request() {
+    let page = Page::open("#/quorum?do=1s.crash.B&note=chapter.2");
+    page.click("[data-test=move-earlier]");
+    page.wait_gone("[data-test=late]");
+    page.wait_for(REVEAL);
+}
+
+#[test]
+fn the_older_card_folds_and_undoing_the_setting_keeps_the_fault() {
+    let page = Page::open("#/quorum?at=12");
+    page.click("[data-test=key-r-1]");
+    page.wait_for("[data-test=fold-change][aria-expanded=true]");
+    crash(&page, 1);
+    page.wait_for("[data-test=fold-change][aria-expanded=false]");
+    page.click("[data-test=undo-change]");
+    page.wait_text("#key-r", "3");
+    page.wait_count(HEADING, 1);
+    page.click("[data-test=key-r-1]");
+    page.wait_for("[data-test=fold-what-if][aria-expanded=false]");
+    page.wait_for("[data-test=fold-change][aria-expanded=true]");
+}
+
+#[test]
+fn a_rule_that_is_off_gets_the_card() {
+    let page = Page::open("#/two-phase-commit?off=check-money&note=chapter.2");
+    page.wait_text(HEADING, "Off: ");
+    page.click(LAST_PART);
+    page.wait_for("[data-test=luck] a[href*='off=check-money']");
+    page.click(UNDO);
+    page.wait_gone(CARD);
+}
+
+#[test]
+fn a_request_opens_free_play_and_undo_returns_to_the_card() {
+    let page = Page::open("#/quorum?at=12");
+    crash(&page, 1);
+    page.click("[data-test=stage] .node[data-target=n2]");
+    page.wait_text("[data-test=selected]", "Requests open Free play");
+    page.click("[data-test=do-read]");
+    page.click("[data-test=free] [data-test=undo]");
+    page.wait_text(HEADING, "Clinic B crashes");
+}
+
+#[test]
+fn the_clicker_reveals_two_rows_on_a_slide() {
+    let page = Page::open("#/quorum?at=0");
+    page.click("[data-test=present]");
+    page.wait_for("[data-test=lecture]");
+    crash(&page, 1);
+    page.wait_count(REVEAL, 2);
+    for _ in 0..30 {
+        if page.count(REVEAL) == 0 {
+            break;
+        }
+        page.press(Key::PageDown);
+    }
+    page.wait_count("[data-test=lecture] [data-test=now]", 2);
+}
+
+#[test]
+fn only_a_story_embed_has_the_card_and_it_offers_no_free_play() {
+    let page = Page::open("#/quorum?at=12&embed=story");
+    crash(&page, 1);
+    assert_eq!(page.count("[data-test=continue-free]"), 0);
+    page.visit(&format!("{BLOCKED_BANK}&embed=1"));
+    page.wait_for("[data-test=diagram]");
+    assert_eq!(page.count(CARD), 0);
+}

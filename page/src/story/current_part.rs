@@ -46,6 +46,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
     };
     // An experiment's result includes the story's ending.
     let result = panel.session.experiment_ending();
+    let settings_note = panel.session.own_settings_note().filter(|_| !panel.session.has_what_if());
     let parts = page.parts.iter().filter(|part| result.is_none() || part.name != ENDING);
     html! {
         <section class="telling" aria-label="The story so far">
@@ -66,7 +67,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                     <b>{ "Result: " }</b>{ result }</p>
             }
             { notes(panel) }
-            if let Some(note) = panel.session.own_settings_note() {
+            if let Some(note) = settings_note {
                 <p class="soft" data-test="own-settings">{ note }</p>
             }
             if let Some(open_question) = &page.question {

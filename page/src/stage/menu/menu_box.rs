@@ -4,7 +4,7 @@
 //!
 //! A menu that the user opens takes the focus, and gives it back when it closes.
 
-use crate::browser::{adopt_styles, focus, window};
+use crate::browser::{adopt_styles, find, focus, window};
 use crate::focus::should_focus_menu;
 use crate::stage::scene::Fitted;
 use crate::text::prose;
@@ -84,6 +84,12 @@ pub fn MenuBox(props: &Props) -> Html {
                 // The opener may be an SVG element, which has the same `focus` method.
                 let _ = opener.unchecked_into::<HtmlElement>().focus();
             }
+        }
+    });
+    // A form begins at its top, however far the list was scrolled.
+    use_effect_with(props.back.is_some(), |_| {
+        if let Some(body) = find(".menu-body") {
+            body.set_scroll_top(0);
         }
     });
     let side = if place.is_some() { "near" } else { side.word() };

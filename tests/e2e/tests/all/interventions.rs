@@ -100,7 +100,7 @@ fn a_line_across_a_ring_of_cards_cuts_its_connections() {
     let page = Page::open_sized("#/version-vector?warehouses=7&at=2&note=no-story", 470, 900);
     page.wait_for("[data-test=stage] .drawing .node");
     let (x, y, width, height) = page.rect("[data-test=stage]");
-    let line = ((x + width * 0.42, y + 12.0), (x + width * 0.42, y + height - 14.0));
+    let line = ((x + width * 0.39, y + 12.0), (x + width * 0.39, y + height - 14.0));
     page.drag_from_to(line.0, line.1);
     page.click("[data-test=knife-split]");
     page.wait_for("[data-test=stage] .link.cut");
@@ -140,6 +140,8 @@ fn disk_speed_can_be_set_in_a_pattern_that_uses_fsync() {
     panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "disk changes speed");
     panels::open(&page, "diagram");
+    // The diagram does not run ahead of the chapter.
+    page.click(".bar[data-test=beat]:last-child");
     page.wait_for("[data-test=diagram] .lane-disk");
     page.click("[data-test=selected] [data-test=disk-normal]");
     page.wait_until("the address", "location.hash.includes('.disk.N1.normal')");

@@ -30,7 +30,7 @@ fn an_own_entry_replaces_the_identical_command() {
 
 #[test]
 fn a_crashed_node_lists_no_commands() {
-    let page = Page::open("#/quorum?at=12&select=E");
+    let page = Page::open("#/quorum?at=5&select=E");
     page.wait_text(".menu-head", "Crashed");
     page.wait_for(".picked [data-test=restart]");
     assert_eq!(page.count(".menu-list"), 0);

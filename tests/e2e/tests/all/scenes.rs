@@ -199,7 +199,14 @@ fn every_scene_has_a_sentence_for_screen_readers_and_passes_axe() {
 #[test]
 fn the_menu_of_a_node_covers_no_node_if_there_is_room_elsewhere() {
     let page = Page::open_sized("#/leader-follower", 1440, 790);
-    for (node, name) in [("Ana", "Ana"), ("A", "Node A"), ("Ben", "Ben"), ("B", "Node B")] {
+    // Only a large window has room between the phones and the nodes.
+    for (node, name, width, height) in [
+        ("A", "Node A", 1440, 790),
+        ("B", "Node B", 1440, 790),
+        ("Ana", "Ana", 2200, 1100),
+        ("Ben", "Ben", 2200, 1100),
+    ] {
+        page.set_viewport(width, height);
         page.visit(&format!("#/leader-follower?at=12&select={node}"));
         page.wait_text("[data-test=selected] strong", name);
         page.wait_for("[data-test=state-panel]");

@@ -45,7 +45,8 @@ fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
     let now = page.text("[data-test=now]");
     assert_eq!(page.text("[data-test=usual]"), now);
     page.wait_text("[data-test=what-if-news][role=status]", &format!("Now: {now}"));
-    page.click(LAST_PART);
+    assert_eq!(page.count(".predict, .verdict"), 0, "the question has lapsed");
+    page.click(REVEAL);
     page.wait_gone(REVEAL);
     let explained = page.text(".fault-card .explained th");
     page.click("[data-test=why][aria-expanded=false]");

@@ -42,15 +42,17 @@ pub fn use_arguments(
 ) -> Arguments {
     // The text in each argument's field. A number field is `None` until the user edits it. Until
     // then its suggested value is recomputed on every render, as the run changes.
-    let stored = use_state(|| (*spec, defaults(session, spec, clicked)));
-    // In another run, a command with the same verb may have other arguments.
-    let typed = if stored.0 == *spec { stored.1.clone() } else { defaults(session, spec, clicked) };
+    let form = (*spec, clicked);
+    let stored = use_state(|| (form, defaults(session, spec, clicked)));
+    // In another run, a command with the same verb may have other arguments, and another node may
+    // have other defaults.
+    let typed = if stored.0 == form { stored.1.clone() } else { defaults(session, spec, clicked) };
     let set = |at: usize| {
-        let (stored, spec, typed) = (stored.setter(), *spec, typed.clone());
+        let (stored, typed) = (stored.setter(), typed.clone());
         Callback::from(move |text: String| {
             let mut next = typed.clone();
             next[at] = Some(text);
-            stored.set((spec, next));
+            stored.set((form, next));
         })
     };
     let argument = |(at, arg): (usize, &ArgSpec)| {
@@ -177,7 +179,11 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
     let lesson = patternscope::patterns::catalog().get(trace.pattern);
     let suggested = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
     let suggested = suggested.map(|node| &trace.cast[node.index()]);
+    let word = lesson.zip(to).and_then(|(lesson, to)| lesson.usual_word(to));
     let default = |arg: &ArgSpec| match arg.kind {
+        ArgKind::Word(words) if let Some(word) = word.filter(|it| words.contains(it)) => {
+            word.to_string()
+        }
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(..) | ArgKind::Row(..) => String::new(),
         ArgKind::Node(kind) if let Some(actor) = suggested.filter(|it| it.kind == kind) => {

@@ -104,7 +104,7 @@ impl Session {
         let text = if is_broken {
             "This run breaks the rule’s guarantee even with the rule."
         } else if super::changed::first_use(&self.trace, rule).is_none() {
-            "This run never reaches that line, so it does not need the rule."
+            "By luck, the case that this rule guards against never occurs in this run."
         } else {
             "By luck, this run breaks no guarantee for lack of the rule."
         };

@@ -96,7 +96,7 @@ const IN_EVERY_ROOM: &[Claim] = &[
     ("old-holder", "callout", "7.0 s"),
     ("old-holder", "remark-1", "enewed"),
     ("both-ask", "callout", "lease did not"),
-    ("from-the-start", "callout", "No node crashes"),
+    ("from-the-start", "callout", "All nodes"),
     ("next-holder", "gate", "33"),
     ("others-move-on", "gate", "34"),
 ];

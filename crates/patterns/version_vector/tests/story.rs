@@ -48,6 +48,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(1, "~5ms.pause.B~20ms.resume.B"),
     "do=0.drop.A-B.1&note=chapter.2",
     "do=5ms.crash.B&note=chapter.2",
+    "do=80ms.crash.C&note=chapter.2",
     "do=5ms.pause.A&note=chapter.2",
     "do=20ms.split.C&note=chapter.2",
     "do=20ms.split.B&note=chapter.2",

@@ -53,11 +53,11 @@ fn dirty_read(story: &mut Telling, ana: &Attempt, ben: &Attempt) -> Option<()> {
         .say("Read uncommitted shows Ana's unfinished sale, so he turns 2 customers away.")
         .say("The arrow between their faces shows who would go first if they took turns.")
         .answers(DIRTY_COUNT, "6 tickets", "He reads the newest versions.");
+    story.offer(ONE_LEVEL_UP);
     card_declined(story, ana, ben.sold_out?)?.say(
         "Her customers cannot pay, so [[Ana]] rolls back, and 2 seats stay empty. [[Ben]] counted \
          tickets that were never committed, which is a dirty read.",
     );
-    story.offer(ONE_LEVEL_UP);
     Some(())
 }
 

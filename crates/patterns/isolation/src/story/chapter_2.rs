@@ -33,10 +33,10 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         _ => two_sales::result(run, ana_commits(story, race.at), &race),
     }
     if race.is_aborted() {
-        two_sales::next_step(run, story, "next-step")?;
         story.offer(ONE_MOMENT);
         story.offer(TWO_MOMENTS);
         story.offer(SAME_QUERY);
+        two_sales::next_step(run, story, "next-step")?;
     }
     Some(())
 }

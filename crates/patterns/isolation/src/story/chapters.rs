@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Isolation;
 use crate::engine::protocol::{ANA, BEN};
@@ -13,6 +14,13 @@ use crate::scene::color_of;
 use crate::settings::Level;
 
 pub(crate) static STORY: Story<Isolation> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(&[
+        ("Database", "the database"),
+        ("Ana", "Ana's computer"),
+        ("Ben", "Ben's computer"),
+        ("Cy", "Cy's computer"),
+    ])
     .settings(&[("level", "Level"), ("for_update", "Lock reads"), ("retry", "Retry")])
     .value_names(&[
         ("read-uncommitted", Level::ReadUncommitted.name()),

@@ -1,6 +1,8 @@
 //! The story. Each chapter is a function of its run: `facts.rs` finds what happened, and the
 //! chapter's file has the words for it. `two_sales.rs` has the words that several runs share.
 
+mod causes;
+mod meaning;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;

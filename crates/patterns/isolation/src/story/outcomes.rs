@@ -1,100 +1,190 @@
-//! Tells what became of each transaction and its customers in any run, and who has no seat.
+//! Tells what became of each transaction in any run, and how the boat and the ticket office end.
 
 use super::Run;
-use crate::checks::history::Disorder;
+use super::causes::{cause, trouble};
+use super::facts::Attempt;
 use crate::checks::requests::{self, Progress, Request, customers};
-use crate::engine::message::Message;
-use crate::engine::note::{End, Step};
-use crate::engine::protocol::{ANA, BEN, name};
+use crate::engine::note::{Cause, End, Note, Step};
+use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
+use crate::engine::rows::Party;
+use crate::kit::words::{capitalize, listed};
 use crate::lesson::pluralize;
 use crate::lesson::telling::Outcome;
-use crate::run::trace::Ending;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Status};
+use crate::run::trace::{PlannedIntervention, StretchKind};
+use crate::settings::Level;
+use crate::sim::{NodeId, Span, Status};
+
+/// Customers notice a result that comes this long after the clerk's last command.
+const LATE: Span = Span::seconds(1);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();
+    let mut writers = Vec::new();
     for &clerk in run.settings.0.clerk_ids() {
-        let requests = requests::all_of(run.end, clerk);
-        all.extend(requests.iter().map(|request| outcome(run, request)));
+        let mut requests = requests::all_of(run.end, clerk);
+        // After a restart, the remaining commands of a transaction run as a new one.
+        let last = requests.last().map(|request| request.tx);
+        requests.retain(|it| {
+            it.progress != Progress::Forgotten || it.is_committed || Some(it.tx) == last
+        });
+        all.extend(requests.iter().zip(1..).map(|(it, number)| transaction(run, it, number)));
         // Cy has no part in the scripts.
         if requests.is_empty() && [ANA, BEN].contains(&clerk) {
-            let result = format!("{} serves no customers.", name(clerk));
-            all.push(Outcome::new(run.trace.last(), result).because(outage(run, clerk)));
+            all.push(never_started(run, clerk));
+        }
+        if requests.iter().any(|request| request.is_committed && request.saved.is_some()) {
+            writers.push(name(clerk));
         }
     }
-    all.extend(overbooking(run));
-    sort_by_key(&mut all, |outcome| outcome.event);
+    all.push(boat(run, &writers));
+    all.push(next_sale(run));
     all
 }
 
-fn outcome(run: &Run, request: &Request) -> Outcome {
+fn with_row(outcome: Outcome, clerk: NodeId, number: u32, cell: &str) -> Outcome {
+    let suffix = if number == 1 { String::new() } else { format!(" {number}") };
+    let subject = format!("{}'s transaction{suffix}", name(clerk));
+    outcome.row(&subject, &subject, cell)
+}
+
+/// Returns the commands for `clerk`. Of one that it never saw, the run has only the description.
+fn commands<'r>(run: &Run<'r>, clerk: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
+    let due = run.trace.acts.iter().filter(|it| !it.skipped);
+    due.filter(move |it| it.text.starts_with(name(clerk)) && it.text.contains(": "))
+}
+
+fn never_started(run: &Run, clerk: NodeId) -> Outcome {
+    let event = commands(run, clerk).find_map(|it| it.event).unwrap_or(run.trace.last());
+    let outcome = Outcome::new(event, format!("{} serves no customers.", name(clerk)));
+    let cause = trouble(run, clerk, event).unwrap_or_default();
+    with_row(outcome.because(cause), clerk, 1, "Never starts")
+}
+
+fn transaction(run: &Run, request: &Request, number: u32) -> Outcome {
     let tx = request.tx;
-    let result = match request.progress {
-        Progress::Committed if tx.attempt > 1 => format!("{tx} {} on a retry.", work(request)),
-        Progress::Committed => format!("{tx} {}.", work(request)),
-        Progress::RolledBack => format!("{tx} rolls back."),
-        _ if request.is_committed => format!("{tx} {}, but gets no confirmation.", work(request)),
-        Progress::Failed => format!("{tx} ends with an error."),
-        Progress::TimedOut => format!("{tx} gives up without a reply."),
+    let event = decided(run, request);
+    let time = run.trace.record(event).time;
+    let ordered = commands(run, tx.clerk).filter_map(|it| it.time).filter(|it| *it <= time).max();
+    let late = if ordered.is_some_and(|it| time.since(it) > LATE) { ", late" } else { "" };
+    let retry = if tx.attempt > 1 { " on a retry" } else { "" };
+    let (brief, work) = work(request);
+    let (cell, predicate) = match request.progress {
+        Progress::Committed => (format!("{brief}{late}"), format!("{work}{retry}")),
+        Progress::RolledBack => (format!("Rolls back{late}"), "rolls back".into()),
+        _ if request.is_committed => {
+            ("Commits, unconfirmed".into(), format!("{work}, but gets no confirmation"))
+        }
+        Progress::Failed => ("Error".into(), "ends with an error".into()),
+        Progress::TimedOut => {
+            ("Times out".into(), "gives up after 12\u{a0}s without a reply".into())
+        }
         Progress::Open | Progress::Retrying | Progress::Forgotten => {
-            format!("{tx} never finishes the transaction.")
+            ("Never finishes".into(), "never finishes the transaction".into())
         }
     };
-    Outcome::new(request.event, result).because(cause(run, request))
+    let outcome = Outcome::new(event, format!("{tx} {predicate}."));
+    with_row(outcome.because(cause(run, request, event)), tx.clerk, number, &cell)
 }
 
-/// Returns the predicate of a sentence about a committed request.
-fn work(request: &Request) -> String {
-    let sells = format!("sells {}", pluralize(customers(&request.sold), "ticket"));
-    let refuses = format!("turns {} away", pluralize(customers(&request.turned_away), "customer"));
-    match (request.sold.as_slice(), request.turned_away.as_slice(), request.saved) {
-        ([], [], None) => format!("counts {}", pluralize(request.seen.total(), "ticket")),
-        ([], [], Some(_)) => "changes the tickets".to_string(),
-        (_, [], _) => sells,
-        ([], ..) => refuses,
-        _ => format!("{sells} and {refuses}"),
+/// Returns the last step of `request`, or the later fault that keeps its clerk from finishing it.
+fn decided(run: &Run, request: &Request) -> u32 {
+    if request.progress == Progress::TimedOut {
+        let is_timeout =
+            |it: &Note| it.0.request() == request.tx.request() && it.1 == Step::TimedOut;
+        return run.events(is_timeout).pop().unwrap_or(request.event);
+    }
+    if !request.is_open() && request.progress != Progress::Forgotten {
+        return request.event;
+    }
+    let stops = [StretchKind::Down(request.tx.clerk), StretchKind::Paused(request.tx.clerk)];
+    let stop = run.trace.stretches.iter().rfind(|it| stops.contains(&it.kind));
+    stop.map_or(request.event, |stop| stop.from.max(request.event))
+}
+
+/// Returns the cell of a committed request, and the predicate of a sentence about it.
+fn work(request: &Request) -> (String, String) {
+    let sold = customers(&request.sold);
+    let refused = customers(&request.turned_away);
+    let seen = request.seen.total();
+    let sells = format!("sells {}", pluralize(sold, "ticket"));
+    let refuses = format!("turns {} away", pluralize(refused, "customer"));
+    match (sold, refused, request.saved) {
+        (0, 0, None) => (format!("Counts {seen}"), format!("counts {}", pluralize(seen, "ticket"))),
+        (0, 0, Some(_)) => ("Commits".into(), "changes the tickets".into()),
+        (_, 0, _) => (format!("Sells {}", pluralize(sold, "seat")), sells),
+        (0, ..) => (format!("Turns {refused} away"), refuses),
+        _ => (format!("Sells {sold} of {}", sold + refused), format!("{sells} and {refuses}")),
     }
 }
 
-fn cause(run: &Run, request: &Request) -> String {
-    match (request.progress, request.abort) {
-        (Progress::Committed | Progress::Failed, Some(cause)) => {
-            format!("That follows an abort, because {cause}.")
-        }
-        (Progress::Committed | Progress::Failed | Progress::RolledBack, _) => String::new(),
-        (Progress::Forgotten, _) => format!("{}'s computer crashes.", request.tx),
-        (Progress::TimedOut, _) => lost_message(run, request).unwrap_or_default(),
-        (Progress::Open | Progress::Retrying, _) => outage(run, request.tx.clerk),
-    }
-}
-
-/// Tells the last message of `request`, if that was lost.
-fn lost_message(run: &Run, request: &Request) -> Option<String> {
-    let is_theirs = |message: &Message| {
-        let (Message::Statement(id, _) | Message::Reply(id, _)) = message;
-        id.tx.request() == request.tx.request()
-    };
-    let last = run.trace.letters.get(run.end.payloads.iter().rposition(is_theirs)?)?;
-    matches!(last.ending, Ending::Lost(..)).then(|| format!("The message {} is lost.", last.label))
-}
-
-fn outage(run: &Run, clerk: NodeId) -> String {
-    match run.end.status(clerk) {
-        Status::Up => String::new(),
-        Status::Paused => format!("{}'s computer is paused.", name(clerk)),
-        Status::Down => format!("{}'s computer is down.", name(clerk)),
-    }
-}
-
-fn overbooking(run: &Run) -> Option<Outcome> {
+/// Tells the final number of tickets. `writers` are the clerks who have committed a write.
+fn boat(run: &Run, writers: &[&str]) -> Outcome {
     let history = run.end.world.history();
-    let last_commit = run.events(|note| note.1 == Step::Ended(End::Committed)).pop()?;
-    let cause = match (history.anomalies.lost_update, &history.anomalies.disorder) {
-        (Some(loss), _) => format!("{loss}."),
-        (None, Some(Disorder::Cycle(_))) => "A clerk missed another's write.".to_string(),
-        (None, _) => String::new(),
+    let is_overbooked = history.boat.overbooked() > 0;
+    let cause = match (history.anomalies.lost_update, writers) {
+        (Some(loss), _) => {
+            format!("{} overwrites {}'s write, a lost update.", loss.then, loss.first)
+        }
+        (None, []) => "No sale is committed, so 2 seats stay empty.".to_string(),
+        (None, [writer]) if is_lucky(run) => {
+            format!("Both clerks sell the same seats. By luck, only {writer} gets to commit.")
+        }
+        (None, [writer]) => format!("Only {writer} commits a write."),
+        _ if is_overbooked && history.anomalies.disorder.is_some() => {
+            "The clerks miss each other's writes, and still commit.".to_string()
+        }
+        _ => format!("{} each commit a write.", listed(writers)),
     };
-    let result = format!("The boat has {} tickets for 6 seats.", history.boat.tickets());
-    (history.boat.overbooked() > 0).then(|| Outcome::new(last_commit, result).because(cause))
+    let last_commit = run.events(|note| note.1 == Step::Ended(End::Committed)).pop();
+    let event = last_commit.filter(|_| is_overbooked).unwrap_or(run.trace.last());
+    let tickets = pluralize(history.boat.tickets(), "ticket");
+    let outcome = Outcome::new(event, format!("The boat has {tickets} for 6 seats."));
+    outcome.because(cause).row("boat", "The boat", &format!("{tickets}, 6 seats")).lasting()
+}
+
+/// Whether a fault, and not the database, has stopped one of two overlapping sales.
+fn is_lucky(run: &Run) -> bool {
+    let [ana, ben] = [ANA, BEN].map(|clerk| Attempt::first(run, clerk));
+    let overlaps = ana
+        .saved
+        .zip(ben.saved)
+        .is_some_and(|(hers, his)| ana.is_open_at(his) && ben.is_open_at(hers));
+    let is_cut_short = [ana, ben].iter().any(|it| it.ended_as(End::Aborted(Cause::Idle)).is_some());
+    let sales = run.events(|note| matches!(note.1, Step::Sells(Party { size: 2, .. })));
+    overlaps && is_cut_short && sales.len() == 2 && run.settings.0.level != Level::Serializable
+}
+
+/// Tells which clerks could serve another customer.
+fn next_sale(run: &Run) -> Outcome {
+    let clerks = run.settings.0.clerk_ids();
+    let mut obstacles: Vec<String> = clerks.iter().filter_map(|it| obstacle(run, *it)).collect();
+    let cell = format!("{} of {}", clerks.len() - obstacles.len(), clerks.len());
+    obstacles.dedup();
+    let cause = if obstacles.is_empty() {
+        "Every clerk reaches the database.".to_string()
+    } else {
+        format!("{}.", capitalize(&listed(&obstacles)))
+    };
+    let outcome = Outcome::new(run.trace.last(), format!("In the end, {cell} clerks can work."));
+    outcome.because(cause).row("clerks", "Clerks able to work", &cell).lasting()
+}
+
+fn obstacle(run: &Run, clerk: NodeId) -> Option<String> {
+    let world = run.end.world;
+    let state = |node| if run.end.status(node) == Status::Down { "down" } else { "paused" };
+    if !world.is_up(DATABASE) {
+        return Some(format!("the database stays {}", state(DATABASE)));
+    }
+    if !world.is_up(clerk) {
+        return Some(format!("{}'s computer stays {}", name(clerk), state(clerk)));
+    }
+    let is_cut_off = |it: &NodeId| !world.reaches(*it, DATABASE) || !world.reaches(DATABASE, *it);
+    if run.settings.0.clerk_ids().iter().all(is_cut_off) {
+        return Some("the database is cut off".to_string());
+    }
+    if is_cut_off(&clerk) {
+        return Some(format!("{} is cut off from the database", name(clerk)));
+    }
+    let holder = database(world).locks.holders.iter().flatten().find(|it| it.clerk != clerk)?;
+    Some(format!("{holder}'s lock is never released"))
 }

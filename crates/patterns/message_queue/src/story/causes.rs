@@ -3,11 +3,12 @@
 use super::Run;
 use super::facts::{PACKER_1, crash, event_of, job_before, lost_call, packer_of};
 use crate::engine::algorithm::Line;
-use crate::engine::message::Order;
+use crate::engine::broker::Partition;
+use crate::engine::message::{Order, PackerId};
 use crate::engine::note::Note;
 use crate::engine::progress::can_talk;
 use crate::engine::protocol::{BROKER, Cluster, Node, SHOP};
-use crate::kit::words::capitalize;
+use crate::kit::words::listed;
 use crate::sim::simulation::Loss;
 use crate::sim::{NodeId, Status};
 
@@ -34,51 +35,76 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
     Some((at, cause.to_string()))
 }
 
-/// Returns the first obstacle on the rest of the way of `order`.
+/// Says where `order` waits, and names the first obstacle on the rest of its way.
 pub(super) fn why_waiting(run: &Run, order: Order) -> Option<String> {
     let world = run.end.world;
-    let dock = run.settings.dock();
-    let Some(broker) = world.broker() else {
-        return obstacle(run, run.settings.node_of(PACKER_1), dock);
+    let partitions = world.broker().map_or(&[][..], |broker| &broker.partitions);
+    let (place, fault) = if world.broker().is_some_and(|it| order.number > it.appended()) {
+        ("at the shop", obstacle(run, SHOP, BROKER)?)
+    } else if let Some(partition) = partitions.iter().find(|it| it.backlog().contains(&order)) {
+        ("in the log", partitions_obstacle(run, partition)?)
+    } else {
+        let holds = |it: &PackerId| {
+            world.job(run.settings.node_of(*it)).is_some_and(|job| job.order == order)
+        };
+        let holder = run.settings.packer_ids().find(holds).unwrap_or(PACKER_1);
+        ("at its packer", packers_obstacle(run, holder)?)
     };
-    if order.number > broker.appended() {
-        return obstacle(run, SHOP, BROKER);
-    }
-    let Some(partition) = broker.partitions.iter().find(|it| it.backlog().contains(&order)) else {
-        let mut packers = run.settings.packer_ids().map(|packer| run.settings.node_of(packer));
-        let holder = packers.find(|node| world.job(*node).is_some_and(|job| job.order == order))?;
-        return obstacle(run, holder, dock).or_else(|| obstacle(run, BROKER, holder));
-    };
-    let Some(owner) = partition.owner.map(|owner| run.settings.node_of(owner)) else {
-        return outage(run, BROKER).or(Some("The broker hears from no packer.".to_string()));
-    };
-    let retries_forever = run.settings.commits_after() && !run.settings.is_on(Line::DeadLetter);
-    if retries_forever && world.job(owner).is_some_and(|job| job.order.is_poison) {
-        return Some(format!("{} retries a bad address forever.", name(run, owner)));
-    }
-    obstacle(run, BROKER, owner).or_else(|| obstacle(run, owner, dock))
+    Some(format!("Order {order} is kept {place}, but {fault}."))
 }
 
-fn obstacle(run: &Run, from: NodeId, to: NodeId) -> Option<String> {
+/// Returns a clause that says why the orders of `partition` cannot ship at the end, if so.
+pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<String> {
+    if let Some(fault) = outage(run, BROKER) {
+        return Some(fault);
+    }
+    let is_heard = |it: &PackerId| can_talk(run.end.world, BROKER, run.settings.node_of(*it));
+    match partition.owner {
+        Some(owner) if is_heard(&owner) => packers_obstacle(run, owner),
+        Some(owner) if !run.settings.is_on(Line::Rebalance) => {
+            Some(format!("{}, and the rule “rebalance” is off", packers_obstacle(run, owner)?))
+        }
+        // Any working packer will take over.
+        _ => {
+            let faults = run.settings.packer_ids().map(|it| packers_obstacle(run, it));
+            let mut faults = faults.collect::<Option<Vec<String>>>()?;
+            faults.dedup();
+            Some(listed(&faults))
+        }
+    }
+}
+
+/// Returns a clause that says why `packer` cannot work at the end, if so.
+pub(super) fn packers_obstacle(run: &Run, packer: PackerId) -> Option<String> {
+    let node = run.settings.node_of(packer);
+    let supply = obstacle(run, node, BROKER).filter(|_| run.settings.queue);
+    let retries_forever = run.settings.commits_after() && !run.settings.is_on(Line::DeadLetter);
+    let is_stuck = retries_forever && run.end.world.job(node).is_some_and(|it| it.order.is_poison);
+    let poison = is_stuck.then(|| format!("{packer} retries a bad address forever"));
+    supply.or_else(|| obstacle(run, node, run.settings.dock())).or(poison)
+}
+
+/// Returns a clause that says why two nodes cannot talk at the end, if so.
+pub(super) fn obstacle(run: &Run, from: NodeId, to: NodeId) -> Option<String> {
     if can_talk(run.end.world, from, to) {
         return None;
     }
-    let cut = format!("{} is cut off from {}.", capitalize(&name(run, from)), name(run, to));
+    let cut = format!("{} is cut off from {}", name(run, from), name(run, to));
     outage(run, from).or(outage(run, to)).or(Some(cut))
 }
 
-/// Says that `node` is not running at the end, if so.
+/// Returns a clause that says that `node` is not running at the end, if so.
 pub(super) fn outage(run: &Run, node: NodeId) -> Option<String> {
     let state = match run.end.status(node) {
         Status::Up => return None,
         Status::Paused => "paused",
         Status::Down => "down",
     };
-    Some(format!("{} is {state}.", capitalize(&name(run, node))))
+    Some(format!("{} is {state}", name(run, node)))
 }
 
 /// Returns the name of `node` as it stands inside a sentence.
-fn name(run: &Run, node: NodeId) -> String {
+pub(super) fn name(run: &Run, node: NodeId) -> String {
     let name = run.trace.name(node);
     match run.end.world.node(node) {
         Node::Packer(_) => name.to_string(),

@@ -186,6 +186,9 @@ fn silence(run: &Run, story: &mut Telling) -> Option<()> {
     };
     let whose = if run.settings.partitions == 1 { "the only" } else { "[[Ana]]’s" };
     part.say(format!("gives {whose} partition to [[{successor}]]. This is called a rebalance."));
+    if run.stoppage(run.settings.node_of(successor), removal.at).is_some() {
+        part.say("That packer has stopped too.");
+    }
     part.focus(focus_on(successor, &["inset"])).detail(
         "The broker waits for a session timeout first. Each rebalance starts a new generation of \
          the group, a number by which the broker can recognize a former owner.",
@@ -243,6 +246,7 @@ fn catching_up(run: &Run, story: &mut Telling) -> Option<()> {
 
 /// Tells a run in which the settings let no other packer take over.
 fn still_waiting(run: &Run, story: &mut Telling) -> Option<()> {
+    appended(run, ANA_2)?;
     crash(run, PACKER_1, 0).filter(|crash| crash.to.is_none())?;
     let who_waits = if run.settings.packers == 1 {
         format!("{ONE_PACKER}, [[Ana]] and [[Ben]] get")

@@ -13,7 +13,6 @@ use crate::engine::note::Note;
 use crate::engine::packer::Stage;
 use crate::engine::protocol::Cluster;
 use crate::lesson::telling::{Plot, Question, Telling, label};
-use crate::run::trace::StretchKind;
 
 const QUERY: &str = "off=dedup&skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~\
                      5s.resume.P1~6s.poison.S.Ben~6.2s.order.S.Ben~6.4s.order.S.Ben";
@@ -33,6 +32,9 @@ const WHAT_IS_STOPPED: Question = Question {
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     run.end.world.broker()?;
     two_orders(run, story);
+    if run.end.world.history().shipped_twice.is_some() {
+        story.offer(IDEMPOTENT);
+    }
     tell_in_order(run, story, &[paused_packer, poison::tell])?;
     story.offer(AT_LEAST_ONCE);
     story.offer(AT_MOST_ONCE);
@@ -40,13 +42,10 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn two_orders(run: &Run, story: &mut Telling) {
-    let has_crash = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Down(_)));
-    let opening =
-        if has_crash { "Even without a crash," } else { "Nothing crashes this time, but" };
     let checks = if run.settings.is_on(Line::Dedup) { "still" } else { "no longer" };
     story.part("two-orders", 0, "A packer can be slow").focus(&["packer-1"]).say(format!(
-        "[[Ana]] will order twice. {opening} a process can pause for seconds, as in a long \
-         garbage collection. The [[dock]] {checks} checks for repeats."
+        "[[Ana]] wants 2 parcels. Even without a crash, a process can pause for seconds, as in a \
+         long garbage collection. The [[dock]] {checks} checks for repeats."
     ));
 }
 
@@ -198,12 +197,9 @@ fn accepted_commit(run: &Run, story: &mut Telling, pause: &Pause) -> Option<u32>
     Some(at)
 }
 
-/// Offers the remedy for a second parcel, and tells a repeat that follows the zombie's `commit`.
+/// Tells a repeat that follows the zombie's `commit`.
 fn repeat(run: &Run, story: &mut Telling, pause: &Pause, commit: u32) -> Option<()> {
     let (at, repeat) = Repeat::find(run, pause.job.order)?;
-    if repeat == Repeat::Shipped {
-        story.offer(IDEMPOTENT);
-    }
     if at > commit {
         let packer = packer_of(run, at)?;
         story.part("packed-again", at, "The same order again").focus(&["dock"]).say(format!(

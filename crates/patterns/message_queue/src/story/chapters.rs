@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::MessageQueue;
 use crate::draw::Color;
@@ -12,6 +13,8 @@ use crate::lesson::telling::Story;
 use crate::scene::{CUSTOMER_COLORS, PACKER_COLORS};
 
 pub(crate) static STORY: Story<MessageQueue> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
+    .nouns(&[("Shop", "the shop"), ("Broker", "the broker"), ("Dock", "the dock")])
     .settings(&[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")])
     .value_names(&[("after", "after work"), ("before", "before work")])
     .words(WORDS)

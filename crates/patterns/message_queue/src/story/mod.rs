@@ -2,6 +2,9 @@
 //! chapter's file has the words for it.
 
 mod causes;
+mod deliveries;
+mod warehouse;
+mod meaning;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;

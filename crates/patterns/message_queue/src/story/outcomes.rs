@@ -1,37 +1,39 @@
 //! Tells what became of each customer's orders in any run.
 
-use super::Run;
-use super::causes::{outage, why_lost, why_waiting};
-use super::facts::{appended, event_of, shipped};
+use super::causes::{why_lost, why_waiting};
+use super::deliveries::{why_overtaken, why_repeated, why_shipped};
+use super::facts::shipped;
+use super::{Run, warehouse};
 use crate::MessageQueue;
 use crate::checks::guarantees::{is_kept, missing};
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
-use crate::engine::protocol::{Cluster, SHOP};
-use crate::kit::words::{capitalize, listed, pluralize, spelled};
+use crate::engine::protocol::Cluster;
+use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::Shot;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::PlannedIntervention;
-use crate::sim::sorted::sort_by_key;
+use crate::sim::Span;
+
+/// One way in which a customer's orders go wrong.
+struct Harm {
+    event: u32,
+    /// The words for the cell, such as "2 lost".
+    brief: String,
+    /// The words for the result, such as "loses 2 orders".
+    predicate: String,
+    cause: String,
+}
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
-    let world = run.end.world;
-    let lost = lost(run.end);
-    let waiting: Vec<Order> = missing(world).filter(|order| !lost.contains(order)).collect();
-    let dead = world.broker().map_or(&[][..], |broker| &broker.dead_letters);
-    let mut all = Vec::new();
-    for customer in Customer::ALL {
-        let own = |orders: &[Order]| -> Vec<Order> {
-            orders.iter().copied().filter(|order| order.customer == customer).collect()
-        };
-        all.extend(delivery(run, &own(&world.dock().parcels)));
-        all.extend(dead_letters(run, &own(dead)));
-        all.extend(loss(run, &own(&lost)));
-        all.extend(wait(run, &own(&waiting), &all));
+    let mut all: Vec<Outcome> =
+        Customer::ALL.into_iter().filter_map(|it| orders(run, it)).collect();
+    if let Some(rush) = missed_commands(run, "at once").last() {
+        let outcome = Outcome::new(rush.event.unwrap_or(run.trace.last()), "A crowd cannot order.");
+        all.push(outcome.because(why_missed(rush)).row("rush", "The rush", "Cannot order"));
     }
-    all.extend(overtaking(run));
-    all.extend(missed_requests(run));
-    sort_by_key(&mut all, |outcome| outcome.event);
+    all.push(warehouse::new_orders(run));
+    all.push(warehouse::packers(run));
     all
 }
 
@@ -44,89 +46,121 @@ pub fn lost(shot: &Shot<'_, MessageQueue>) -> Vec<Order> {
     missing(shot.world).filter(is_lost).collect()
 }
 
-/// Tells the `parcels` of one customer.
-fn delivery(run: &Run, parcels: &[Order]) -> Option<Outcome> {
-    let last = *parcels.last()?;
-    let ships_last = |note: &Note| [Note::Shipped(last), Note::ShippedAgain(last)].contains(note);
-    let event = run.events(ships_last).pop()?;
-    let due = run.end.world.history().shipped.iter().filter(|it| parcels.contains(it)).count();
-    let gets =
-        format!("{} gets {}", last.customer.name(), pluralize(parcels.len() as u64, "parcel"));
-    if parcels.len() == due {
-        return Some(Outcome::new(event, format!("{gets}.")));
+/// Sums up the orders of `customer`, if there are any. The cell and the cause tell the worst harm.
+fn orders(run: &Run, customer: Customer) -> Option<Outcome> {
+    let world = run.end.world;
+    let name = customer.name();
+    let is_own = |order: &Order| order.customer == customer;
+    let parcels: Vec<Order> = world.dock().parcels.iter().copied().filter(is_own).collect();
+    let lost: Vec<Order> = lost(run.end).into_iter().filter(is_own).collect();
+    let waiting: Vec<Order> =
+        missing(world).filter(|it| is_own(it) && !lost.contains(it)).collect();
+    let harms = [
+        wait(run, &waiting),
+        refusal(run, name),
+        loss(run, &lost),
+        swap(run, customer),
+        repeat(run, customer),
+    ];
+    let harms: Vec<Harm> = harms.into_iter().flatten().collect();
+    let ships = run.events(|note| matches!(note, Note::Shipped(it) if is_own(it)));
+    let dead = run.events(|note| matches!(note, Note::DeadLettered(it) if is_own(it)));
+    let event = *harms.iter().map(|harm| &harm.event).chain(&ships).chain(&dead).max()?;
+
+    let count = match parcels.len() {
+        0 => "no parcel".to_string(),
+        count => pluralize(count as u64, "parcel"),
+    };
+    let mut predicates = vec![format!("gets {count}")];
+    predicates.extend(harms.iter().map(|harm| harm.predicate.clone()));
+    if !dead.is_empty() {
+        predicates.push(format!("has {} in the dead-letter queue", order_count(dead.len())));
     }
-    let outcome = Outcome::new(event, format!("{gets} instead of {due}."));
-    Some(outcome.because("The dock does not check for repeated work."))
+    let (cell, cause) = match &harms[..] {
+        [worst, next, ..] => (format!("{}, {}", worst.brief, next.brief), worst.cause.clone()),
+        [harm] if parcels.is_empty() => (harm.brief.clone(), harm.cause.clone()),
+        [harm] => (format!("{} shipped, {}", parcels.len(), harm.brief), harm.cause.clone()),
+        [] if parcels.is_empty() => ("dead letter".into(), "The address is bad.".into()),
+        [] => {
+            let seconds = run.span(0, event).0.div_ceil(Span::seconds(1).0);
+            let cell = format!("{count} by {seconds}\u{a0}s");
+            predicates[0] = format!("gets {cell}");
+            (cell, why_shipped(run, &parcels).unwrap_or_default())
+        }
+    };
+    let outcome = Outcome::new(event, format!("{name} {}.", listed(&predicates))).because(cause);
+    Some(outcome.row(name, &format!("{name}’s orders"), &capitalize(&cell)))
 }
 
-fn dead_letters(run: &Run, orders: &[Order]) -> Option<Outcome> {
-    let event = event_of(run, 0, Note::DeadLettered(*orders.last()?))?;
-    let result = format!("{} moved to the dead-letter queue.", orders_are(orders));
-    Some(Outcome::new(event, result).because("The address is bad."))
+fn order_count(count: usize) -> String {
+    pluralize(count as u64, "order")
 }
 
-fn loss(run: &Run, orders: &[Order]) -> Option<Outcome> {
+fn loss(run: &Run, orders: &[Order]) -> Option<Harm> {
     let (event, cause) =
         why_lost(run, *orders.last()?).unwrap_or((run.trace.last(), String::new()));
-    let outcome = Outcome::new(event, format!("{} lost.", orders_are(orders)));
-    let has_cause = |order: &Order| why_lost(run, *order).is_some_and(|(_, own)| own == cause);
-    Some(if orders.iter().all(has_cause) { outcome.because(cause) } else { outcome })
+    let predicate = format!("loses {}", order_count(orders.len()));
+    Some(Harm { event, brief: format!("{} lost", orders.len()), predicate, cause })
 }
 
-/// Tells the waiting `orders` of one customer, without a cause that has been `told` for another.
-fn wait(run: &Run, orders: &[Order], told: &[Outcome]) -> Option<Outcome> {
-    let first = *orders.first()?;
-    let parcels = pluralize(orders.len() as u64, "parcel");
-    let result = format!("{} is left waiting for {parcels}.", first.customer.name());
-    let cause = why_waiting(run, first).filter(|cause| told.iter().all(|it| it.cause != *cause));
-    Some(Outcome::new(run.trace.last(), result).because(cause.unwrap_or_default()))
+fn wait(run: &Run, orders: &[Order]) -> Option<Harm> {
+    Some(Harm {
+        cause: why_waiting(run, *orders.first()?).unwrap_or_default(),
+        event: run.trace.last(),
+        brief: format!("{} stuck", orders.len()),
+        predicate: format!("is left waiting for {}", order_count(orders.len())),
+    })
 }
 
-/// Returns the subject and the verb for at least one order of one customer.
-fn orders_are(orders: &[Order]) -> String {
-    match orders {
-        [order] => format!("Order {order} is"),
-        _ => format!(
-            "{} of {}’s orders are",
-            capitalize(&spelled(orders.len())),
-            orders[0].customer.name()
-        ),
-    }
-}
-
-fn overtaking(run: &Run) -> Option<Outcome> {
-    let (order, later) = run.end.world.history().overtaken?;
-    let partition = |order| appended(run, order).map(|(_, partition)| partition);
-    let cause = if !run.settings.queue {
-        "The network swaps them."
-    } else if partition(order) == partition(later) {
-        "The flag moves on before the work is done."
-    } else {
-        "The two are in different partitions."
+fn repeat(run: &Run, customer: Customer) -> Option<Harm> {
+    let repeated = |note: &Note| match *note {
+        Note::ShippedAgain(order) if order.customer == customer => Some(order),
+        _ => None,
     };
-    let result = format!("Order {later} ships before {order}.");
-    Some(Outcome::new(shipped(run, order)?, result).because(cause))
+    let order = run.notes(0).iter().rev().find_map(|(.., note)| repeated(note))?;
+    let events = run.events(|note| repeated(note).is_some());
+    Some(Harm {
+        event: *events.last()?,
+        brief: format!("{} extra", events.len()),
+        predicate: format!("has {} too many", events.len()),
+        cause: why_repeated(run, order),
+    })
 }
 
-/// Tells the requests that the shop never took, because it was down or stayed paused.
-fn missed_requests(run: &Run) -> Option<Outcome> {
-    // No node has seen these commands, so the run has only their descriptions.
+fn swap(run: &Run, customer: Customer) -> Option<Harm> {
+    let overtaken = run.end.world.history().overtaken;
+    let (order, later) = overtaken.filter(|(order, _)| order.customer == customer)?;
+    Some(Harm {
+        event: shipped(run, order)?,
+        brief: "swapped".to_string(),
+        predicate: "receives them out of order".to_string(),
+        cause: why_overtaken(run, order, later),
+    })
+}
+
+fn refusal(run: &Run, name: &str) -> Option<Harm> {
+    let missed = missed_commands(run, name);
+    let last = missed.last()?;
+    Some(Harm {
+        event: last.event.unwrap_or(run.trace.last()),
+        brief: format!("{} missed", missed.len()),
+        predicate: format!("cannot place {}", order_count(missed.len())),
+        cause: why_missed(last),
+    })
+}
+
+fn why_missed(command: &PlannedIntervention) -> String {
+    let state = if command.event.is_some() { "down" } else { "paused" };
+    format!("The shop is {state} at that time, and only it can take an order.")
+}
+
+/// Returns the commands with these `words` that the shop never took. No node has seen them, so the
+/// run has only their descriptions.
+fn missed_commands<'r>(run: &Run<'r>, words: &str) -> Vec<&'r PlannedIntervention> {
     let is_missed = |request: &&PlannedIntervention| {
-        let is_order = request.text.contains(": take ");
+        let is_order = request.text.contains(": take ") && request.text.contains(words);
         let is_due = request.time.is_some() && !request.skipped;
         is_order && (request.void.is_some() || (is_due && request.event.is_none()))
     };
-    let missed: Vec<&PlannedIntervention> = run.trace.acts.iter().filter(is_missed).collect();
-    let (event, cause) = match missed.last()?.event {
-        Some(event) => (event, "The shop is down.".to_string()),
-        None => (run.trace.last(), outage(run, SHOP)?),
-    };
-    let mut names = Customer::ALL.map(Customer::name).to_vec();
-    names.retain(|name| missed.iter().any(|request| request.text.contains(name)));
-    let result = if names.is_empty() {
-        "A crowd cannot order.".to_string()
-    } else {
-        format!("{} cannot place {}.", listed(&names), pluralize(missed.len() as u64, "order"))
-    };
-    Some(Outcome::new(event, result).because(cause))
+    run.trace.acts.iter().filter(is_missed).collect()
 }

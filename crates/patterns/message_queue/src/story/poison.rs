@@ -54,7 +54,7 @@ fn dead_letter(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn endless_retries(run: &Run, story: &mut Telling) -> Option<()> {
-    let at = event_of(run, 0, Note::Failed(POISON, TRIES))?;
+    let at = appended(run, BEN_2).and(event_of(run, 0, Note::Failed(POISON, TRIES)))?;
     let packer = packer_of(run, at).filter(|_| shipped(run, BEN_2).is_none())?;
     story.part("third-try", at, "The third try").focus(&["broker"]).say(format!(
         "{}, [[{packer}]] never gives up on the order. The flag cannot pass it, so [[Ben]]’s \

@@ -26,14 +26,17 @@ pub(super) fn focus_on(packer: PackerId, others: &[&str]) -> &'static [&'static 
     labels([&[key.as_str()], others].concat())
 }
 
-/// Writes `parts` up to the first that does not fit, and sorts them by event. The packers work
+/// Writes those of `parts` that fit, and sorts them by event. The packers work
 /// independently, so the settings decide which part comes first.
 pub(super) fn tell_in_order(
     run: &Run,
     story: &mut Telling,
     parts: &[Tell<MessageQueue>],
 ) -> Option<()> {
-    let fit = parts.iter().try_for_each(|tell| tell(run, story));
+    let mut fit = Some(());
+    for tell in parts {
+        fit = tell(run, story).and(fit);
+    }
     sort_by_key(&mut story.parts, |part| part.event);
     fit
 }

@@ -105,7 +105,7 @@ pub static RULES: [Rule; 10] = [
         ..rule(
             "check-accept",
             AGREEMENT,
-            "A higher ballot relies on this acceptor's report, which a late Accept would make \
+            "A higher ballot relies on an acceptor's report, which a late Accept would make \
              false.",
             sharing_b!("~0.delay.M-B.2.200ms"),
         )
@@ -130,7 +130,7 @@ pub static RULES: [Rule; 10] = [
         ..rule(
             "save-accepted",
             AGREEMENT,
-            "This acceptor may be the only one in the next quorum that accepted the chosen color.",
+            "A restarted acceptor may be the only one in the next quorum with the chosen color.",
             sharing_b!("~200ms.crash.B~250ms.restart.B"),
         )
     },

@@ -12,7 +12,7 @@ use crate::sim::{Input, NodeId, OpId, SortedMap, Span};
 
 /// Maximum number of ballots for one command. A real proposer would go on forever.
 pub const TRIES_MAX: u32 = 6;
-const TIMEOUT: Span = Span::ms(300);
+pub(crate) const TIMEOUT: Span = Span::ms(300);
 const BACKOFF_MIN: Span = Span::ms(100);
 const BACKOFF_MAX: Span = Span::ms(200);
 

@@ -1,10 +1,12 @@
 //! Chapter 2: Mia's ballot chooses gold. Tom's ballot finds that color if the quorums overlap.
 
+use super::causes::{stall, timeout};
 use super::facts::round::Round;
 use super::{Run, one_phase};
 use crate::Paxos;
 use crate::engine::algorithm::Line;
-use crate::engine::cast::{acceptors, codes};
+use crate::engine::ballot::FIRST_CAR;
+use crate::engine::cast::{TOM, acceptors, codes};
 use crate::lesson::pluralize;
 use crate::lesson::telling::{Plot, Question, Telling, label, labels};
 use crate::scene::OVERLAP_CUE;
@@ -25,6 +27,10 @@ enum Cause {
 
 impl Cause {
     fn find(settings: &Settings, mia: &Round, tom: &Round) -> Option<Cause> {
+        let mut reports = tom.promises.iter().filter_map(|reply| reply.vote);
+        if reports.any(|report| report.ballot != mia.ballot) {
+            return None;
+        }
         if tom.adopted.is_some() {
             return Some(Cause::Adopts);
         }
@@ -49,26 +55,54 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     );
 
     let mia = Round::numbered(run.end, 1).filter(|mia| mia.witnesses().is_empty())?;
-    prepare(settings, story, &mia)?;
-    accept(settings, story, mia.asked?);
-    accepts_arrive(settings, story, &mia)?;
-    replies_return(settings, story, mia.painted?);
+    mias_ballot(run, story, &mia);
+    if let Some((event, cause)) = stall(run) {
+        story.part("mia-stalls", event, "Mia is still waiting").focus(&["robot-Mia"]).say(cause);
+    }
 
-    let tom = Round::numbered(run.end, 2)?;
+    let toms_first = Round::numbered(run.end, 2)?;
+    let promised = tom_starts(settings, story, &toms_first)?;
+    late_accept(settings, story, &mia, &toms_first, promised);
+    tom_retries(run, story, &toms_first);
+    let tom = Round::latest(run.end, TOM, FIRST_CAR)?;
     let asked = tom.asked?;
-    let promised = tom_starts(settings, story, &tom)?;
-    late_accept(settings, story, &mia, &tom, promised)?;
+    // After a duel, the outcomes tell more than the last ballot does.
+    if toms_first.abandoned.is_some() && timeout(run, &toms_first).is_none() {
+        return None;
+    }
     let cause = Cause::find(settings, &mia, &tom)?;
     match cause {
         Cause::Adopts => {
             tom_adopts(settings, story, &tom, asked);
-            could_he_miss(settings, story, asked);
+            if mia.accepted.between(0, asked).0.len() >= settings.q2.into() {
+                could_he_miss(settings, story, asked);
+            }
         }
         Cause::Misses => tom_misses(settings, story, asked),
         Cause::Ignores => tom_ignores(story, &tom, asked),
     }
-    second_half(settings, story, tom.painted?, cause);
+    let painted = tom.painted?;
+    let is_second = mia.painted.is_some_and(|hers| hers < painted);
+    is_second.then(|| second_half(settings, story, painted, cause))
+}
+
+/// Tells Mia's first ballot, as far as it gets before an acceptor hears from Tom.
+fn mias_ballot(run: &Run, story: &mut Telling, mia: &Round) -> Option<()> {
+    let Paxos(settings) = run.settings;
+    let toms_start = Round::numbered(run.end, 2).and_then(|tom| tom.promised.0.first().copied());
+    let is_early = |event: &u32| toms_start.is_none_or(|(start, _)| *event < start);
+    prepare(settings, story, mia)?;
+    accept(settings, story, mia.asked.filter(is_early)?);
+    accepts_arrive(settings, story, mia)?;
+    replies_return(settings, story, mia.painted.filter(is_early)?);
     Some(())
+}
+
+fn tom_retries(run: &Run, story: &mut Telling, first: &Round) {
+    if let Some((event, cause)) = first.abandoned.zip(timeout(run, first)) {
+        let part = story.part("tom-retries", event, "Tom tries again").focus(&["robot-Tom"]);
+        part.say(cause).say("He needs a new ballot, with a higher number.");
+    }
 }
 
 /// Returns acceptors with a regular verb: "B reports", or "B and C report".
@@ -77,7 +111,7 @@ fn with_verb(acceptors: &SortedSet<NodeId>, verb: &str) -> String {
 }
 
 fn prepare(settings: &Settings, story: &mut Telling, mia: &Round) -> Option<()> {
-    let promised = mia.promised.between(0, mia.asked?);
+    let promised = mia.promised.between(0, mia.first_phase_end());
     let who = match settings.n {
         1 => "The acceptor",
         n if promised.0.len() == usize::from(n) => "Each acceptor",
@@ -151,7 +185,7 @@ fn replies_return(settings: &Settings, story: &mut Telling, painted: u32) {
 
 /// Returns the part's event.
 fn tom_starts(settings: &Settings, story: &mut Telling, tom: &Round) -> Option<u32> {
-    let promised = tom.promised.between(0, tom.asked?);
+    let promised = tom.promised.between(0, tom.first_phase_end());
     let event = promised.last_event()?;
     let reached = promised.acceptors();
     let only = if reached.len() < settings.n.into() { "only " } else { "" };
@@ -165,35 +199,31 @@ fn tom_starts(settings: &Settings, story: &mut Telling, tom: &Round) -> Option<u
 }
 
 /// Tells of Mia's Accept if it meets a promise to Tom before he has read his promises.
-fn late_accept(
-    settings: &Settings,
-    story: &mut Telling,
-    mia: &Round,
-    tom: &Round,
-    promised: u32,
-) -> Option<()> {
+fn late_accept(settings: &Settings, story: &mut Telling, mia: &Round, tom: &Round, promised: u32) {
     let is_checked = settings.is_on(Line::CheckAccept);
     let arrivals = if is_checked { &mia.rejected } else { &mia.accepted };
-    let mut late = arrivals.between(promised, tom.asked?);
+    let mut late = arrivals.between(promised, tom.first_phase_end());
     late.0.retain(|(_, acceptor)| tom.promised.acceptors().contains(acceptor));
-    let Some(event) = late.last_event() else { return Some(()) };
+    let Some(event) = late.last_event() else { return };
     let part = story.part("late-accept", event, "A late Accept");
     let late = late.acceptors();
     let it = if late.len() == 1 { "it" } else { "each" };
     if is_checked {
         part.say(format!(
-            "{} [[Mia]]'s delayed Accept, because {it} has promised ballot 2. [[Tom]] will rely \
+            "{} [[Mia]]'s delayed Accept, because {it} has promised ballot 2. [[Tom]] may rely \
              on its report of no color, so that report must stay true.",
             with_verb(&late, "reject")
         ));
     } else {
         part.say(format!(
             "With the rule “check-accept” switched off, {} [[Mia]]'s delayed Accept despite the \
-             promise. By luck, that changes nothing, because [[gold]] was already chosen.",
+             promise.",
             with_verb(&late, "take")
         ));
+        if mia.accepted.between(0, promised).0.len() >= settings.q2.into() {
+            part.say("By luck, that changes nothing, because [[gold]] was already chosen.");
+        }
     }
-    Some(())
 }
 
 fn tom_adopts(settings: &Settings, story: &mut Telling, tom: &Round, asked: u32) {

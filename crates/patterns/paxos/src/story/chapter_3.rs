@@ -30,7 +30,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     story
         .part("almost-together", 0, "Almost together")
-        .say("This time, [[Tom]] starts only 30\u{a0}ms after [[Mia]].");
+        .say("This time, [[Tom]] is due to start only 30\u{a0}ms after [[Mia]].");
     if !settings.is_on(Line::CheckAccept) {
         return nothing_is_rejected(run, story);
     }
@@ -40,10 +40,9 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         return mia_waits(run, story, ENDING);
     }
     next_ballots(run, story)?;
-    mia_gives_up(run, story, ENDING)?;
     story.offer(WITH_BACKOFF);
     story.offer(MIA_PAINTS);
-    Some(())
+    mia_gives_up(run, story, ENDING)
 }
 
 /// Returns the last rejection of this ballot's Accept before its robot abandons it, unless a quorum
@@ -58,9 +57,9 @@ fn between_phases(settings: &Settings, story: &mut Telling, rejected: u32) {
     let part = story.part("between-phases", rejected, "Between the phases").focus(&["robot-Mia"]);
     part.say("[[Tom]]'s Prepare arrives before [[Mia]]'s Accept, so her ballot is rejected.");
     if settings.backoff {
-        part.say("With “Backoff” on, she will wait before she retries.");
+        part.say("With “Backoff” on, a rejected robot waits before it retries.");
     } else {
-        part.say("She will retry at once, with a higher number.");
+        part.say("A rejected robot retries at once, with a higher number.");
     }
 }
 

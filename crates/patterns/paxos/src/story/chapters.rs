@@ -4,6 +4,7 @@
 use super::chapter_1::PROBLEM;
 use super::chapter_2::PATTERN;
 use super::chapter_3::LIMIT;
+use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Paxos;
 use crate::engine::ballot::Paint;
@@ -13,6 +14,7 @@ use crate::lesson::telling::Story;
 use crate::scene::paint::{crew_color, ink};
 
 pub(crate) static STORY: Story<Paxos> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
+    .meaning(meaning)
     .settings(&[
         ("n", "Acceptors (N)"),
         ("q1", "Promises (Q1)"),

@@ -1,6 +1,8 @@
 //! The story. Each chapter is a function of its run: `facts/` finds what happened, and the
 //! chapter's file has the words for it.
 
+mod causes;
+mod meaning;
 mod chapter_1;
 mod chapter_2;
 mod chapter_3;

@@ -1,83 +1,158 @@
-//! Tells what Mia and Tom got in any run.
+//! Tells what Mia and Tom got in any run, and the state in which the car and the acceptors end.
 
 use super::Run;
+use super::causes::{usable_acceptors, why_given_up, why_painted};
 use super::facts::requests::{Fate, Request, requests};
 use super::facts::round::Round;
-use crate::Paxos;
-use crate::engine::ballot::{Paint, for_car};
+use crate::engine::ballot::{Car, FIRST_CAR, for_car};
 use crate::engine::cast::{ROBOTS, person};
-use crate::lesson::Shot;
+use crate::engine::message::Note;
+use crate::engine::proposer::TIMEOUT;
+use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
+use crate::lesson::{Choice, pluralize};
 use crate::run::trace::PlannedIntervention;
-use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Status};
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
-    let mut all: Vec<Outcome> = requests(run.end).iter().map(|it| outcome(run, it)).collect();
-    all.extend(run.trace.acts.iter().filter_map(|command| missed_command(run, command)));
-    sort_by_key(&mut all, |outcome| outcome.event);
+    let requests = requests(run.end);
+    let mut all = Vec::new();
+    for robot in ROBOTS {
+        if requests.iter().all(|request| request.id.at != robot) {
+            all.extend(missed_command(run, robot));
+        }
+        for (index, request) in requests.iter().enumerate().filter(|(_, it)| it.id.at == robot) {
+            if requests[index + 1..].iter().all(|later| later.id != request.id) {
+                all.extend(half(run, request));
+            }
+        }
+    }
+    all.push(car(run));
+    all.push(next_car(run));
     all
 }
 
-fn outcome(run: &Run, request: &Request) -> Outcome {
+fn with_row(outcome: Outcome, robot: NodeId, car: Car, cell: &str) -> Outcome {
+    let subject = format!("{}'s half{}", person(robot), for_car(car));
+    outcome.row(&subject, &subject, cell)
+}
+
+fn half(run: &Run, request: &Request) -> Option<Outcome> {
     let name = person(request.id.at);
     let car = for_car(request.id.number);
+    let tries = request.tries;
+    let round = Round::of(run.end, request.ballot?)?;
     let chosen = request.chosen(run.end, run.settings.0.q2);
     let choice = chosen.map(|color| format!(", although {color} is chosen")).unwrap_or_default();
-    let unpainted = Outcome::new(request.ended, format!("{name} paints nothing{car}{choice}."));
-    match request.fate {
-        Fate::Painted(color) => painted(run, request, color),
-        Fate::GaveUp => {
-            let result = format!("{name} gives up after {} tries{car}{choice}.", request.tries);
-            Outcome::new(request.ended, result).because(why_failed(run, request))
+    let unpainted = format!("{name} paints nothing{car}{choice}.");
+    let (cell, result, cause) = match request.fate {
+        Fate::Painted(color) => {
+            let delay = delay(run, request);
+            let cell = capitalize(&format!("{color}{delay}"));
+            let result = format!("{name} paints {color}{car}{delay}.");
+            (cell, result, why_painted(run, request, &round, color))
         }
-        Fate::Crashed => unpainted.because("The robot crashes and forgets its proposal."),
-        Fate::Open => unpainted.because(lasting_pause(run, request.id.at).unwrap_or_default()),
-    }
-}
-
-fn painted(run: &Run, request: &Request, color: Paint) -> Outcome {
-    let name = person(request.id.at);
-    let car = request.id.number;
-    let delay = match request.tries {
-        1 => String::new(),
-        tries => format!(" after {tries} tries"),
+        Fate::GaveUp => {
+            let result = format!("{name} gives up after {tries} tries{car}{choice}.");
+            ("Bare, gives up".into(), result, why_given_up(run, &round))
+        }
+        Fate::Crashed => {
+            let cause = format!("{name}'s robot crashes and forgets its proposal.");
+            ("Bare, interrupted".into(), unpainted, cause)
+        }
+        Fate::Open => {
+            let cause = lasting_pause(run, request.id.at).unwrap_or_default();
+            ("Bare, interrupted".into(), unpainted, cause)
+        }
     };
-    let is_ruined = |shot: &Shot<'_, Paxos>| shot.world.history().car(car).is_ruined();
-    let ruins = is_ruined(run.end) && run.at(request.ended, is_ruined);
-    let harm = if ruins { ", which ruins the car" } else { "" };
-    let result = format!("{name} paints {color}{}{delay}{harm}.", for_car(car));
-    let cause =
-        if color == request.own_color { "" } else { "That color comes from an acceptor's reply." };
-    Outcome::new(request.ended, result).because(cause)
+    let outcome = Outcome::new(request.ended, result).because(cause);
+    Some(with_row(outcome, request.id.at, request.id.number, &cell))
 }
 
-/// Explains the failure of the last try.
-fn why_failed(run: &Run, request: &Request) -> &'static str {
-    let Some(round) = request.ballot.and_then(|it| Round::of(run.end, it)) else { return "" };
-    // A ballot ends either with a Reject or with a timer.
-    if run.trace.record(request.ended).message.is_some() {
-        "A higher ballot has closed the last one."
-    } else if round.is_split() && request.chosen(run.end, run.settings.0.q2).is_none() {
-        "The vote is split between the two colors."
-    } else {
-        "The robot hears from too few acceptors in time."
+fn delay(run: &Run, request: &Request) -> String {
+    if request.tries > 1 {
+        return format!(" on try {}", request.tries);
     }
+    let painted = run.trace.record(request.ended).time;
+    let times = commands(run, request.id.at).filter_map(|command| command.time);
+    let ordered = times.filter(|time| *time < painted).max();
+    let is_late = ordered.is_some_and(|time| painted.since(time) > TIMEOUT);
+    if is_late { ", but late".into() } else { String::new() }
+}
+
+/// Returns the commands for `robot`. Of one that it never saw, the run has only the description.
+fn commands<'r>(run: &Run<'r>, robot: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
+    let due = run.trace.acts.iter().filter(|it| it.time.is_some() && !it.skipped);
+    due.filter(move |it| it.text.starts_with(person(robot)) && it.text.contains(": propose"))
 }
 
 /// Tells a command that its robot never saw, because it was down or stayed paused.
-fn missed_command(run: &Run, command: &PlannedIntervention) -> Option<Outcome> {
-    let (addressee, _) = command.text.split_once(": propose")?;
-    let robot = ROBOTS.into_iter().find(|robot| addressee.starts_with(run.trace.name(*robot)))?;
-    let is_due = command.time.is_some() && !command.skipped;
-    let (event, cause) = match command.event {
-        Some(event) if command.void.is_some() => (event, "The robot is down."),
-        None if is_due => (run.trace.last(), lasting_pause(run, robot)?),
-        _ => return None,
-    };
-    Some(Outcome::new(event, format!("{} cannot propose.", person(robot))).because(cause))
+fn missed_command(run: &Run, robot: NodeId) -> Option<Outcome> {
+    let name = person(robot);
+    let event = commands(run, robot).next()?.event.unwrap_or(run.trace.last());
+    let down = format!("{name}'s robot is down, so it misses the command.");
+    let cause = lasting_pause(run, robot).unwrap_or(down);
+    let outcome = Outcome::new(event, format!("{name} cannot propose.")).because(cause);
+    Some(with_row(outcome, robot, FIRST_CAR, "Bare, never starts"))
 }
 
-fn lasting_pause(run: &Run, robot: NodeId) -> Option<&'static str> {
-    (run.end.status(robot) == Status::Paused).then_some("The robot is still paused.")
+fn lasting_pause(run: &Run, robot: NodeId) -> Option<String> {
+    let is_paused = run.end.status(robot) == Status::Paused;
+    is_paused.then(|| format!("{}'s robot stays paused, so it takes no step.", person(robot)))
+}
+
+fn car(run: &Run) -> Outcome {
+    let history = run.end.world.history();
+    let car = history.car(history.current_car());
+    let (state, cause) = match car.halves {
+        _ if car.is_ruined() => ("ruined".into(), why_ruined(run)),
+        [Some(color), Some(_)] => {
+            (format!("all {color}"), format!("Both robots get a quorum for {color}."))
+        }
+        [None, None] => ("bare".into(), "Neither robot learns of a chosen color.".into()),
+        [Some(color), None] | [None, Some(color)] => {
+            let name = person(ROBOTS[usize::from(car.halves[0].is_some())]);
+            (format!("half {color}"), format!("{name} never paints, so that half stays bare."))
+        }
+    };
+    let painted = run.events(|note| matches!(note, Note::Painted(_))).pop();
+    let event = painted.filter(|_| !car.halves.contains(&None)).unwrap_or(run.trace.last());
+    let outcome = Outcome::new(event, format!("The car ends up {state}.")).because(cause);
+    outcome.row("car", "The car", &capitalize(&state)).lasting()
+}
+
+fn why_ruined(run: &Run) -> String {
+    let settings = &run.settings.0;
+    let reason = if !settings.is_paxos() {
+        format!("each acceptor keeps the {} color it receives", settings.protocol.word())
+    } else if settings.quorums_overlap() {
+        "a rule of Paxos is switched off".to_string()
+    } else {
+        "quorums need not overlap when Q1 + Q2 ≤ N".to_string()
+    };
+    format!("Both colors get a quorum, because {reason}.")
+}
+
+/// Tells whether the nodes that are left could paint another car.
+fn next_car(run: &Run) -> Outcome {
+    let last = run.trace.last();
+    let needed = run.settings.0.largest_quorum();
+    let worst = ROBOTS.into_iter().min_by_key(|robot| usable_acceptors(run, *robot).0);
+    let robot = worst.unwrap_or(ROBOTS[0]);
+    let (count, faults) = usable_acceptors(run, robot);
+    let stopped = ROBOTS.into_iter().find(|robot| !run.end.world.is_up(*robot));
+    let reach = format!("{} reaches {}", person(robot), pluralize(count, "acceptor"));
+    let cause = match (stopped, faults) {
+        (Some(robot), _) => format!("{}'s robot is no longer running.", person(robot)),
+        (None, Some(faults)) => format!("{faults} {reach}, and a quorum is {needed}."),
+        (None, None) => "Both robots reach every acceptor.".to_string(),
+    };
+    let (cell, result) = if stopped.is_none() && count == needed && count < run.settings.0.n {
+        ("No acceptor to spare", "Another car needs every acceptor that is left.")
+    } else if stopped.is_none() && count >= needed {
+        ("Can be painted", "The robots could still paint another car.")
+    } else {
+        ("Cannot be finished", "The robots could not finish another car.")
+    };
+    Outcome::new(last, result).because(cause).row("next-car", "The next car", cell).lasting()
 }

@@ -122,6 +122,11 @@ impl Round {
         }
     }
 
+    /// Returns the event at which the robot stops waiting for promises, or `u32::MAX`.
+    pub fn first_phase_end(&self) -> u32 {
+        self.asked.or(self.abandoned).unwrap_or(u32::MAX)
+    }
+
     /// Returns the color that the robot plans to propose, or has proposed.
     pub fn color(&self) -> Paint {
         self.adopted.map_or(self.own_color, |report| report.color)

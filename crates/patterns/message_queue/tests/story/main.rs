@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod rows;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
@@ -72,6 +74,18 @@ const OTHER_RUNS: &[&str] = &[
     "do=1s.split.D&note=chapter.2",
     "do=1.5s.crash.B&note=chapter.2",
     changed!(3, "off=dedup&queue=off", "~0.delay.S-P1.1.200ms"),
+    // Causes and meanings
+    "do=0.crash.D~3s.restart.D&note=chapter.2",
+    "do=0.split.S~2s.heal&note=chapter.2",
+    "do=0.drop.P2-D.1&note=chapter.2",
+    "do=0.crash.P2&note=chapter.2",
+    "do=0.crash.B&note=chapter.2",
+    "do=5s.poison.S.Cy&note=chapter.2",
+    "commit=before&do=1s.crash.D&note=chapter.2",
+    changed!(1, "queue=off", "~0.split.S"),
+    changed!(1, "queue=off", "~2s.crash.P1"),
+    changed!(3, "off=dedup", "~3s.crash.P1"),
+    changed!(3, "off=dedup&queue=off", "~0.dup.S-P1.1"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -133,7 +147,10 @@ fn story() -> &'static dyn lesson::lesson::telling::AnyStory {
 }
 
 fn results(query: &str) -> Vec<String> {
-    story().outcomes(&run(query)).into_iter().map(|outcome| outcome.result).collect()
+    let outcomes = story().outcomes(&run(query));
+    let requests =
+        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting));
+    requests.map(|outcome| outcome.result).collect()
 }
 
 #[test]
@@ -176,6 +193,13 @@ fn a_fault_changes_the_outcomes_only_if_a_customer_notices_it() {
 #[test]
 fn orders_that_the_shop_never_takes_have_an_outcome() {
     for fault in ["do=0.crash.S", "do=0.pause.S"] {
-        assert_eq!(results(fault), ["Ana and Ben cannot place 3 orders."], "{fault}");
+        assert_eq!(
+            results(fault),
+            [
+                "Ana gets no parcel and cannot place 2 orders.",
+                "Ben gets no parcel and cannot place 1 order."
+            ],
+            "{fault}"
+        );
     }
 }

@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod rows;
+
 use lesson::run::Trace;
 use lesson::run::trace::PropertyStatus;
 use testing::stories::{Asked, CatalogEntry, Subject};
@@ -36,6 +38,17 @@ const OTHER_RUNS: &[&str] = &[
     "retry=off&do=250ms.crash.D~260ms.restart.D&note=chapter.2",
     "level=read-committed&do=0.delay.A-D.2.150ms&note=chapter.2",
     write_skew!("retry=on", "~250ms.crash.D~260ms.restart.D"),
+    // Causes and meanings
+    "do=220ms.crash.A~250ms.restart.A&note=chapter.2",
+    "off=idle&do=410ms.crash.A&note=chapter.2",
+    "do=410ms.crash.D&note=chapter.2",
+    "do=410ms.crash.D~1s.restart.D&note=chapter.2",
+    "do=220ms.pause.D&note=chapter.2",
+    "do=0.split.D&note=chapter.2",
+    "do=0.split.A&note=chapter.2",
+    "do=410ms.crash.B&note=chapter.2",
+    "off=deadlock&do=250ms.add.B.kids.0~450ms.add.A.kids.0&note=chapter.2",
+    write_skew!("retry=on", "~420ms.crash.B"),
 ];
 
 const SUBJECT: Subject = Subject {

@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod rows;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use testing::stories::{Asked, CatalogEntry, Subject};
@@ -53,6 +55,14 @@ const OTHER_RUNS: &[&str] = &[
     "do=200ms.crash.A~200ms.crash.B&note=chapter.2",
     "off=save-accepted&do=200ms.crash.B~250ms.restart.B&note=chapter.2",
     changed!("3", "130ms", "n=3", "~450ms.crash.T"),
+    // Causes and meanings
+    "do=110ms.crash.A&note=chapter.2",
+    "do=110ms.split.M&note=chapter.2",
+    "do=110ms.pause.M~1s.resume.M&note=chapter.2",
+    "do=120ms.crash.M~1s.restart.M&note=chapter.2",
+    "do=200ms.crash.B~1s.restart.B&note=chapter.2",
+    "do=0.crash.A~0.pause.B&note=chapter.2",
+    "do=110ms.split.C&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -73,7 +83,9 @@ fn is_true(asked: &Asked, option: &str) -> bool {
             let is_final = metric(trace, "purple_halves") == Some(0.0);
             is_final && option.contains(&format!("When {} ", holders_when_chosen(trace)))
         }
-        "tom-starts" | "late-accept" => toms_first(trace, "asked").contains(&option.to_lowercase()),
+        "tom-starts" | "late-accept" | "tom-retries" => {
+            toms_first(trace, "asked").contains(&option.to_lowercase())
+        }
         "between-phases" => {
             let is_rejected = trace.letters.iter().any(|it| it.label.starts_with("Reject 2 "));
             is_rejected == option.contains("rejected")
@@ -120,7 +132,9 @@ fn run(query: &str) -> Trace {
 
 fn results(query: &str) -> Vec<String> {
     let outcomes = paxos::guide::lesson().story().expect("a story").outcomes(&run(query));
-    outcomes.into_iter().map(|outcome| outcome.result).collect()
+    let requests =
+        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting));
+    requests.map(|outcome| outcome.result).collect()
 }
 
 #[test]

@@ -1,0 +1,151 @@
+//! Says why a clerk's transaction ends as it does.
+
+use super::Run;
+use crate::checks::requests::{Progress, Request};
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Message, Statement, TxId};
+use crate::engine::note::{Cause, End, Note, Step};
+use crate::engine::protocol::{ANA, BEN, DATABASE, name};
+use crate::lesson::telling::Obstacle;
+use crate::run::trace::{self, Ending, StretchKind};
+use crate::sim::{NodeId, Span};
+
+/// A message that takes longer than this has been held up.
+const OVERDUE: Span = Span::ms(50);
+
+/// Explains the result that `request` has at `event`: the first fault, and then its effect.
+pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
+    let clerk = request.tx.clerk;
+    let own = trouble(run, clerk, event);
+    let theirs = || trouble(run, if clerk == ANA { BEN } else { ANA }, event);
+    let wait = long_wait(run, request);
+    let (fault, effect) = match request.progress {
+        Progress::RolledBack => (own, "A rollback undoes every write of its transaction.".into()),
+        Progress::Committed | Progress::Failed => {
+            let effect = wait.or_else(|| abort(request));
+            (own.or_else(theirs), effect.unwrap_or_else(|| count(run, request)))
+        }
+        _ if own.is_none() && wait.is_some() => (theirs(), wait.unwrap_or_default()),
+        _ => (own, leftovers(request)),
+    };
+    format!("{} {effect}", fault.unwrap_or_default()).trim().to_string()
+}
+
+/// Tells the first fault up to `event` that stops `clerk` or one of its messages.
+pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
+    let is_end =
+        |note: &Note| note.0.clerk == clerk && matches!(note.1, Step::Committed | Step::RolledBack);
+    let event = run.events(is_end).pop().map_or(event, |end| end.min(event));
+    let stop = run.trace.stretches.iter().filter(|it| it.from <= event).find_map(|stretch| {
+        let verb = match stretch.kind {
+            StretchKind::Down(id) if id == clerk => "crashes",
+            StretchKind::Paused(id) if id == clerk => "pauses",
+            _ => return None,
+        };
+        let is_back = stretch.to.is_some_and(|end| end <= event);
+        let sequel = if is_back { ", and comes back later" } else { "" };
+        Some((stretch.from, format!("{}'s computer {verb}{sequel}.", name(clerk))))
+    });
+    let until = stop.as_ref().map_or(event, |(from, _)| *from);
+    let messages = run.trace.letters.iter().zip(run.end.payloads);
+    let mut own = messages.filter(|(it, _)| [it.name.from, it.name.to].contains(&clerk));
+    let first = own.find_map(|(message, content)| mishap(run, message, *content, until));
+    first.or(stop.map(|(_, text)| text))
+}
+
+fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> Option<String> {
+    if message.sent_by >= event || message.copy_of.is_some() {
+        return None;
+    }
+    let what = match content {
+        Message::Statement(id, Statement::Read(_)) => format!("{}'s read", id.tx),
+        Message::Statement(id, Statement::Write(..)) => format!("{}'s write", id.tx),
+        Message::Statement(id, Statement::Commit) => format!("{}'s COMMIT", id.tx),
+        Message::Statement(id, Statement::Rollback) => format!("{}'s ROLLBACK", id.tx),
+        Message::Reply(id, _) => format!("A reply to {}", id.tx),
+    };
+    let end = if let Ending::Arrived(at) = message.ending { at.min(event) } else { event };
+    let meets_pause = run.trace.stretches.iter().any(|it| {
+        let overlaps = it.from <= end && it.to.is_none_or(|to| to > message.sent_by);
+        overlaps && it.kind == StretchKind::Paused(DATABASE) && message.name.to == DATABASE
+    });
+    let fate = match run.obstacle_of(message, event) {
+        Some(Obstacle::Down(DATABASE)) => "is lost, because the database is down",
+        Some(Obstacle::Cut(..)) => "is lost at the cut",
+        Some(Obstacle::Lost(..)) => "is lost in the network",
+        _ if run.span(message.sent_by, end) <= OVERDUE => return None,
+        _ if meets_pause => "waits while the database is paused",
+        _ => "is delayed",
+    };
+    Some(format!("{what} {fate}."))
+}
+
+/// Tells a wait for a lock whose holder neither commits nor rolls back.
+fn long_wait(run: &Run, request: &Request) -> Option<String> {
+    let tx = request.tx;
+    let (since, holder) = run.first(0, |note| match note.1 {
+        Step::Waits(_, holder) if note.0.request() == tx.request() => Some(holder),
+        _ => None,
+    })?;
+    let sequel = match end_of(run, holder) {
+        Some(End::Aborted(Cause::Idle)) => {
+            "until the database's idle timeout aborts that transaction"
+        }
+        Some(End::Aborted(Cause::Restart)) => "when the database crashes, so no reply comes",
+        Some(_) => return None,
+        None if !run.end.world.is_up(DATABASE) => "when the database stops, so no reply comes",
+        None if run.notes(since).iter().any(|(.., note)| note.1 == Step::Deadlocked) => {
+            "in a deadlock, which no rule ends"
+        }
+        None if run.settings.0.off.meets(Line::Idle.into()) => {
+            "in vain, because the rule “idle” is off"
+        }
+        None => return None,
+    };
+    Some(format!("{tx} waits for {holder}'s lock {sequel}."))
+}
+
+fn end_of(run: &Run, tx: TxId) -> Option<End> {
+    run.notes(0).iter().find_map(|(.., note)| match note.1 {
+        Step::Ended(end) if note.0 == tx => Some(end),
+        _ => None,
+    })
+}
+
+fn abort(request: &Request) -> Option<String> {
+    let is_full = request.tx.attempt > 1 && !request.turned_away.is_empty();
+    let sequel = if is_full { " The retry finds too few seats." } else { "" };
+    Some(format!("{}'s attempt is aborted, because {}.{sequel}", request.tx, request.abort?))
+}
+
+/// Tells what becomes of a transaction whose clerk never learns of its end.
+fn leftovers(request: &Request) -> String {
+    let text = match request.abort {
+        _ if request.is_committed => "The COMMIT has reached the database, so it counts.",
+        Some(Cause::Idle) => {
+            "After 5\u{a0}s, the database's idle timeout aborts the transaction and frees any locks."
+        }
+        _ if request.progress == Progress::TimedOut => "A clerk never resends a statement.",
+        _ => "Without a commit, nothing is sold.",
+    };
+    text.to_string()
+}
+
+/// Tells the count on which a committed transaction has relied.
+fn count(run: &Run, request: &Request) -> String {
+    let tx = request.tx;
+    let anomalies = &run.end.world.history().anomalies;
+    if let Some(read) = anomalies.dirty_read.filter(|read| read.then == tx) {
+        return format!("{tx} counts {}'s uncommitted tickets, a dirty read.", read.first);
+    }
+    if anomalies.lost_update.is_some_and(|loss| loss.then == tx) {
+        return format!("Nothing checks whether the row has changed since {tx} read it.");
+    }
+    if !request.turned_away.is_empty() {
+        format!("Too few seats are left when {tx} counts.")
+    } else if request.sold.is_empty() {
+        format!("The database finds no conflict, so {tx} commits.")
+    } else {
+        format!("The seats still look free to {tx}, and the database accepts the sale.")
+    }
+}

@@ -1,0 +1,27 @@
+//! Tests the rows and causes of runs with faults.
+
+use lesson::link::Link;
+
+/// A query, the subject of a row, its cell, and a piece of its cause.
+const CASES: &[[&str; 4]] = &[
+    ["do=410ms.crash.A", "Ben's transaction", "Sells 2 seats, late", "idle timeout"],
+    ["do=410ms.crash.A", "Ana's transaction", "Never finishes", "idle timeout"],
+    ["do=520ms.crash.D", "Ben's transaction", "Times out", "database is down"],
+    ["do=0.drop.D-A.3", "Ana's transaction", "Commits, unconfirmed", "is lost"],
+    ["do=220ms.crash.A~250ms.restart.A", "Ana's transaction", "Sells 2 seats", "comes back"],
+    ["off=idle&do=410ms.crash.A", "Clerks able to work", "0 of 2", "Ana's lock"],
+    ["off=first-wins", "The boat", "8 tickets, 6 seats", "lost update"],
+];
+
+#[test]
+fn a_row_has_the_result_and_the_cause_of_its_run() {
+    let lesson = isolation::guide::lesson();
+    for [query, subject, cell, cause] in CASES {
+        let trace = lesson.run(&Link::parse(&format!("isolation?{query}")));
+        let outcomes = lesson.story().expect("a story").outcomes(&trace);
+        let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
+        assert_eq!(row.cell, *cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
+    }
+}

@@ -1,0 +1,160 @@
+//! Says why a customer's parcels ship when they do, twice, or out of order.
+
+use super::Run;
+use super::causes::{name, obstacle};
+use super::facts::{appended, event_of, packer_of, shipped};
+use crate::engine::message::{Message, Order, PackerId};
+use crate::engine::note::{Cause, Note};
+use crate::engine::protocol::{BROKER, Cluster, DELAY, SHOP};
+use crate::kit::words::capitalize;
+use crate::lesson::telling::Obstacle;
+use crate::live::duration;
+use crate::run::trace::{Ending, StretchKind};
+use crate::sim::NodeId;
+use crate::sim::simulation::Loss;
+
+/// The way of one customer's orders. Numbers are events.
+struct Journey {
+    /// The order that ships last, and its packer.
+    order: Order,
+    packer: PackerId,
+    /// The shop takes the customer's first order.
+    began: u32,
+    taken: u32,
+    shipped: u32,
+}
+
+/// Explains the time at which `parcels` ship, each of them once.
+pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
+    let order = *parcels.last()?;
+    let shipped = shipped(run, order)?;
+    let packer = packer_of(run, shipped)?;
+    let began = event_of(run, 0, Note::Ordered(parcels[0]))?;
+    let taken = run.events(|it| *it == Note::Took(order)).into_iter().rfind(|it| *it < shipped)?;
+    let journey = Journey { order, packer, began, taken, shipped };
+    let holdup = journey.outage(run).or_else(|| journey.mishap(run));
+    let reasons = [journey.takeover(run), holdup, stranded_copy(run, parcels)];
+    let reasons: Vec<String> = reasons.into_iter().flatten().take(2).collect();
+    if !reasons.is_empty() {
+        return Some(reasons.join(" "));
+    }
+    let partition = |order| appended(run, order).map(|(_, partition)| partition);
+    if parcels.iter().any(|other| partition(*other) != partition(order)) {
+        return Some("Without a key, the orders are spread over several partitions.".to_string());
+    }
+    let is_shared = run.notes(began).iter().any(|(at, _, note)| {
+        let is_other = matches!(note, Note::Shipped(it) if it.customer != order.customer);
+        is_other && *at < shipped && packer_of(run, *at) == Some(packer)
+    });
+    let turn = if is_shared { " after another customer’s order" } else { "" };
+    Some(format!("{packer} gets {order}{turn}, and can reach the dock."))
+}
+
+impl Journey {
+    /// Returns the last event at which the order needs `node`.
+    fn needs_until(&self, run: &Run, node: NodeId) -> Option<u32> {
+        if node == SHOP {
+            return Some(appended(run, self.order).map_or(self.taken, |(at, _)| at));
+        }
+        if [run.settings.node_of(self.packer), run.settings.dock()].contains(&node) {
+            return Some(self.shipped);
+        }
+        (node == BROKER).then_some(self.taken)
+    }
+
+    /// Tells the last crash or pause on the way that has ended.
+    fn outage(&self, run: &Run) -> Option<String> {
+        let start = run.trace.record(self.began).time;
+        run.trace.stretches.iter().rev().find_map(|stretch| {
+            let (node, verb) = match stretch.kind {
+                StretchKind::Down(node) => (node, "restarts"),
+                StretchKind::Paused(node) => (node, "resumes"),
+                _ => return None,
+            };
+            let until = self.needs_until(run, node)?;
+            let end =
+                stretch.to.filter(|it| *it <= until && run.trace.record(*it).time >= start)?;
+            let span = duration(run.span(stretch.from, end));
+            Some(format!(
+                "{} {verb} after {span}, and the work goes on.",
+                capitalize(&name(run, node))
+            ))
+        })
+    }
+
+    /// Tells the last message on the way that is lost or delayed.
+    fn mishap(&self, run: &Run) -> Option<String> {
+        run.trace.letters.iter().zip(run.end.payloads).rev().find_map(|(message, content)| {
+            let (from, to) = (message.name.from, message.name.to);
+            let until = self.needs_until(run, from)?.min(self.needs_until(run, to)?);
+            if matches!(content, Message::Heartbeat | Message::Stored(_)) {
+                return None;
+            }
+            let (at, fate) = match message.ending {
+                Ending::Lost(at, Loss::Cut) => (at, "is repeated until the cut heals"),
+                Ending::Lost(_, Loss::Down) | Ending::Open(_) => return None,
+                Ending::Lost(at, _) => (at, "is lost, and needs a retry"),
+                Ending::Arrived(at) if run.span(message.sent_by, at) > DELAY => (at, "is delayed"),
+                Ending::Arrived(_) => return None,
+            };
+            let is_on_way = at >= self.began && message.sent_by < until;
+            is_on_way.then(|| format!("“{}” from {} {fate}.", message.label, name(run, from)))
+        })
+    }
+
+    /// Tells the last rebalance that takes the order's partition from another, silent packer.
+    fn takeover(&self, run: &Run) -> Option<String> {
+        let (_, partition) = appended(run, self.order)?;
+        let mut earlier = run.notes(0).iter().rev().filter(|(at, ..)| *at < self.taken);
+        earlier.find_map(|&(at, _, note)| {
+            let Note::Rebalanced { packer, cause: Cause::Silent, .. } = note else { return None };
+            let owner = run.before(at, |world| world.broker()?.partitions[partition].owner)?;
+            let state = match run.stoppage(run.settings.node_of(packer), at) {
+                Some(Obstacle::Down(_)) => "down",
+                Some(_) => "paused",
+                None => "out of reach",
+            };
+            let successor = self.packer;
+            (owner == packer && packer != successor).then(|| {
+                format!("{packer} is {state}, so a rebalance gives its partition to {successor}.")
+            })
+        })
+    }
+}
+
+/// Tells of a packer that has also taken one of `parcels`, but can no longer ship it.
+fn stranded_copy(run: &Run, parcels: &[Order]) -> Option<String> {
+    run.notes(0).iter().find_map(|&(_, node, note)| {
+        let order = parcels.iter().find(|order| note == Note::Took(**order))?;
+        let shipper = run.settings.node_of(packer_of(run, shipped(run, *order)?)?);
+        let fault = obstacle(run, node, run.settings.dock()).filter(|_| shipper != node)?;
+        Some(format!("By luck, {order} is not repeated, because in the end {fault}."))
+    })
+}
+
+pub(super) fn why_repeated(run: &Run, order: Order) -> String {
+    if run.end.world.history().moved_back.is_some() {
+        return "An old commit moves the flag back, and the dock does not check for repeats."
+            .into();
+    }
+    let taken = event_of(run, 0, Note::Took(order)).and_then(|event| packer_of(run, event));
+    let Some(packer) = taken.filter(|_| run.settings.queue) else {
+        return "The call arrives twice, and the dock does not check for repeats.".into();
+    };
+    format!(
+        "The broker gets no commit of {order} from {packer} in time, so the order is handed \
+         out again. The dock does not check for repeats."
+    )
+}
+
+pub(super) fn why_overtaken(run: &Run, order: Order, later: Order) -> String {
+    let partition = |order| appended(run, order).map(|(_, partition)| partition);
+    let reason = if !run.settings.queue {
+        "the network swaps them"
+    } else if partition(order) == partition(later) {
+        "the flag moves on before the work is done"
+    } else {
+        "the two are in different partitions"
+    };
+    format!("Order {later} ships before {order}, because {reason}.")
+}

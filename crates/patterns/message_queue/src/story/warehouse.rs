@@ -1,0 +1,52 @@
+//! Tells the state in which a run ends: whether new orders could ship, and who could pack them.
+
+use super::Run;
+use super::causes::{obstacle, outage, packers_obstacle, partitions_obstacle};
+use super::facts::PACKER_1;
+use crate::engine::protocol::{BROKER, Cluster, SHOP};
+use crate::kit::words::{capitalize, listed};
+use crate::lesson::telling::Outcome;
+
+pub(super) fn new_orders(run: &Run) -> Outcome {
+    let (fate, cause) = first_obstacle(run)
+        .unwrap_or(("would ship", "the way from the shop to the dock is open".to_string()));
+    Outcome::new(run.trace.last(), format!("From now on, new orders {fate}."))
+        .because(format!("{}.", capitalize(&cause)))
+        .row("new-orders", "New orders", &capitalize(fate))
+        .lasting()
+}
+
+fn first_obstacle(run: &Run) -> Option<(&'static str, String)> {
+    if let Some(fault) = outage(run, SHOP) {
+        return Some(("cannot be placed", fault));
+    }
+    let Some(broker) = run.end.world.broker() else {
+        let packer = run.settings.node_of(PACKER_1);
+        let fault = obstacle(run, SHOP, packer).or(obstacle(run, packer, run.settings.dock()))?;
+        return Some(("would not ship", fault));
+    };
+    if let Some(fault) = obstacle(run, SHOP, BROKER) {
+        return Some(("would wait", fault));
+    }
+    let mut faults: Vec<String> =
+        broker.partitions.iter().filter_map(|it| partitions_obstacle(run, it)).collect();
+    let fate = if faults.len() == broker.partitions.len() { "would wait" } else { "may get stuck" };
+    Some((fate, faults.pop()?))
+}
+
+pub(super) fn packers(run: &Run) -> Outcome {
+    let total = run.settings.packer_ids().count();
+    let mut faults: Vec<String> =
+        run.settings.packer_ids().filter_map(|packer| packers_obstacle(run, packer)).collect();
+    let cell = format!("{} of {total}", total - faults.len());
+    faults.dedup();
+    let cause = if faults.is_empty() {
+        "No packer is stopped or cut off.".to_string()
+    } else {
+        format!("{}.", capitalize(&listed(&faults)))
+    };
+    Outcome::new(run.trace.last(), format!("In the end, {cell} packers can work."))
+        .because(cause)
+        .row("packers", "Packers able to work", &cell)
+        .lasting()
+}

@@ -1,0 +1,27 @@
+//! Tests the rows and causes of runs with faults.
+
+use lesson::link::Link;
+
+/// A query, the subject of a row, its cell, and a piece of its cause.
+const CASES: &[[&str; 4]] = &[
+    ["do=0.crash.B", "Ana’s orders", "2 stuck", "at the shop"],
+    ["do=650ms.split.D", "Ben’s orders", "1 stuck", "cut off from the dock"],
+    ["do=300ms.crash.S", "Ana’s orders", "1 shipped, 1 missed", "shop is down"],
+    ["do=0.crash.D~3s.restart.D", "Ben’s orders", "1 parcel by 4\u{a0}s", "dock restarts"],
+    ["do=5s.crash.B", "New orders", "Would wait", "broker is down"],
+    ["do=5s.restart.P1~6s.crash.P2", "New orders", "Would ship", "is open"],
+    ["off=rebalance", "Ana’s orders", "2 stuck", "“rebalance”"],
+];
+
+#[test]
+fn a_row_has_the_result_and_the_cause_of_its_run() {
+    let lesson = message_queue::guide::lesson();
+    for [query, subject, cell, cause] in CASES {
+        let trace = lesson.run(&Link::parse(&format!("message-queue?{query}")));
+        let outcomes = lesson.story().expect("a story").outcomes(&trace);
+        let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
+        assert_eq!(row.cell, *cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
+    }
+}

@@ -1,0 +1,28 @@
+//! Tests the rows and causes of runs with faults.
+
+use lesson::link::Link;
+
+/// A query, the subject of a row, its cell, and a piece of its cause.
+const CASES: &[[&str; 4]] = &[
+    ["do=110ms.split.C", "Tom's half", "Gold on try 2", "C is across the cut"],
+    ["do=110ms.crash.A", "Mia's half", "Bare, gives up", "A is down"],
+    ["do=110ms.pause.M", "Tom's half", "Purple", "Mia's robot is paused"],
+    ["do=200ms.pause.T~1s.resume.T", "Tom's half", "Gold, but late", "pause"],
+    ["do=0.crash.T", "The car", "Half gold", "Tom never paints"],
+    ["do=1s.crash.A", "The next car", "No acceptor to spare", "A is down"],
+    ["do=1s.split.M", "The next car", "Cannot be finished", "Mia reaches 0"],
+    ["off=adopt", "Tom's half", "Purple", "“adopt”"],
+];
+
+#[test]
+fn a_row_has_the_result_and_the_cause_of_its_run() {
+    let lesson = paxos::guide::lesson();
+    for [query, subject, cell, cause] in CASES {
+        let trace = lesson.run(&Link::parse(&format!("paxos?{query}")));
+        let outcomes = lesson.story().expect("a story").outcomes(&trace);
+        let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
+        let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
+        assert_eq!(row.cell, *cell, "{query}");
+        assert!(told.contains(cause), "{query}: {told}");
+    }
+}

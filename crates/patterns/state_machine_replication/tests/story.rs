@@ -232,6 +232,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         (changed!(1, "", "~108ms.split.A,ES"), "readings", "0 of 1 confirmed", "cut off"),
         ("do=535.436ms.split.S1,ES", "alerts", "Not from Sensor 1", "cut off"),
         ("do=500ms.crash.A~500ms.crash.B", "alerts", "Cannot be committed", "A, B and E are down"),
+        (changed!(1, "", "~0.drop.A-S1.2"), "alerts", "Not from Sensor 1", "previous request"),
         ("do=0.crash.ES", "database", "Out of date", "the event stream is down"),
     ] {
         let all = story.outcomes(&run(query));

@@ -36,6 +36,12 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
     let sensors = (1..=raft.sensors).map(|number| raft.sensor(number));
     let blocked: Vec<_> = sensors.filter_map(|id| Some((id, sensor_obstacle(run, id)?))).collect();
     let Some(&(sensor, obstacle)) = blocked.first() else {
+        if let Some(sensor) = stuck_sensor(run) {
+            let who = run.trace.name(sensor);
+            let cause = format!("{who} sends nothing new until its previous request is answered.");
+            let result = format!("In the end, {who} cannot shut the machine down.");
+            return row(&result, &format!("Not from {who}"), cause);
+        }
         let cause = match leader {
             Some(id) => format!(
                 "{} leads in the end, and still reaches a majority.{}",
@@ -57,6 +63,13 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
         &format!("Not from {who}"),
         cause,
     )
+}
+
+/// Returns a sensor that waits for a reply for good, because it never retries without replication.
+fn stuck_sensor(run: &Run) -> Option<NodeId> {
+    let mut sensors = (1..=run.settings.sensors).map(|number| run.settings.sensor(number));
+    let waits = |id: &NodeId| run.end.world.node(*id).client().is_some_and(|it| it.open.is_some());
+    sensors.find(waits).filter(|_| !is_replicated(run))
 }
 
 fn sensor_obstacle(run: &Run, sensor: NodeId) -> Option<Obstacle> {

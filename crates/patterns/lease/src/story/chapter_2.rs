@@ -108,8 +108,8 @@ fn stops_first(run: &Run, story: &mut Telling, grant: Grant) -> Option<()> {
         return None;
     }
     let part = story.part("stops-first", at, "When the holder stops");
-    // A narrow scene with three coordinators has no room for the timeline.
-    part.focus(if lease.coordinators() == 1 { &["inset"] } else { NODE_A });
+    // A narrow scene with more nodes or coordinators may have no room for the timeline.
+    part.focus(if lease.coordinators() == 1 && lease.nodes == 2 { &["inset"] } else { NODE_A });
     part.cues(&[cue::TIMELINE]).lasting();
     let grantor = capitalize(grantor(lease));
     let effect = if rejected.is_some() { ", so it rejects [[Node B]]" } else { "" };

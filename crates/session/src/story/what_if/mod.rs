@@ -16,6 +16,7 @@ pub use rows::Row;
 use super::changed::comparison::Comparison;
 use super::changed::edits::Edits;
 use super::changed::fault_texts::FaultTexts;
+use super::changed::first_use;
 use super::origin::Origin;
 use crate::Session;
 use crate::lesson::algorithm::Rule;
@@ -81,7 +82,7 @@ impl Session {
             headings,
             rows: rows::table(&comparison, edits.onset(), self.trace.last()),
             is_late: edits.requests.is_empty() && rows::is_late(&comparison, edits.onset()),
-            luck: spared.map(|rule| self.luck(rule)),
+            luck: spared.map(|rule| self.luck(rule, baseline)),
             broken,
             edits,
         })
@@ -99,11 +100,11 @@ impl Session {
         Edits::find(self.lesson?, (index, part), &self.link, &self.trace)
     }
 
-    fn luck(&self, rule: &Rule) -> Luck {
+    fn luck(&self, rule: &Rule, baseline: &Trace) -> Luck {
         let is_broken = broken(&self.trace).any(|verdict| verdict.name == rule.breaks);
         let text = if is_broken {
             "This run breaks the rule’s guarantee even with the rule."
-        } else if super::changed::first_use(&self.trace, rule).is_none() {
+        } else if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
             "By luck, the case that this rule guards against never occurs in this run."
         } else {
             "By luck, this run breaks no guarantee for lack of the rule."

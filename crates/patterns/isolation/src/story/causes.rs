@@ -17,7 +17,8 @@ const OVERDUE: Span = Span::ms(50);
 pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
     let clerk = request.tx.clerk;
     let own = trouble(run, clerk, event);
-    let theirs = || trouble(run, if clerk == ANA { BEN } else { ANA }, event);
+    let other = if clerk == ANA { BEN } else { ANA };
+    let theirs = || trouble(run, other, event).or_else(|| undone_by_restart(run, other, event));
     let wait = long_wait(run, request);
     let (fault, effect) = match request.progress {
         Progress::RolledBack => (own, "A rollback undoes every write of its transaction.".into()),
@@ -51,6 +52,13 @@ pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
     let mut own = messages.filter(|(it, _)| [it.name.from, it.name.to].contains(&clerk));
     let first = own.find_map(|(message, content)| mishap(run, message, *content, until));
     first.or(stop.map(|(_, text)| text))
+}
+
+fn undone_by_restart(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
+    let aborts =
+        run.events(|it| it.0.clerk == clerk && it.1 == Step::Ended(End::Aborted(Cause::Restart)));
+    aborts.first().filter(|abort| **abort <= event)?;
+    Some(format!("The database's restart undoes {}'s open transaction.", name(clerk)))
 }
 
 fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> Option<String> {
@@ -123,7 +131,8 @@ fn leftovers(request: &Request) -> String {
     let text = match request.abort {
         _ if request.is_committed => "The COMMIT has reached the database, so it counts.",
         Some(Cause::Idle) => {
-            "After 5\u{a0}s, the database's idle timeout aborts the transaction and frees any locks."
+            "After 5\u{a0}s, the database's idle timeout aborts the transaction and frees any \
+             locks."
         }
         _ if request.progress == Progress::TimedOut => "A clerk never resends a statement.",
         _ => "Without a commit, nothing is sold.",

@@ -82,7 +82,10 @@ fn transaction(run: &Run, request: &Request, number: u32) -> Outcome {
             ("Never finishes".into(), "never finishes the transaction".into())
         }
     };
-    let outcome = Outcome::new(event, format!("{tx} {predicate}."));
+    // Customers leave as soon as they are turned away, whether or not the clerk commits.
+    let has_refused = !request.is_committed && !request.turned_away.is_empty();
+    let refusal = if has_refused { "has turned customers away, and " } else { "" };
+    let outcome = Outcome::new(event, format!("{tx} {refusal}{predicate}."));
     with_row(outcome.because(cause(run, request, event)), tx.clerk, number, &cell)
 }
 

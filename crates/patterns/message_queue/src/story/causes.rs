@@ -2,6 +2,7 @@
 
 use super::Run;
 use super::facts::{PACKER_1, crash, event_of, job_before, lost_call, packer_of};
+use crate::checks::guarantees::is_kept;
 use crate::engine::algorithm::Line;
 use crate::engine::broker::Partition;
 use crate::engine::message::{Order, PackerId};
@@ -38,6 +39,9 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
 /// Says where `order` waits, and names the first obstacle on the rest of its way.
 pub(super) fn why_waiting(run: &Run, order: Order) -> Option<String> {
     let world = run.end.world;
+    if !is_kept(world, order) {
+        return Some(format!("The network holds the only copy of {order}."));
+    }
     let partitions = world.broker().map_or(&[][..], |broker| &broker.partitions);
     let (place, fault) = if world.broker().is_some_and(|it| order.number > it.appended()) {
         ("at the shop", obstacle(run, SHOP, BROKER)?)

@@ -3,6 +3,7 @@
 use super::Run;
 use super::causes::{name, obstacle};
 use super::facts::{appended, event_of, packer_of, shipped};
+use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
 use crate::engine::protocol::{BROKER, Cluster, DELAY, SHOP};
@@ -33,7 +34,8 @@ pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
     let taken = run.events(|it| *it == Note::Took(order)).into_iter().rfind(|it| *it < shipped)?;
     let journey = Journey { order, packer, began, taken, shipped };
     let holdup = journey.outage(run).or_else(|| journey.mishap(run));
-    let reasons = [journey.takeover(run), holdup, stranded_copy(run, parcels)];
+    let luck = stranded_copy(run, parcels).filter(|_| !run.settings.is_on(Line::Dedup));
+    let reasons = [journey.takeover(run), holdup, luck];
     let reasons: Vec<String> = reasons.into_iter().flatten().take(2).collect();
     if !reasons.is_empty() {
         return Some(reasons.join(" "));
@@ -92,6 +94,9 @@ impl Journey {
             }
             let (at, fate) = match message.ending {
                 Ending::Lost(at, Loss::Cut) => (at, "is repeated until the cut heals"),
+                Ending::Open(_) if message.held.is_some() => {
+                    (message.sent_by, "is held back, and needs a retry")
+                }
                 Ending::Lost(_, Loss::Down) | Ending::Open(_) => return None,
                 Ending::Lost(at, _) => (at, "is lost, and needs a retry"),
                 Ending::Arrived(at) if run.span(message.sent_by, at) > DELAY => (at, "is delayed"),
@@ -128,7 +133,9 @@ fn stranded_copy(run: &Run, parcels: &[Order]) -> Option<String> {
         let order = parcels.iter().find(|order| note == Note::Took(**order))?;
         let shipper = run.settings.node_of(packer_of(run, shipped(run, *order)?)?);
         let fault = obstacle(run, node, run.settings.dock()).filter(|_| shipper != node)?;
-        Some(format!("By luck, {order} is not repeated, because in the end {fault}."))
+        // A packer that crashes while it runs is no zombie, and would not have repeated anything.
+        let was_paused = run.trace.stretches.iter().any(|it| it.kind == StretchKind::Paused(node));
+        was_paused.then(|| format!("By luck, {order} is not repeated, because in the end {fault}."))
     })
 }
 
@@ -137,14 +144,31 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> String {
         return "An old commit moves the flag back, and the dock does not check for repeats."
             .into();
     }
-    let taken = event_of(run, 0, Note::Took(order)).and_then(|event| packer_of(run, event));
-    let Some(packer) = taken.filter(|_| run.settings.queue) else {
+    if !run.settings.queue {
         return "The call arrives twice, and the dock does not check for repeats.".into();
+    }
+    let takes = run.events(|note| *note == Note::Took(order));
+    let reason = match takes[..] {
+        [.., previous, last] => interruption(run, previous, last),
+        _ => None,
     };
     format!(
-        "The broker gets no commit of {order} from {packer} in time, so the order is handed \
-         out again. The dock does not check for repeats."
+        "{} before {order} is committed, so the broker hands it out again. The dock does not \
+         check for repeats.",
+        reason.unwrap_or("The work is interrupted".to_string())
     )
+}
+
+/// Returns a clause about the first rebalance between two events.
+fn interruption(run: &Run, from: u32, to: u32) -> Option<String> {
+    let (at, clause) = run.first(from, |note| match *note {
+        Note::Rebalanced { packer, cause: Cause::Silent, .. } => {
+            Some(format!("{packer} times out"))
+        }
+        Note::Rebalanced { packer, .. } => Some(format!("{packer} rejoins and causes a rebalance")),
+        _ => None,
+    })?;
+    (at < to).then_some(clause)
 }
 
 pub(super) fn why_overtaken(run: &Run, order: Order, later: Order) -> String {

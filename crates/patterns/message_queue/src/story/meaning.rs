@@ -1,7 +1,7 @@
 //! The meaning of the reader's faults for the shop, the broker, the packers and the dock.
 
 use super::Run;
-use crate::engine::protocol::Node;
+use crate::engine::protocol::{BROKER, Node};
 use crate::lesson::telling::Disturbance;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
@@ -20,6 +20,9 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
                 "No parcel can ship, so a packer has to hold a packed order and retry."
             }
         },
+        Disturbance::Restart(BROKER) if run.settings.queue => {
+            "It goes on from the log on its disk. Every packer’s session timeout starts over."
+        }
         Disturbance::Split(_) if run.settings.queue => {
             "Requests across the cut are lost, and are repeated every second. To the broker, a \
              packer on the other side looks as if it had crashed."

@@ -75,6 +75,11 @@ const OTHER_RUNS: &[&str] = &[
     "do=1.5s.crash.B&note=chapter.2",
     changed!(3, "off=dedup&queue=off", "~0.delay.S-P1.1.200ms"),
     // Causes and meanings
+    "do=650ms.crash.B~1.25s.restart.B&note=chapter.2",
+    "do=2.8s.hold.P2-D.2&note=chapter.2",
+    "off=dedup&do=1220ms.crash.P2~1.3s.restart.P2&note=chapter.2",
+    changed!(1, "queue=off", "~200ms.hold.S-P1.1"),
+    changed!(3, "off=dedup", "~2.55s.crash.P2~6.05s.restart.P2"),
     "do=0.crash.D~3s.restart.D&note=chapter.2",
     "do=0.split.S~2s.heal&note=chapter.2",
     "do=0.drop.P2-D.1&note=chapter.2",

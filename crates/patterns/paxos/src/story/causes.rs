@@ -62,7 +62,9 @@ pub(super) fn stall(run: &Run) -> Option<(u32, String)> {
 fn pause(run: &Run, request: &Request) -> Option<String> {
     let robot = request.id.at;
     let mut pauses = run.trace.stretches.iter().filter(|it| it.kind == StretchKind::Paused(robot));
-    pauses.find(|pause| pause.from < request.ended)?;
+    pauses.find(|pause| {
+        pause.to.is_some_and(|to| to < request.ended && run.span(pause.from, to) > OVERDUE)
+    })?;
     Some(format!("{}'s robot goes on after its pause.", person(robot)))
 }
 

@@ -10,6 +10,7 @@ pub(crate) mod chapters;
 pub(crate) mod facts;
 mod further_runs;
 mod highest_ballot;
+mod mias_ballot;
 mod one_phase;
 mod outcomes;
 pub(crate) mod script;

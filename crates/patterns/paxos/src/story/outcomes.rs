@@ -147,12 +147,12 @@ fn next_car(run: &Run) -> Outcome {
         (None, Some(faults)) => format!("{faults} {reach}, and a quorum is {needed}."),
         (None, None) => "Both robots reach every acceptor.".to_string(),
     };
-    let (cell, result) = if stopped.is_none() && count == needed && count < run.settings.0.n {
-        ("No acceptor to spare", "Another car needs every acceptor that is left.")
-    } else if stopped.is_none() && count >= needed {
-        ("Can be painted", "The robots could still paint another car.")
-    } else {
+    let (cell, result) = if stopped.is_some() || count < needed {
         ("Cannot be finished", "The robots could not finish another car.")
+    } else if count == needed && count < run.settings.0.n {
+        ("No acceptor to spare", "Another car needs every acceptor that is left.")
+    } else {
+        ("Can be painted", "The robots could still paint another car.")
     };
     Outcome::new(last, result).because(cause).row("next-car", "The next car", cell).lasting()
 }

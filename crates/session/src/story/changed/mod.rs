@@ -9,7 +9,7 @@ pub(crate) mod comparison;
 pub(crate) mod edits;
 pub(crate) mod fault_texts;
 pub(crate) mod kept_requests;
-pub(crate) mod outcome_parts;
+mod outcome_parts;
 
 use super::scripts::Place;
 use crate::lesson::AnyLesson;
@@ -20,7 +20,6 @@ use crate::link::Link;
 use crate::run::Trace;
 use edits::Edits;
 use fault_texts::FaultTexts;
-use outcome_parts::is_about_outcome;
 
 /// The id of the first part, if the chapter has written none.
 const OWN_RUN: &str = "own-run";
@@ -208,13 +207,14 @@ impl Teller<'_> {
         }
     }
 
-    /// Inserts a part about a change after the written parts of its event, and before its results.
+    /// Inserts a part about a change before those that show its effect, but not as the first.
     fn insert_cause<'p>(&self, telling: &'p mut Telling, mut part: ToldPart) -> &'p mut ToldPart {
         part.event = part.event.max(telling.parts[0].event);
         let is_before = |other: &&ToldPart| {
-            other.event < part.event || (other.event == part.event && !is_about_outcome(other))
+            other.event < part.event
+                || (other.event == part.event && other.id.starts_with(ADDED_FAULTS))
         };
-        let index = telling.parts.iter().take_while(is_before).count();
+        let index = telling.parts.iter().skip(1).take_while(is_before).count() + 1;
         self.insert(telling, index, part)
     }
 

@@ -13,13 +13,8 @@ const ORIGINAL_RUN: &str = "Play the original run";
 /// Maximum number of parts about outcomes.
 const PARTS_MAX: usize = 4;
 
-/// Whether the session has added `part` to tell an outcome.
-pub(crate) fn is_about_outcome(part: &ToldPart) -> bool {
-    part.id.starts_with(OUTCOME) || part.id.starts_with(OTHER_SETTINGS)
-}
-
 /// Returns the title of the part about `outcome`.
-pub(crate) fn title_of(outcome: &Outcome) -> &'static str {
+fn title_of(outcome: &Outcome) -> &'static str {
     outcome.row.as_ref().map_or("What happens next", |row| label(row.subject.as_str()))
 }
 

@@ -44,7 +44,12 @@ pub enum Warning {
 /// agree. A chapter explains its own settings, and an experiment those that switch a rule off.
 pub fn warning(session: &Session) -> Option<Warning> {
     let is_own = session.has_changed_setting();
-    let is_explained = session.chapter().is_some() && !session.is_changed() && !is_own;
+    let chapter = session.chapter().map(|(_, chapter)| chapter.link(&session.link.pattern));
+    // A chapter explains its own settings, and the What if card explains a fault.
+    let has_only_faults = session.has_what_if()
+        && session.own_settings().is_empty()
+        && chapter.as_ref().is_some_and(|it| it.param("off") == session.link.param("off"));
+    let is_explained = chapter.is_some() && (!session.is_changed() || has_only_faults) && !is_own;
     if session.exercise.is_some() || session.embedded() || is_explained {
         return None;
     }
@@ -52,7 +57,6 @@ pub fn warning(session: &Session) -> Option<Warning> {
         return Some(Warning::LacksPromise);
     }
     let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
-    let chapter = session.chapter().map(|(_, chapter)| chapter.link(&session.link.pattern));
     let is_readers = |line: &Line| {
         let name = off_setting(session, line).unwrap_or("off");
         chapter.as_ref().is_none_or(|it| it.param(name) != session.link.param(name))

@@ -20,6 +20,7 @@ pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
     let mut all = Vec::from_iter(card.is_late.then(|| WhatIf::LATE.to_string()));
     all.extend(rows.map(spoken));
     all.extend(broken.map(|broken| format!("Now broken: {}.", broken.title)));
+    all.extend(broken.and_then(|broken| broken.remark.clone()));
     all.extend(card.revealed_luck(session).map(|luck| luck.text.to_string()));
     all
 }

@@ -50,7 +50,11 @@ pub fn Card(panel: &Panel) -> Html {
                 if let Some(broken) = broken {
                     <p class="fault-broken" data-test="now-broken">
                         { icon("cross") }
-                        <span><b>{ "Now broken: " }</b>{ prose(broken.title) }</span>
+                        <span><b>{ "Now broken: " }</b>{ prose(&format!("“{}”", broken.title)) }
+                            if let Some(remark) = &broken.remark {
+                                { ". " }<small>{ prose(remark) }</small>
+                            }
+                        </span>
                     </p>
                 }
                 { luck_remark(session, card) }

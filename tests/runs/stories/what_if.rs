@@ -139,3 +139,13 @@ fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
     let back = crashed.update(&catalog(), Action::Beat(-1));
     assert_eq!((back.part().unwrap().id, &back.link.acts), ("choose-quorums", &crashed.link.acts));
 }
+
+#[test]
+fn a_late_second_fault_says_so_and_moves_by_itself() {
+    let late =
+        with(&with(&at("quorum?at=10"), "crash.B").update(&catalog(), Action::End), "crash.C");
+    let card = late.what_if().unwrap();
+    assert!(card.is_late);
+    let moved = open(card.moved_earlier(&catalog(), &late).unwrap());
+    assert_eq!(moved.link.acts, ["20.411ms.crash.B", "25.411ms.crash.C"]);
+}

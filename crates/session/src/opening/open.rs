@@ -72,7 +72,11 @@ impl Session {
         );
         let place = tell(lesson, origin, &link, &mut trace)?;
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
-        let mut unpromised = trace.verdicts.iter().filter(|verdict| verdict.promised.is_err());
+        // In a chapter, the What if card tells what a fault breaks, so only the settings count.
+        let has_what_if = place.chapter().is_some_and(|(_, chapter)| chapter.has_what_if);
+        let by_settings = has_what_if.then(|| lesson.guarantees(&values));
+        let verdicts = by_settings.as_ref().unwrap_or(&trace.verdicts);
+        let mut unpromised = verdicts.iter().filter(|verdict| verdict.promised.is_err());
         let lacks_promise = unpromised.any(|verdict| promised.contains(&verdict.name));
         let hides_story = link.notes.iter().any(|text| notes::is_reserved(text));
         let is_prepared = origin.is_some() || hides_story;

@@ -166,7 +166,7 @@ impl Session {
                         has_left_changes: self.place.has_changed_parts() && !fresh.is_changed(),
                         ..self.carry_over(fresh)
                     }
-                } else if fresh.exercise != self.exercise {
+                } else if fresh.exercise != self.exercise || self.is_closed() {
                     Session { previous: None, ..self.carry_over(fresh) }
                 } else {
                     self.carry_over(fresh)

@@ -11,8 +11,8 @@ use view::stage;
 
 /// The most words in a part that a pattern writes.
 const WORDS_MAX: usize = 40;
-/// The most words in a part that has an outcome's result and its cause.
-const OUTCOME_WORDS_MAX: usize = 55;
+/// The most words in a part that the session adds, such as a result with its cause.
+const ADDED_WORDS_MAX: usize = 55;
 /// The percentage of the harmless faults after which a chapter must still fit.
 const HARMLESS_FIT: usize = 85;
 
@@ -164,8 +164,8 @@ pub(super) fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static s
 fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let mut faults = Vec::new();
     let words = part.text.split(' ').count();
-    let is_outcome = part.id.starts_with("other-") || session.is_further_run();
-    let most = if is_outcome { OUTCOME_WORDS_MAX } else { WORDS_MAX };
+    let is_added = part.id.starts_with("other-") || part.id.starts_with(ADDED_FAULTS);
+    let most = if is_added || session.is_further_run() { ADDED_WORDS_MAX } else { WORDS_MAX };
     if part.text.is_empty() || words > most {
         faults.push(format!("{} has {words} words: {}", part.id, part.text));
     }

@@ -1,7 +1,9 @@
 //! Pairs the outcomes of a changed run with those of the run without the change, by their keys.
+//! Also compares their verdicts.
 
 use crate::lesson::telling::{AnyStory, Outcome, Row};
 use crate::run::Trace;
+use crate::run::trace::{PropertyStatus, Verdict};
 
 pub(crate) struct Comparison {
     /// The outcomes of the changed run, in the pattern's order.
@@ -31,4 +33,14 @@ pub(crate) fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> 
 /// Whether `outcome` is about the state in which the run ends.
 pub(crate) fn is_lasting(outcome: &Outcome) -> bool {
     outcome.row.as_ref().is_some_and(|row| row.is_lasting)
+}
+
+/// Returns the most important guarantee that `trace` breaks, and `baseline` does not.
+pub(crate) fn newly_broken<'t>(trace: &'t Trace, baseline: &Trace) -> Option<&'t Verdict> {
+    let is_new = |verdict: &&Verdict| broken(baseline).all(|other| other.name != verdict.name);
+    trace.statements().most_important(broken(trace).filter(is_new))
+}
+
+pub(crate) fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
+    trace.verdicts.iter().filter(|verdict| matches!(verdict.standing, PropertyStatus::Broken(..)))
 }

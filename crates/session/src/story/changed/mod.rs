@@ -23,6 +23,7 @@ use fault_texts::FaultTexts;
 
 /// The id of the first part, if the chapter has written none.
 const OWN_RUN: &str = "own-run";
+const WHY_A_RULE: &str = "This run goes without it. Here is why the rule exists:";
 
 struct Teller<'t> {
     story: &'t dyn AnyStory,
@@ -49,6 +50,11 @@ pub(crate) fn tell(
     telling.has_what_if = edits.has_what_if();
     if !telling.fits || edits.baseline.is_some() {
         let teller = Teller { story, layout_cues: lesson.retellings().layout_cues, trace, edits };
+        // A further run's function may give up after it has begun its last part.
+        if let Some(part) = further.filter(|_| !telling.fits) {
+            let id = written[chapter.last_of_run(part)].id;
+            telling.cut_at(telling.parts.iter().take_while(|part| part.id != id).count());
+        }
         teller.restore_earlier_parts(&mut telling, function);
         teller.cut(&mut telling);
         match further {
@@ -198,12 +204,14 @@ impl Teller<'_> {
         }
     }
 
+    /// Explains each rule just before the run first needs it.
     fn tell_rules(&self, telling: &mut Telling) {
         for (number, rule) in self.edits.rules.iter().enumerate() {
-            let event = first_use(self.trace, rule).unwrap_or(0);
+            let event = first_use(self.trace, rule).unwrap_or(0).saturating_sub(1);
             let part =
                 ToldPart::new(numbered(ADDED_FAULTS, number), event, "A rule is switched off");
-            self.insert_cause(telling, part).say(rule.why);
+            let index = telling.parts.partition_point(|other| other.event <= event).max(1);
+            self.insert(telling, index, part).say(WHY_A_RULE).say(rule.why);
         }
     }
 

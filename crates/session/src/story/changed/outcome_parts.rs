@@ -1,7 +1,7 @@
 //! Gives a part to each outcome that the written parts leave out. Its title is the outcome's
 //! subject, and its text is the result and the cause, as the pattern wrote them.
 
-use super::comparison::{Comparison, is_lasting};
+use super::comparison::{Comparison, is_lasting, newly_broken};
 use super::{Teller, numbered};
 use crate::lesson::telling::{Outcome, Telling, ToldPart, label};
 use crate::sim::sorted::sort_by_key;
@@ -26,7 +26,7 @@ impl Teller<'_> {
         for (number, outcome) in self.untold(telling, &comparison).into_iter().enumerate() {
             let part =
                 ToldPart::new(numbered(id, number), self.event_of(outcome), title_of(outcome));
-            let index = telling.parts.partition_point(|other| other.event <= part.event);
+            let index = place_for(telling, part.event);
             self.insert(telling, index, part).say(&outcome.result).say(&outcome.cause);
         }
         // The card has its own way back.
@@ -67,9 +67,12 @@ impl Teller<'_> {
     /// chapter has stopped early, the unchanged ones after it count too.
     fn untold<'c>(&self, telling: &Telling, comparison: &'c Comparison) -> Vec<&'c Outcome> {
         let told = telling.parts.last().map_or(0, |part| part.event);
-        let all = comparison.now.iter();
+        // A setting such as the number of nodes changes the final state without doing any harm.
+        let broken = self.edits.baseline.as_ref().and_then(|it| newly_broken(self.trace, it));
+        let tells_state = telling.has_what_if || !telling.fits || broken.is_some();
+        let all = comparison.now.iter().filter(|outcome| tells_state || !is_lasting(outcome));
         let changed =
-            all.clone().filter(|it| comparison.is_changed(it) && self.has_room(telling, it));
+            all.clone().filter(|it| comparison.is_changed(it) && !self.is_written(telling, it));
         let remaining =
             all.filter(|it| !telling.fits && it.event > told && it.event >= self.edits.onset());
         let mut chosen: Vec<&Outcome> = Vec::new();
@@ -86,13 +89,19 @@ impl Teller<'_> {
         chosen
     }
 
-    /// Whether a part about `outcome` would neither repeat a written part, nor stand between a
-    /// question and its answer.
-    fn has_room(&self, telling: &Telling, outcome: &Outcome) -> bool {
-        let event = self.event_of(outcome);
-        let Some(before) = telling.parts.iter().rfind(|part| part.event <= event) else {
-            return true;
-        };
-        before.quiz.is_none() && (before.event < event || is_lasting(outcome))
+    /// Whether a written part is at the event of this request's end, and so tells it.
+    fn is_written(&self, telling: &Telling, outcome: &Outcome) -> bool {
+        !is_lasting(outcome) && telling.parts.iter().any(|it| it.event == self.event_of(outcome))
     }
+}
+
+/// Returns the index for a part at `event`. It never stands between a question and its answer.
+fn place_for(telling: &Telling, event: u32) -> usize {
+    let parts = &telling.parts;
+    let first = parts.partition_point(|part| part.event <= event).max(1);
+    let has_room = |index: &usize| {
+        let before = &parts[index - 1];
+        before.quiz.is_none() && before.event < parts[*index].event
+    };
+    (first..parts.len()).find(has_room).unwrap_or(parts.len())
 }

@@ -165,26 +165,26 @@ impl WhatIf {
         all
     }
 
-    /// Whether the first fault is late, and can move to just before the last request.
+    /// Whether the latest fault is late, and can move to just before the last request.
     pub fn can_move_earlier(&self, session: &Session) -> bool {
         self.earlier_time(session).is_some()
     }
 
-    /// Returns the link in which the first fault comes just before the last request.
+    /// Returns the link in which the latest fault comes just before the last request.
     pub fn moved_earlier(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
         let time = self.earlier_time(session)?;
-        let index = self.edits.faults.first()?.index;
+        let index = self.edits.faults.last()?.index;
         let (_, fault) = split_time(&session.link.acts[index])?;
         let edited = session.with_intervention((index, format!("{}.{fault}", time.exact())));
         session.at_addition(catalog, session.keeping_requests(edited, time)?)
     }
 
     fn earlier_time(&self, session: &Session) -> Option<Time> {
-        let first = self.edits.faults.first().filter(|_| self.is_late)?;
-        if first.is_repair() || matches!(first.act, Act::Message(..)) {
+        let latest = self.edits.faults.last().filter(|_| self.is_late)?;
+        if latest.is_repair() || matches!(latest.act, Act::Message(..)) {
             return None;
         }
-        let earlier = &session.trace.records[..first.injected as usize];
+        let earlier = &session.trace.records[..latest.injected as usize];
         let request = earlier.iter().rfind(|record| record.kind == RecordKind::Command)?;
         Some(Time(request.time.0.checked_sub(LEAD_US)?))
     }

@@ -13,7 +13,7 @@ mod update;
 pub use headings::{Heading, Mark, Repaired};
 pub use rows::Row;
 
-use super::changed::comparison::Comparison;
+use super::changed::comparison::{Comparison, broken, newly_broken};
 use super::changed::edits::Edits;
 use super::changed::fault_texts::FaultTexts;
 use super::changed::first_use;
@@ -22,7 +22,7 @@ use crate::Session;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, Verdict};
+use crate::run::trace::PropertyStatus;
 
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).
 pub struct WhatIf {
@@ -30,7 +30,7 @@ pub struct WhatIf {
     /// The heading of the column for the run without the changes.
     pub usual_column: &'static str,
     pub rows: Vec<Row>,
-    /// Whether the first fault comes after the end of every request.
+    /// Whether the latest fault comes after the end of every request.
     pub is_late: bool,
     pub broken: Option<Broken>,
     pub luck: Option<Luck>,
@@ -41,6 +41,8 @@ pub struct WhatIf {
 pub struct Broken {
     pub title: &'static str,
     pub event: u32,
+    /// Says so if even the run without the changes does not promise it.
+    pub remark: Option<String>,
 }
 
 /// The remark about a rule that is off, although nothing breaks.
@@ -75,13 +77,13 @@ impl Session {
         let baseline = edits.baseline.as_ref()?;
         let comparison = Comparison::new(story, &self.trace, Some(baseline));
         let headings = self.headings(&edits, FaultTexts { story, trace: &self.trace });
-        let broken = newly_broken(&self.trace, baseline);
+        let broken = now_broken(&self.trace, baseline);
         let spared = edits.rules.last().filter(|_| broken.is_none());
         Some(WhatIf {
             usual_column: usual_column(&edits, headings.len()),
             headings,
             rows: rows::table(&comparison, edits.onset(), self.trace.last()),
-            is_late: edits.requests.is_empty() && rows::is_late(&comparison, edits.onset()),
+            is_late: is_late(&edits, &comparison),
             luck: spared.map(|rule| self.luck(rule, baseline)),
             broken,
             edits,
@@ -105,12 +107,20 @@ impl Session {
         let text = if is_broken {
             "This run breaks the rule’s guarantee even with the rule."
         } else if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
-            "By luck, the case that this rule guards against never occurs in this run."
+            "The case that this rule guards against never occurs in this run."
         } else {
-            "By luck, this run breaks no guarantee for lack of the rule."
+            "This run is lucky: the missing rule breaks no guarantee in it."
         };
         let example = Link::parse(&format!("{}?{}", self.link.pattern, rule.run));
         Luck { text, counterexample: self.switched_in(example, rule.line, false) }
+    }
+}
+
+fn is_late(edits: &Edits, comparison: &Comparison) -> bool {
+    match &edits.faults[..] {
+        _ if !edits.requests.is_empty() => false,
+        [_, .., latest] if !latest.is_repair() => rows::have_ended(comparison, latest.event),
+        _ => rows::is_late(comparison, edits.onset()),
     }
 }
 
@@ -123,13 +133,11 @@ fn usual_column(edits: &Edits, headings: usize) -> &'static str {
     }
 }
 
-fn newly_broken(trace: &Trace, baseline: &Trace) -> Option<Broken> {
-    let is_new = |verdict: &&Verdict| broken(baseline).all(|other| other.name != verdict.name);
-    let verdict = trace.statements().most_important(broken(trace).filter(is_new))?;
+fn now_broken(trace: &Trace, baseline: &Trace) -> Option<Broken> {
+    let verdict = newly_broken(trace, baseline)?;
     let PropertyStatus::Broken(event, _) = verdict.standing else { return None };
-    Some(Broken { title: verdict.title, event })
-}
-
-fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
-    trace.verdicts.iter().filter(|verdict| matches!(verdict.standing, PropertyStatus::Broken(..)))
+    let usual = baseline.verdicts.iter().find(|other| other.name == verdict.name);
+    let excuse = usual.and_then(|it| it.promised.as_ref().err());
+    let remark = excuse.map(|why| format!("Not guaranteed here: {why}."));
+    Some(Broken { title: verdict.title, event, remark })
 }

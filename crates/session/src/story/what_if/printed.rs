@@ -13,6 +13,7 @@ impl WhatIf {
         }
         if let Some(broken) = &self.broken {
             lines.push(format!("  Now broken: {}", broken.title));
+            lines.extend(broken.remark.iter().map(|remark| format!("  {remark}")));
         }
         for row in &self.rows {
             let cells = format!("{}: {}. Now: {}.", self.usual_column, row.usual, row.now);

@@ -71,12 +71,19 @@ fn least_important(comparison: &Comparison, rows: &[Row]) -> usize {
 
 /// Whether the run has requests, and all of them end as usual before `onset`.
 pub(super) fn is_late(comparison: &Comparison, onset: u32) -> bool {
-    let is_request = |it: &&Outcome| it.row.as_ref().is_some_and(|row| !row.is_lasting);
-    let has_ended = |it: &&Outcome| it.event < onset && !comparison.is_changed(it);
-    let requests = comparison.now.iter().filter(is_request);
-    let ended = requests.clone().filter(has_ended).count();
-    let usual = comparison.usual.iter().filter(is_request).count();
-    ended > 0 && ended == requests.count() && ended == usual
+    let now = requests(&comparison.now);
+    have_ended(comparison, onset)
+        && now.clone().all(|request| !comparison.is_changed(request))
+        && now.count() == requests(&comparison.usual).count()
+}
+
+/// Whether the run has requests, and all of them end before `event`.
+pub(super) fn have_ended(comparison: &Comparison, event: u32) -> bool {
+    requests(&comparison.now).map(|request| request.event).max().is_some_and(|last| last < event)
+}
+
+fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {
+    outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_lasting))
 }
 
 impl Row {
@@ -102,7 +109,11 @@ impl WhatIf {
     pub fn explained_row(&self, session: &Session) -> Option<&Row> {
         let revealed =
             self.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
-        let untold = revealed.filter(|row| !row.cause.is_empty() && !row.has_own_part(session));
+        // A part that has waited for the answer to a question is later than its row.
+        let is_told = |row: &Row| {
+            row.has_own_part(session) || session.part().is_some_and(|it| it.title == row.subject)
+        };
+        let untold = revealed.filter(|row| !row.cause.is_empty() && !is_told(row));
         untold.rev().max_by_key(|row| (row.is_changed, row.event))
     }
 }

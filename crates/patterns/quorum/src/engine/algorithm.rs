@@ -169,8 +169,8 @@ pub(crate) static RULES: [Rule; 14] = [
         ..rule(
             "read-repair",
             CONVERGED,
-            "A clinic that missed a write has an old copy. The next read finds it and brings it up \
-             to date (DeCandia and others 2007).",
+            "A clinic that missed a write has an old copy. Without read repair, a read that finds \
+             this copy leaves it as it is (DeCandia and others 2007).",
             "n=3",
         )
     },

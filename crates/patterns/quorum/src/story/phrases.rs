@@ -1,7 +1,7 @@
 //! Names, counts and clauses that several chapters share.
 
 use super::Run;
-use super::facts::{Clinics, Cluster, Obstacles, Request, crashed_before};
+use super::facts::{Clinics, Cluster, Obstacles, Request, crashed_before, takes_newest};
 use crate::Quorum;
 use crate::engine::record::letter;
 use crate::kit::words;
@@ -111,6 +111,19 @@ pub(super) fn why_silent(run: &Run, request: &Request, clinics: Clinics, event: 
     ])
 }
 
+/// Says that faults, rather than timing, keep old charts from answering `read` alone, if they do.
+pub(super) fn why_no_old_quorum(run: &Run, read: &Request) -> Option<String> {
+    let needed = read.new_replies().len();
+    let unheard = read.at_end(run).old.without(read.quorum());
+    let Obstacles { late, unhindered, .. } = read.obstacles(run, unheard, read.end);
+    let blocked = unheard.without(late).without(unhindered);
+    let is_decisive = unheard.len() >= needed && unheard.without(blocked).len() < needed;
+    (is_decisive && takes_newest(run.settings)).then(|| {
+        let why = why_silent(run, read, blocked, read.end);
+        format!("Old charts alone cannot fill the quorum, because {why}.")
+    })
+}
+
 /// Returns a clause about the clinics that leave `request` short of replies.
 pub(super) fn why_too_few(run: &Run, request: &Request) -> String {
     why_silent(run, request, Clinics::all(run), request.end)
@@ -127,7 +140,7 @@ pub(super) fn no_quorum(run: &Run, group: u16) -> Option<String> {
     Some(match group {
         0 => "No clinic is running now.".to_string(),
         _ => format!(
-            "No doctor can reach more than {}, too few for {request} quorum.",
+            "For now, a doctor reaches at most {}, too few for {request} quorum.",
             counted(group, "clinic")
         ),
     })

@@ -74,6 +74,8 @@ const OTHER_RUNS: &[&str] = &[
     "workload=busy&r=2&w=3&note=chapter.2",
     "do=0.drop.D-E.2&note=chapter.2",
     "do=0.drop.A-B.1~0.hold.A-C.1~25ms.crash.D&note=chapter.2",
+    "do=0.split.B,C&note=chapter.2",
+    "do=0.dup.D-D.2&note=chapter.2",
     "do=0.pause.C&note=chapter.2",
     "do=0.crash.B~0.crash.C~50ms.restart.B&note=chapter.2",
     "do=26.411ms.split.D,E&note=chapter.2",
@@ -87,6 +89,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=25ms.pause.D&note=chapter.2",
     "r=1&w=1&latency=constant&skip=all&do=0.drop.B-A.2~5ms.write.A.penicillin~30ms.write.B.latex~\
      60ms.read.D&note=chapter.2",
+    chapter_3!("read_repair=off", "~0.delay.E-D.2.40ms"),
     chapter_3!("read_repair=on", ""),
     chapter_3!("read_repair=off", "~186ms.split.E"),
     chapter_3!("read_repair=off&write_back=on", ""),

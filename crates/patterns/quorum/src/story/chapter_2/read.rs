@@ -240,7 +240,7 @@ fn failed_write(run: &Run, story: &mut Telling, read: &Request, cluster: &Cluste
     part.say(if !sees_allergy {
         format!("[[Doctor 2]] missed the allergy, although {} it.", subject(holders, "has", "have"))
     } else if cluster.old.len() >= run.settings.r || !takes_newest(run.settings) {
-        "[[Doctor 2]] sees the allergy by luck, because a clinic with v2 replied early.".to_string()
+        "[[Doctor 2]] sees the allergy only because a clinic with v2 replied in time.".to_string()
     } else {
         format!("[[Doctor 2]] sees the allergy, because {} it.", few_lack(cluster.old))
     });

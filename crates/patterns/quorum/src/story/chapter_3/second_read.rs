@@ -12,6 +12,7 @@ use crate::story::facts::{Clinics, Request, is_original, takes_newest};
 use crate::story::further_runs::{WRITE_BACK_TITLE, write_back_fixes};
 use crate::story::phrases::{
     OVERLAP, counted, few_lack, form, r_and_w, replies, setting, spelled, subject,
+    why_no_old_quorum,
 };
 
 /// The reason for the second read's answer.
@@ -162,11 +163,13 @@ fn why_still_seen(run: &Run, read: &Request, cause: Cause) -> String {
              earlier read could have missed it.",
             few_lack(old)
         ),
-        _ => format!(
-            "That is luck: {} with v2, but {} had the old chart, enough for a read quorum.",
-            subject(read.new_replies(), "replies", "reply"),
-            counted(old.len(), "clinic")
-        ),
+        _ => why_no_old_quorum(run, read).unwrap_or_else(|| {
+            format!(
+                "That is luck: {} with v2, but {} had the old chart, enough for a read quorum.",
+                subject(read.new_replies(), "replies", "reply"),
+                counted(old.len(), "clinic")
+            )
+        }),
     }
 }
 

@@ -3,6 +3,7 @@
 use super::Clinics;
 use crate::engine::message::Message;
 use crate::lesson::telling::Obstacle;
+use crate::run::trace::Ending;
 use crate::sim::NodeId;
 use crate::story::Run;
 
@@ -33,9 +34,17 @@ impl Obstacles {
             let latest = run.trace.letters.iter().zip(run.end.payloads).rfind(|(it, content)| {
                 it.sent_by <= event && ways.contains(&(it.name.from, it.name.to)) && wanted(content)
             });
+            // A cut makes no difference to a clinic that is down anyway.
+            let is_down = latest.is_some_and(|(message, _)| match message.ending {
+                Ending::Lost(at, _) if message.name.to == clinic => {
+                    run.stoppage(clinic, at) == Some(Obstacle::Down(clinic))
+                }
+                _ => false,
+            });
             match latest.and_then(|(message, _)| run.obstacle_of(message, event)) {
                 Some(Obstacle::Down(id)) => all.down.insert(id),
                 Some(Obstacle::Paused(id)) => all.paused.insert(id),
+                Some(Obstacle::Cut(..)) if is_down => all.down.insert(clinic),
                 Some(Obstacle::Cut(..)) => all.cut.insert(clinic),
                 Some(Obstacle::Lost(..)) => all.lost.insert(clinic),
                 Some(Obstacle::Late(..)) => all.late.insert(clinic),

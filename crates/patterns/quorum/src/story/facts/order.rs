@@ -16,6 +16,8 @@ pub(crate) struct Order<'r> {
     pub time: Option<Time>,
     /// The event at which it reaches its clinic, unless that stays paused.
     pub event: Option<u32>,
+    /// Its own event if that is on time, or else the last event by that time.
+    pub due: u32,
     pub taken: Option<&'r Request>,
 }
 
@@ -23,27 +25,21 @@ impl<'r> Order<'r> {
     /// Returns the orders of the script, and then those of the link.
     pub fn all(run: &Run, requests: &'r [Request]) -> Vec<Order<'r>> {
         let mut all = Vec::new();
-        for causes::Order { key, node, command, time, event, .. } in
+        for causes::Order { key, node, command, time, event, due, .. } in
             causes::Order::listed(run.trace)
         {
             let is_read = command.starts_with(&Command::Read.to_string());
             let kind = if is_read { OpKind::Read } else { OpKind::Write };
             let taken = requests.iter().find(|request| Some(request.begin) == event);
-            all.push(Order { key, kind, clinic: node, time, event, taken });
+            all.push(Order { key, kind, clinic: node, time, event, due, taken });
         }
         all
-    }
-
-    /// Returns the last event before it is due.
-    pub fn waits_from(&self, run: &Run) -> u32 {
-        let earlier = run.trace.records.partition_point(|record| Some(record.time) <= self.time);
-        earlier.saturating_sub(1) as u32
     }
 
     /// Whether a pause of its clinic delays it by more than a round trip.
     pub fn is_held_up(&self, run: &Run) -> bool {
         let Some(request) = self.taken else { return false };
-        let start = self.waits_from(run);
+        let start = self.due;
         run.trace.stretches.iter().any(|pause| {
             let Some(end) = pause.to.filter(|end| (start..=request.end).contains(end)) else {
                 return false;

@@ -195,12 +195,19 @@ impl Request {
     /// Returns what has stopped this request's messages to or from `clinics` by `event`. After its
     /// end, read repairs count too.
     pub fn obstacles(&self, run: &Run, clinics: Clinics, event: u32) -> Obstacles {
-        use Message::{Ack, Has, Read, Repair, Write};
         Obstacles::find(run, self.op.at, clinics, event, &|message| match message {
-            Write { op, .. } | Ack { op, .. } | Read { op, .. } | Has { op, .. } => *op == self.op,
-            Repair { .. } => event > self.end,
-            _ => false,
+            Message::Repair { .. } => event > self.end,
+            _ => self.owns(message),
         })
+    }
+
+    /// Whether `message` is one of its requests or replies.
+    pub fn owns(&self, message: &Message) -> bool {
+        use Message::{Ack, Has, Read, Write};
+        match message {
+            Write { op, .. } | Ack { op, .. } | Read { op, .. } | Has { op, .. } => *op == self.op,
+            _ => false,
+        }
     }
 
     pub fn at_begin(&self, run: &Run) -> Cluster {

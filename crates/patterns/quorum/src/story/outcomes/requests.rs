@@ -8,7 +8,8 @@ use crate::run::trace::StretchKind;
 use crate::story::Run;
 use crate::story::facts::{Clinics, Order, Request, Status, follows_write, takes_newest};
 use crate::story::phrases::{
-    counted, form, named, ordinal, replies, spelled, subject, why_silent, why_too_few,
+    counted, form, named, ordinal, replies, spelled, subject, why_no_old_quorum, why_silent,
+    why_too_few,
 };
 use crate::text::names::change_text;
 
@@ -78,7 +79,7 @@ fn why_saved(run: &Run, write: &Request) -> String {
             counted(w, "ACK"),
             form(w, "it", "them"),
             named(write.quorum())
-        )
+        ) + duplicate(run, write)
     }
 }
 
@@ -132,13 +133,26 @@ fn why_seen(run: &Run, read: &Request) -> String {
     let source = format!("That answer comes from {}.", named(read.quorum()));
     let new = read.new_replies();
     let unheard = read.at_end(run).old.without(read.quorum());
-    if unheard.len() >= new.len() {
+    if let Some(why) = why_no_old_quorum(run, read) {
+        format!("{source} {why}")
+    } else if unheard.len() >= new.len() {
         let why = why_silent(run, read, unheard, read.end);
         format!("{source} That is luck: old charts alone could have answered, but {why}.")
     } else if !takes_newest(run.settings) && new != read.quorum() {
         "Only the first reply is used, and by luck it has the write.".to_string()
     } else {
-        source
+        source + duplicate(run, read)
+    }
+}
+
+/// Returns a further sentence if the network duplicates a message of `request`, or else nothing.
+fn duplicate(run: &Run, request: &Request) -> &'static str {
+    let mut all = run.trace.letters.iter().zip(run.end.payloads);
+    let has_copy = all.any(|(it, content)| it.copy_of.is_some() && request.owns(content));
+    if has_copy && run.settings.is_enabled(Line::CountOnce) {
+        " Despite the duplicate, no clinic counts twice."
+    } else {
+        ""
     }
 }
 
@@ -155,7 +169,7 @@ fn why_missed(run: &Run, read: &Request) -> String {
     let source = format!("The read waits only for {}, with the old chart.", named(read.quorum()));
     match why_silent(run, read, holders.without(read.quorum()), read.end).as_str() {
         "" => source,
-        why => format!("{source} It gets no newer one, because {why}."),
+        why => format!("{source} The allergy is stored elsewhere, but {why}."),
     }
 }
 
@@ -170,7 +184,7 @@ pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
                 (event, stopped("is paused, and crashes before it takes the request"))
             }
             Some(event) => (event, stopped("is down when the request arrives")),
-            None => (order.waits_from(run), stopped("is paused and never takes the request")),
+            None => (order.due, stopped("is paused and never takes the request")),
         };
     };
     if let Status::Failed { had, needs } = request.status {

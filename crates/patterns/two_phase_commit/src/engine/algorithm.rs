@@ -166,8 +166,8 @@ pub(crate) static RULES: [Rule; 23] = [
         ..rule(
             "all-votes",
             AGREEMENT,
-            "A node that cannot pay cannot be outvoted: this is a veto, not a majority (Gray \
-             1978).",
+            "A node that cannot pay must not be outvoted, so a commit needs a yes from every node \
+             (Gray 1978).",
             "amount=3000",
         )
     },
@@ -176,8 +176,8 @@ pub(crate) static RULES: [Rule; 23] = [
         ..rule(
             "vote-timeout",
             TERMINATION,
-            "While a vote is missing, the coordinator may still abort. So no node has to wait for \
-             a vote that never comes (Bernstein, Hadzilacos and Goodman 1987).",
+            "While a vote is missing, the coordinator may still abort. Without a timeout, it \
+             waits forever for a vote that never comes (Bernstein, Hadzilacos and Goodman 1987).",
             "do=1ms.crash.N2",
         )
     },
@@ -187,8 +187,9 @@ pub(crate) static RULES: [Rule; 23] = [
         ..rule(
             "commit-point",
             AGREEMENT,
-            "What the coordinator has told one node, it must still know after a crash. So it \
-             forces the record first, which in two-phase commit is the commit point (Gray 1978).",
+            "What the coordinator has told one node, it must still know after a crash. So the \
+             record must reach its disk first, which in two-phase commit is the commit point \
+             (Gray 1978).",
             "latency=constant&force=30ms&do=0.drop.C-N2.2~65ms.crash.C~200ms.restart.C",
         )
     },
@@ -297,8 +298,8 @@ pub(crate) static RULES: [Rule; 23] = [
         ..rule(
             "lock-again",
             MONEY,
-            "A prepared transfer outlives a restart together with its lock, until the node learns \
-             the decision (PostgreSQL documentation, PREPARE TRANSACTION).",
+            "A prepared transfer and its lock must outlive a restart, until the node learns the \
+             decision (PostgreSQL documentation, PREPARE TRANSACTION).",
             "latency=constant&do=30ms.crash.N2~40ms.restart.N2",
         )
     },

@@ -54,6 +54,8 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
     let may_be_undone = ctx.shot.has_cue(live::CUE)
         && lesson.variant == Variant::Saga
         && !tx_history.is_committed();
+    let is_canceled =
+        done(Decision::Abort) > 0 || (lesson.has_voting_phase() && tx_history.is_aborted());
     Some(match ctx.missing_money() {
         missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
         ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),
@@ -64,7 +66,7 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         _ if done(Decision::Commit) == banks.len() && !may_be_undone => {
             ("The money\nhas arrived.".to_string(), Mood::Glad, Color::Answer)
         }
-        _ if done(Decision::Commit) == 0 && done(Decision::Abort) > 0 && !is_open => {
+        _ if done(Decision::Commit) == 0 && is_canceled && !is_open => {
             ("Canceled. I still\nhave my money.".to_string(), Mood::Plain, Color::Ink)
         }
         _ => (transfer_request(&tx_history.changes), Mood::Plain, Color::Ink),

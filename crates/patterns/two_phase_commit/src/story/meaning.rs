@@ -20,10 +20,9 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
     let has_log = run.settings.variant != Variant::None && run.settings.reads_log();
     let effect = |id| outage(id, run.end.world.node(id));
     Some(match *fault {
-        Disturbance::Crash(COORDINATOR) => {
-            format!("It loses everything that is not on its disk. {}", effect(COORDINATOR))
+        Disturbance::Crash(id) => {
+            format!("It loses everything that is not on its disk. {}", effect(id))
         }
-        Disturbance::Crash(id) => effect(id),
         Disturbance::Restart(COORDINATOR) if !has_log => {
             "It takes requests again, but remembers nothing of earlier ones.".to_string()
         }

@@ -29,6 +29,10 @@ const SUBJECT: Subject = Subject {
         "do=38ms.crash.N1&note=chapter.2",
         "do=20ms.split.N2&note=chapter.2",
         "do=35ms.split.C&note=chapter.2",
+        "do=29.544ms.crash.C&note=chapter.2",
+        "off=lock&note=chapter.2",
+        "do=5ms.dup.C-N2.1&note=chapter.2",
+        "protocol=three-phase&do=29.544ms.split.N2&note=chapter.2",
         "off=commit-point&note=chapter.2",
         "off=all-votes&note=chapter.2",
         "off=read-log&do=30ms.crash.C~1s.restart.C&note=chapter.2",
@@ -186,6 +190,14 @@ fn the_audit_finds_what_each_protocol_leaves() {
         let text = text_of(&told(1, &format!("{settings}&{PROBLEM}")), "audit");
         assert!(text.contains(sum), "{text}");
     }
+}
+
+#[test]
+fn a_node_that_aborts_alone_is_not_said_to_hear_abort() {
+    let link = Link::parse("two-phase-commit?protocol=three-phase&do=29.544ms.split.N2");
+    let story = TwoPhaseCommit::story().expect("a story");
+    let telling = story.tell((1, None), &guide::lesson().run(&link));
+    assert_eq!(telling.parts.last().expect("a part").id, "every-vote");
 }
 
 #[test]

@@ -154,6 +154,13 @@ fn changes_made(story: &mut Telling, transfer: &Transfer, at: u32) {
 pub(super) fn abort(story: &mut Telling, transfer: &Transfer, votes: &Votes) -> Option<()> {
     let lesson = transfer.settings;
     let at = applied(transfer, &votes.yes, Decision::Abort)?;
+    let decides_alone = transfer.notes().any(|(_, node, note)| match note {
+        Note::Applied { why, .. } => votes.yes.contains(node) && !matches!(why, Why::Told(_)),
+        _ => false,
+    });
+    if decides_alone {
+        return None;
+    }
     let action = by_count(
         &votes.yes,
         "hears [[ABORT]] and unlocks its account",

@@ -5,6 +5,7 @@ use super::transfers::Fate;
 use super::{Transaction, sentences};
 use crate::checks::balances::{Banks, initial_total, total_money};
 use crate::checks::lock_time::LockTime;
+use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::record::{Task, account, money, node};
 use crate::kit::words::capitalize;
@@ -86,12 +87,13 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
     let run = transaction.run;
     let time = LockTime::of(run.end, transaction.tx);
     let longest = Some(time.longest()).filter(|span| *span > run.settings.retry)?;
-    let mut release = transaction.notes().rev().find_map(|(.., note)| match *note {
-        Note::Applied { decision, why: Why::Told(source), .. } => Some(format!(
-            "A waiting node unlocks only once it hears {decision} from {}.",
-            node(source)
-        )),
-        Note::Applied { .. } => Some("A waiting node decides by itself after a timeout.".into()),
+    let mut release = transaction.notes().rev().find_map(|(_, by, note)| match *note {
+        Note::Applied { decision, why: Why::Told(source), .. } => {
+            Some(format!("The wait ends only when {decision} arrives from {}.", node(source)))
+        }
+        Note::Applied { .. } => {
+            Some(format!("{} hears no decision, and makes its own after a timeout.", node(*by)))
+        }
         _ => None,
     })?;
     let locked = capitalize(&accounts(run.settings, &time.nodes));
@@ -107,6 +109,14 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
 
 fn unharmed(run: &Run, all: &[&Transaction]) -> Outcome {
     if run.settings.has_voting_phase() {
+        if run.events(|note| matches!(note, Note::Preparing { locks: true, .. })).is_empty() {
+            let cause = if run.settings.is_enabled(Line::Lock) {
+                "A node locks its account only when it prepares, and no node gets that far."
+            } else {
+                "Locking is off, so two transfers at once could spend the same money."
+            };
+            return row(run, "Never locked", "No account is ever locked.", cause);
+        }
         let cause = "No node has to hold a lock for long.";
         return row(run, "Unlocked", "Every account is unlocked in the end.", cause);
     }

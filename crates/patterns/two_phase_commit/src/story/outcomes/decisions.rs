@@ -2,6 +2,7 @@
 
 use super::obstacles::skipped_rule;
 use super::{Transaction, sentences};
+use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, account, node};
@@ -42,10 +43,13 @@ impl Transaction<'_> {
         if let Some(cause) = detour.or_else(|| self.holdup(end)) {
             return cause;
         }
+        let has_duplicate = self.run.trace.letters.iter().any(|it| it.copy_of.is_some());
         let cause = if !self.run.settings.has_voting_phase() {
             "The debit and every credit arrive."
         } else if self.run.stoppage(COORDINATOR, end).is_some() {
             "COMMIT is already on its way when the coordinator stops."
+        } else if has_duplicate && self.run.settings.is_enabled(Line::OnlyOnce) {
+            "The duplicate does no harm: each vote counts once, and each account changes once."
         } else {
             "Every node votes yes and receives COMMIT."
         };
@@ -63,7 +67,7 @@ impl Transaction<'_> {
         let restart = Outage::find(self.run, self.begun).and_then(|outage| outage.restart);
         let mechanism = match why {
             Why::TimedOut { .. } => {
-                "With a vote missing, the coordinator times out and aborts.".into()
+                "Even one missing vote makes the coordinator time out and abort.".into()
             }
             Why::NoAnswer(_) => "The step times out, so the saga turns back.".to_string(),
             Why::Impatience => format!("{name} gives up waiting for the decision."),

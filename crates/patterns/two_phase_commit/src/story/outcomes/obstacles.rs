@@ -50,9 +50,13 @@ impl<'r> Transaction<'r> {
 
     fn title(&self, message: &trace::Message) -> String {
         let title = self.run.trace.message_title(message);
-        let title = title.rsplit(": ").next().unwrap_or(title);
+        let title = match title.rsplit(": ").next().unwrap_or(title) {
+            // A bare balance would read like money that is on its way.
+            balance if balance.starts_with('$') => format!("“{title}”"),
+            short => short.to_string(),
+        };
         match message.name.from {
-            COORDINATOR => title.to_string(),
+            COORDINATOR => title,
             sender => format!("{title} from {}", node(sender)),
         }
     }
@@ -66,7 +70,7 @@ impl<'r> Transaction<'r> {
             Obstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
             Obstacle::Cut(..) => format!("{title} does not reach {to} across the cut."),
             Obstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
-            Obstacle::Late(..) => format!("{title} is still on its way to {to}."),
+            Obstacle::Late(..) => format!("{title} does not reach {to} in time."),
         })
     }
 
@@ -156,7 +160,8 @@ impl<'r> Transaction<'r> {
             None if self.history.is_committed() => {
                 "A node makes its change only once it gets COMMIT.".to_string()
             }
-            None => String::new(),
+            None if self.in_doubt().is_empty() => String::new(),
+            None => "A prepared node waits for a decision that never comes.".to_string(),
         };
         (last, sentences(&reason, &self.why_waiting()))
     }

@@ -30,11 +30,9 @@ impl Fate {
         match self {
             Fate::HalfDone => ["Half done", "is left half done", "are half done"],
             Fate::Stuck => ["Never ends", "never finishes", "never finish"],
-            Fate::Unapplied => [
-                "Committed, but stuck",
-                "is committed but not applied at every node",
-                "stay incomplete",
-            ],
+            Fate::Unapplied => {
+                ["Committed, but stuck", "is committed but stays incomplete", "stay incomplete"]
+            }
             Fate::Dropped => ["Never happens", "is never carried out", "never happen"],
             Fate::Canceled => ["Canceled", "is canceled", "are canceled"],
             Fate::Late => ["Goes through late", "goes through after a wait", "go through late"],

@@ -57,6 +57,7 @@ const SUBJECT: Subject = Subject {
         "off=keep-larger&note=chapter.2",
         "servers=3&causal=off&note=chapter.2&\
          do=0.delay.S1-S3.1.30ms~1ms.comment.S1.B.Where?~20ms.comment.S2.C.Paris!",
+        limit_with!("27ms.crash.S1"),
         limit_with!("20ms.delay.S1-S2.1.35ms"),
         limit_with!("0.dup.S1-S2.1&off=keep-larger"),
         problem_with!("11ms.crash.S1~11ms.crash.S2"),
@@ -226,7 +227,8 @@ fn a_row_names_the_cause_in_its_own_run() {
         ),
         ("do=5ms.crash.S2&note=chapter.2", "likes", "1 of 2", "User C"),
         ("do=20ms.split.S1&note=chapter.2", "phone-1", "1 like", "cut"),
-        ("do=1s.split.S1&note=chapter.2", "servers", "Cut apart", "cut"),
+        ("do=1s.split.S1&note=chapter.2", "servers", "Cannot sync", "cut"),
+        (limit_with!("27ms.crash.S1"), "phone-2", "2 likes", "none counts twice"),
         (limit_with!("66ms.crash.S2"), "phone-2", "No connection", "4 likes"),
         (limit_with!("0.drop.S1-S2.1"), "phone-2", "3 likes", "luck"),
     ] {

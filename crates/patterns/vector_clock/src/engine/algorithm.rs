@@ -106,8 +106,8 @@ pub(crate) static RULES: [Rule; 10] = [
         ..rule(
             "send-again",
             CONVERGED,
-            "A single message can be lost, so a server repeats its state until each neighbour has \
-             it (Demers and others 1987).",
+            "A single message can be lost, so a server must repeat its state until each neighbour \
+             has it (Demers and others 1987).",
             TWO_LIKES,
         )
     },
@@ -164,8 +164,8 @@ pub(crate) static RULES: [Rule; 10] = [
         ..rule(
             "show-in-order",
             CAUSAL,
-            "Messages overtake each other, so an answer can arrive before its question (Birman, \
-             Schiper and Stephenson 1991).",
+            "This rule concerns comments, not likes. Messages overtake each other, so without it \
+             an answer can appear before its question (Birman, Schiper and Stephenson 1991).",
             "servers=3&gossip=off&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
              30ms.comment.S2.C.To the lake!",
         )

@@ -71,7 +71,7 @@ pub(super) fn why_behind(run: &Run, id: NodeId) -> Option<String> {
     Some(match fault_behind(run, &change, id) {
         Some(fault) => fault,
         None => {
-            format!("{} is never sent the latest copy of {}.", server(id), server(change.origin))
+            format!("{} never sends its latest copy to {}.", server(change.origin), server(id))
         }
     })
 }
@@ -107,7 +107,7 @@ fn fault_behind(run: &Run, change: &Change, id: NodeId) -> Option<String> {
             Obstacle::Paused(_) | Obstacle::Late(..) => "",
             _ if run.stoppage(copy.name.from, last).is_some() => " Its sender has stopped since.",
             _ if has_gossip => " Every retry fails too.",
-            _ => " These servers never retry by themselves.",
+            _ => " In this run, servers do not retry.",
         };
         return Some(describe(copy, obstacle) + retry);
     }

@@ -39,7 +39,7 @@ fn servers(run: &Run) -> Outcome {
     if running < total {
         let mut outcome = row(
             &format!("{running} of {total} running"),
-            "Only some users can still like the post.",
+            "Only the users of a running server can still like the post.",
             "A running server accepts likes without waiting for any other server.",
         );
         let turns = run.trace.stretches.iter().map(|fault| fault.to.unwrap_or(fault.from));
@@ -48,15 +48,15 @@ fn servers(run: &Run) -> Outcome {
     }
     if ids().any(|from| ids().any(|to| run.is_cut_off(from, to, last))) {
         let cause = "Each side still accepts likes, but no copy can cross the cut.";
-        return row("Cut apart", "The servers stay cut apart.", cause);
+        return row("Cannot sync", "The network stays split.", cause);
     }
     let post = |id: NodeId| &run.end.world.node(id).feed.post;
     if ids().all(|id| post(id) == post(NodeId(0))) {
         if post(NodeId(0)).likes.count() != expected_likes(run.settings, run.end.world) {
             let cause = "All servers have the same wrong count, so no exchange can correct it.";
-            return row("Equal, but wrong", "The error is there to stay.", cause);
+            return row("Equal, but wrong", "The servers agree, but they are wrong.", cause);
         }
-        let cause = "No server has a like that another could still learn of.";
+        let cause = "The servers have exchanged all the likes that they hold.";
         return row("In sync", "All servers end with the same copy.", cause);
     }
     let lag = |id| Some(format!("{} is behind. {}", server(id), copies::why_behind(run, id)?));

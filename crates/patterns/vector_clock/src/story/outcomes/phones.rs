@@ -40,7 +40,7 @@ fn halted(run: &Run, id: NodeId) -> (String, Outcome) {
     let cause = if run.settings.disk == Disk::Lost {
         format!("{name} stays down, and its disk is lost.")
     } else {
-        format!("{name} stays down, with a count of {stored} on its disk.")
+        format!("{name} stays down, with {stored} on its disk.")
     };
     let outcome = Outcome::new(event, format!("The phone at {name} cannot show any count."));
     ("No connection".to_string(), outcome.because(cause))
@@ -106,10 +106,14 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
         _ => 0,
     });
     let is_exact = count(run, id) == steps.sum::<i128>();
+    let is_spared = is_exact && (news.had == 0 || copies::why_behind(run, id).is_some());
     let is_skewed = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Skewed(_)));
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
-        _ if is_exact && (news.had == 0 || copies::why_behind(run, id).is_some()) => return None,
+        Merge::Add if is_spared && !run.trace.stretches.is_empty() => {
+            "No copy that repeats a like is added, so none counts twice."
+        }
+        _ if is_spared => return None,
         Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",
         Merge::Add => "Adding totals counts a like again if both copies include it.",
         _ if is_exact => "By luck, no two writes compete, so none is thrown away.",

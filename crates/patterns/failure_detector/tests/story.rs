@@ -1,5 +1,6 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+use lesson::draw::{Item, Room};
 use lesson::lesson::telling::{Telling, ToldPart};
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -75,6 +76,8 @@ const SUBJECT: Subject = Subject {
         "do=3s.crash.G&note=chapter.2",
         "do=1s.crash.G~2s.restart.G&note=chapter.2",
         "do=11s.crash.B&note=chapter.2",
+        "do=3.5s.crash.S1~15s.crash.B&note=chapter.2",
+        "do=3.5s.pause.S1~5.04s.resume.S1&note=chapter.2",
         "do=3s.split.B&note=chapter.2",
         "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2~1s.crash.O&\
          note=chapter.1",
@@ -261,6 +264,21 @@ fn a_service_that_was_called_lucky_is_replaced_if_it_pauses_before_a_heartbeat()
 }
 
 #[test]
+fn a_part_that_names_a_service_outside_the_close_up_gets_the_overview() {
+    let (trace, telling) = told(2, limit_with!("0.split.S4"));
+    let storyboard = failure_detector::guide::lesson().storyboard().expect("a storyboard");
+    let event = part(&telling, "same-silence").event;
+    let mut direction = telling.direction(storyboard, event, "same-silence");
+    for shows_clients in [false, true] {
+        let scene = view::stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
+        let items = scene.layers();
+        let mut texts = items.iter().flat_map(Item::texts);
+        assert_eq!(texts.any(|it| &*it.content == "Clients"), shows_clients);
+        direction.named.push("S4");
+    }
+}
+
+#[test]
 fn a_row_names_the_cause_in_its_own_run() {
     let lesson = failure_detector::guide::lesson();
     for (query, key, cell, cause) in [
@@ -274,8 +292,12 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("do=4.4s.crash.G&note=chapter.2", "clients-S1", "No answers", "gateway"),
         ("do=4.4s.split.O,B&note=chapter.2", "clients-S3", "No answers", "the standby"),
         ("do=0.drop.S2-M.5&note=chapter.2", "false-alarms", "1 (Service 2)", "lost heartbeat"),
+        ("do=3.5s.crash.S1~15s.crash.B", "clients-S1", "No answers", "down itself"),
+        ("do=3.5s.pause.S1~5.04s.resume.S1", "clients-S1", "Wait 1.54\u{a0}s", "back before"),
+        ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),
         ("do=12s.crash.M&note=chapter.2", "next-crash", "Goes unnoticed", "monitor"),
         (problem_with!("1s.crash.O~8s.restart.O"), "in-use", "4 of 4, late", "orchestrator"),
+        (problem_with!("0.split.O,S2~7.645s.heal"), "in-use", "4 of 4, late", "hears the service"),
         (limit_with!("3.7s.split.B"), "clients-S2", "No answers", "the standby"),
         (limit_with!("450ms.crash.O"), "false-alarms", "1 (Service 3)", "pause"),
         (limit_with!("450ms.crash.O"), "in-use", "2 of 4", "orchestrator"),

@@ -205,8 +205,8 @@ pub(crate) static RULES: [Rule; 21] = [
     rule(
         "latest-order",
         LATEST,
-        "Messages overtake each other. Without a number, a late Fail over would take the traffic \
-         away again.",
+        "Orders can overtake each other. Unless the gateway drops older ones, a late “Fail over” \
+         takes the clients away from a service that has recovered.",
         "do=0.delay.M-G.1.3s",
     ),
     rule(

@@ -103,6 +103,18 @@ fn subject(shot: &DetectorShot<'_>) -> NodeId {
     mentioned.or(cued).or(latest).or_else(first_heard).unwrap_or(NodeId(FIRST))
 }
 
+/// Returns whether the close-up would fail to show what a fault does to the node `id`.
+fn is_hidden_in_close_up(shot: &DetectorShot<'_>, id: NodeId) -> bool {
+    let has_fault = shot.trace.stretches.iter().any(|fault| fault.from <= shot.event);
+    if !has_fault || id == MONITOR {
+        false
+    } else if id.0 < FIRST {
+        !shot.has_cue(cue::TRAFFIC) || shot.is_cut(id, MONITOR)
+    } else {
+        !close_up::follows(shot, subject(shot), id)
+    }
+}
+
 /// Returns the gaps from which the scene computes the silence that it shows as the limit.
 pub(crate) fn shown_gaps(shot: &DetectorShot<'_>) -> Option<Gaps> {
     let monitor =
@@ -121,10 +133,11 @@ impl<'s> Fleet<'s> {
         // overview.
         let suspects_all =
             detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
-        // So does a part that follows no node, such as one about an added fault or its outcome.
+        // So does a part that follows no node, or one that the close-up would hide.
         let follows_node = shot.named().next().is_some() || shot.has_cue(cue::SPARED);
         let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && !suspects_all;
-        let framing = match (is_close, shot.has_cue(cue::TRAFFIC)) {
+        let is_hiding = shot.named().any(|id| is_hidden_in_close_up(shot, id));
+        let framing = match (is_close && !is_hiding, shot.has_cue(cue::TRAFFIC)) {
             (true, false) => Framing::Board,
             (true, true) if room != Room::Narrow => Framing::Traffic,
             _ => Framing::Overview,

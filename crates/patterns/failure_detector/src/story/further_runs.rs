@@ -4,14 +4,13 @@
 use super::chapter_3::FAULTS_AT;
 use super::chapters::{BOTH, MONITOR};
 use super::facts::swim::{Fate, M3};
-use super::facts::{Alarm, Cause, Facts, Outage, PauseEnd, Run, S2, S3, Trouble};
+use super::facts::{Alarm, Cause, Facts, PauseEnd, Run, S2, S3, Trouble};
 use super::phrases::{NO_DETECTOR_CAN_TELL, failover_settings};
 use super::{false_alarms, swim};
 use crate::engine::gaps::Gaps;
 use crate::lesson::telling::{Telling, ToldPart};
 use crate::scene::cue::{CLOSE_UP, OBJECTION, SPARED, TIMELINE, TRAFFIC};
 use crate::scene::seconds;
-use crate::sim::Span;
 use crate::{Detector, Model};
 
 pub(super) const HIGHER_THRESHOLD: &str = "no-right-threshold";
@@ -45,8 +44,9 @@ pub(super) fn higher_threshold(run: &Run, story: &mut Telling) -> Option<()> {
         return Some(());
     }
     let (pause, length) = facts.collection()?;
+    let end = facts.pause_end(&pause, length)?;
     let part = story.part(HIGHER_THRESHOLD, 0, title);
-    match tell_pause(facts, part, &pause, length)? {
+    match tell_pause(facts, part, end)? {
         PauseEnd::DeclaredDead(_) => _ = part.focus(BOTH),
         PauseEnd::Spared { .. } => {
             facts.takeover(crash.from, &facts.alarm_about(S2, crash.from)?)?;
@@ -117,10 +117,10 @@ fn monitor_instead(facts: &Facts, story: &mut Telling) -> Option<()> {
         return Some(());
     }
     story.cues = &[CLOSE_UP, TIMELINE];
+    let end = facts.pause_end(&pause, facts.run.span(pause.from, pause.to))?;
     let part = story.part(TIME_TO_OBJECT, 0, PLAN_TITLE);
     part.say("Without SWIM, a suspect gets no time to object.");
-    let length = facts.run.span(pause.from, pause.to);
-    if let PauseEnd::DeclaredDead(_) = tell_pause(facts, part, &pause, length)? {
+    if let PauseEnd::DeclaredDead(_) = tell_pause(facts, part, end)? {
         part.cues(&[TRAFFIC]);
     }
     Some(())
@@ -130,11 +130,9 @@ fn monitor_instead(facts: &Facts, story: &mut Telling) -> Option<()> {
 fn tell_pause<'r>(
     facts: &Facts<'r>,
     part: &mut ToldPart,
-    pause: &Outage,
-    length: Span,
+    end: PauseEnd<'r>,
 ) -> Option<PauseEnd<'r>> {
     let settings = facts.settings;
-    let end = facts.pause_end(pause, length)?;
     part.event = end.at();
     let cause = failover_settings(settings, &Gaps::around(settings.heartbeat));
     part.focus(MONITOR).lasting().say(if settings.model == Model::Timeout {

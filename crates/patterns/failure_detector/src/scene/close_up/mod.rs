@@ -14,7 +14,7 @@ use super::fleet::Fleet;
 use super::labels::{label, seconds};
 use super::layout::Framing;
 use super::row::Row;
-use super::{cue, machines, messages, traffic};
+use super::{DetectorShot, cue, machines, messages, traffic};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, CapsuleContent, Color, Item, Point, Rect, Scene, Shape, Sign, things};
 use crate::engine::message::{
@@ -28,13 +28,7 @@ const OUTLINE_HEIGHT: f64 = 26.0;
 /// Adds the items and messages. `subject` is the service that the story follows.
 pub(super) fn add(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
     let Fleet { shot, layout, rows, .. } = fleet;
-    let is_followed = |id: NodeId| {
-        if shot.has_cue(cue::PAIR) {
-            (FIRST + 1..=FIRST + 2).contains(&id.0)
-        } else {
-            id == subject.id || shot.has_cue(cue::ROLES)
-        }
-    };
+    let is_followed = |id| follows(shot, subject.id, id);
     let followed: Vec<&Row<'_>> = rows.iter().filter(|row| is_followed(row.id)).collect();
     if layout.framing == Framing::Traffic {
         add_traffic(fleet, &followed, scene);
@@ -57,6 +51,15 @@ pub(super) fn add(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
     add_helpers(fleet, scene);
     scene.add(board::monitor(fleet, subject, &followed));
     add_messages(fleet, &followed, scene);
+}
+
+/// Returns whether the service `id` is drawn in full.
+pub(super) fn follows(shot: &DetectorShot<'_>, subject: NodeId, id: NodeId) -> bool {
+    if shot.has_cue(cue::PAIR) {
+        (FIRST + 1..=FIRST + 2).contains(&id.0)
+    } else {
+        id == subject || shot.has_cue(cue::ROLES)
+    }
 }
 
 /// Returns whether the part explains the curve itself, before the story has introduced alerts.

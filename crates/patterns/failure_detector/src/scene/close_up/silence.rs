@@ -94,6 +94,7 @@ fn is_only_dead(crashed: &Row<'_>, other: &Row<'_>) -> bool {
 
 /// Returns the headline above the timelines of two services.
 fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
+    let dead = fleet.rows.iter().filter(|row| row.alarm() == Some(Color::Bad)).count();
     let (text, color) = if fleet.shot.has_cue(cue::PREVIEW) {
         ("Can it tell a crash from a pause?", Color::Ink)
     } else if rows.iter().any(|row| spared(fleet, row).is_some()) {
@@ -102,10 +103,12 @@ fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
         ("Can it tell a crash from a pause?", Color::Ink)
     } else if rows.iter().all(|row| row.alarm() == Some(Color::Bad)) {
         ("The same silence, so both count as dead", Color::Bad)
-    } else if matches!(rows, [crashed, paused] if is_only_dead(crashed, paused)) {
+    } else if dead == 1 && matches!(rows, [crashed, paused] if is_only_dead(crashed, paused)) {
         ("Only the crashed service counts as dead", Color::Ink)
-    } else {
+    } else if rows.iter().all(|row| row.outage.is_some()) {
         ("One crashed, one paused: both fall silent", Color::Ink)
+    } else {
+        ("Can it tell a crash from a pause?", Color::Ink)
     };
     (text.to_string(), color)
 }

@@ -26,7 +26,9 @@ pub(super) fn outcome(facts: &Facts) -> Outcome {
     };
     let result = format!("{} wrongly declared dead{cost}.", nodes_are(facts, &victims, "service"));
     let cause = few(&mut alarms.iter().rev().map(|alarm| why_raised(facts, alarm)));
-    alarm_row(facts, Outcome::new(latest.at, result).because(cause), &victims)
+    let outcome = alarm_row(facts, Outcome::new(latest.at, result).because(cause), &victims);
+    // A written part tells only one alarm, so it cannot stand in for the run's total.
+    if victims.len() > 1 { outcome.lasting() } else { outcome }
 }
 
 fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
@@ -34,7 +36,9 @@ fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
     let name = name(service);
     let is_cut = (since..=at).any(|event| facts.run.is_cut_off(service, MONITOR, event));
     match facts.cause(alarm) {
-        _ if alarm.gaps.is_none() => "The monitor acts on a mere alert.".to_string(),
+        _ if alarm.gaps.is_none() => {
+            "The monitor fails over as soon as φ reaches the alert threshold.".to_string()
+        }
         Cause::Impatience => "The monitor’s limit is too short for an ordinary gap.".to_string(),
         Cause::Outage(_) => format!("To the monitor, the pause of {name} looks like a crash."),
         _ if is_cut => "Every heartbeat across the cut is lost, which looks like a crash.".into(),
@@ -63,7 +67,7 @@ fn why_none(facts: &Facts) -> String {
     });
     match gaps.max().filter(|(gap, ..)| facts.is_long(*gap)) {
         Some((gap, service, at)) => format!(
-            "{} is silent for {}, which is still within the monitor’s limit.{}",
+            "{} is silent for {}, which is still within the limit for that service.{}",
             name(service),
             seconds(gap),
             learned_patience(facts, service, at),

@@ -107,7 +107,7 @@ fn waits(facts: &Facts, service: NodeId) -> Vec<Wait> {
 fn occasion(facts: &Facts, Wait { service, from, .. }: Wait) -> String {
     let what = match facts.trouble(service, from, from) {
         _ if facts.trouble(GATEWAY, from, from).is_some() => "is out of reach, like every service",
-        _ if facts.is_on_standby(service, from + 1) => "has been failed over",
+        _ if facts.is_on_standby(service, from + 1) => "depends on the standby",
         Some(Trouble::Crash) => "has crashed",
         Some(Trouble::Pause) => "has paused",
         None => "is restarted for nothing",
@@ -121,7 +121,7 @@ fn relief(facts: &Facts, Wait { service, to, .. }: Wait) -> &'static str {
     } else if facts.is_on_standby(service, to + 1) {
         "until the standby answers them"
     } else {
-        "until it works again"
+        "until the service runs again"
     }
 }
 
@@ -185,6 +185,13 @@ fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
         (None, Some(state)) => {
             format!("The monitor is {state}, so it notices nothing and orders no failover.")
         }
+        (Some(_), None) if to != NEVER && !facts.is_on_standby(service, to + 1) => {
+            "The service is back before the failover takes effect.".to_string()
+        }
+        (Some(alarm), None) if alarm.gaps.is_none() => format!(
+            "The monitor fails over at the alert threshold, after only {} of silence.",
+            seconds(alarm.silence),
+        ),
         (Some(alarm), None) => format!(
             "The monitor acts after {} of silence, counted from {}.{}",
             seconds(alarm.silence),

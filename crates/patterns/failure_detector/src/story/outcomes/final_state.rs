@@ -53,10 +53,11 @@ fn late_recovery(facts: &Facts, service: NodeId) -> Option<Outcome> {
     let time = facts.run.span(alarm.at, back);
     let usual = settings.start.0 + settings.slow.0 + settings.heartbeat.0 + settings.delay.0 * 10;
     (time.0 > usual).then_some(())?;
-    let mut orders = [Order::Restart, Order::Failback].into_iter();
+    let is_restarted = facts.restart(service, alarm.at).is_some();
+    let mut orders = is_restarted.then_some(Order::Restart).into_iter().chain([Order::Failback]);
     let cause = match orders.find_map(|order| holdup(facts, order, alarm, back)) {
-        Some(holdup) => holdup + " Later, the replacement is completed, and the clients move back.",
-        None => "Clients move back only once the monitor hears the restarted service.".to_string(),
+        Some(holdup) => holdup + " So the clients move back late.",
+        None => "Clients move back only once the monitor hears the service again.".to_string(),
     };
     let result = format!("{} is back in use, but only after {}.", name(service), seconds(time));
     Some(Outcome::new(back, result).because(cause))

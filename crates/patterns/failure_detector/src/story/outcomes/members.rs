@@ -128,7 +128,9 @@ fn group(facts: &Facts) -> Outcome {
     let cause = if absent.is_empty() {
         "All are running, and any that was declared dead has joined again.".to_string()
     } else {
-        format!("{} still out of action.", nodes_are(facts, &absent, "member"))
+        let is_paused = |id: &NodeId| facts.trouble(*id, last, last) == Some(Trouble::Pause);
+        let state = if absent.iter().all(is_paused) { "paused" } else { "out of action" };
+        format!("{} still {state}.", nodes_are(facts, &absent, "member"))
     };
     let cell = format!("{} of {total} members", active.len());
     let outcome = Outcome::new(last, format!("The group ends with {cell}.")).because(cause);

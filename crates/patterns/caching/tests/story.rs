@@ -85,6 +85,9 @@ const OTHER_RUNS: &[&str] = &[
     "do=1.015s.pause.B~1.505s.resume.B&note=chapter.2",
     "cache=off&do=500ms.rush.A.20~500ms.rush.A.20&note=chapter.2",
     "do=0.drop.B-C.9~1.2s.browse.A.8~2s.crash.A&note=chapter.2",
+    "do=100ms.dup.A-C.1&note=chapter.2",
+    "ttl=off&do=520ms.split.B,D&note=chapter.2",
+    "ttl=off&do=1.015s.crash.B&note=chapter.2",
     "do=0.crash.D&note=chapter.2",
     changed!(1, "cache=off", "~0.split.B"),
     changed!(1, "cache=off", "~0.drop.A-D.7"),
@@ -239,6 +242,11 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("do=1.015s.crash.B", "Ana's second look", "Stale $40", "Server B is down"),
         ("do=900ms.pause.B~2s.resume.B", "The sale", "Saved in 1", "Server B was paused"),
         ("leases=on&do=130ms.crash.A", "The 8 shoppers", "$30", "Server A is down"),
+        ("do=100ms.dup.A-C.1", "Ana's first look", "$40", "Both copies"),
+        ("do=0.drop.B-C.9", "The sale", "Saved", "cache is not told"),
+        ("do=250ms.split.A,D", "Later shoppers", "Slow or no pages", "cut off from the cache"),
+        ("ttl=off&do=520ms.split.B,D", "Later shoppers", "Stale or slow pages", "old copy"),
+        ("ttl=off&do=1.015s.crash.B", "Later shoppers", "Stale or no pages", "Server B is down"),
         ("do=2s.crash.C", "Later shoppers", "Slow pages", "cache is down"),
     ] {
         let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));

@@ -107,7 +107,7 @@ fn sale_begins(run: &Run, story: &mut Telling, sale: &Sale) -> Option<()> {
             "So the server's Delete finds nothing to remove."
         }
         Some(Notice::Delete) if !run.settings.is_on(Line::DbFirst) => {
-            "With the rule “db-first” switched off, it has already sent Delete. By luck, that \
+            "With the rule off, it has sent Delete without waiting for Saved. By luck, the Delete \
              arrives after the write."
         }
         Some(Notice::Delete) => "So it deletes the copy. This is called invalidation.",

@@ -1,44 +1,28 @@
 //! Finds the fault that holds up a request, and words it as a clause: "the cache is down".
 
 use crate::engine::message::Message;
-use crate::engine::protocol::{CACHE, DATABASE};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, StretchKind};
 use crate::sim::{NodeId, Span, Time};
 use crate::story::Run;
 use crate::story::facts::order::Order;
+use pieces::causes;
 
 /// The shortest pause or transit time that counts as a cause.
 const NOTICEABLE: Span = Span::ms(100);
 
-fn noun<'r>(run: &Run<'r>, node: NodeId) -> &'r str {
-    match node {
-        CACHE => "the cache",
-        DATABASE => "the database",
-        server => run.trace.name(server),
-    }
-}
-
 /// Words `obstacle`, in the past tense if it is repaired by `event`.
 fn clause(run: &Run, obstacle: Obstacle, message: &str, event: u32) -> String {
-    let (node, state, lasts) = match obstacle {
-        Obstacle::Down(node) => (node, "down".into(), run.stoppage(node, event).is_some()),
-        Obstacle::Paused(node) => (node, "paused".into(), run.stoppage(node, event).is_some()),
-        Obstacle::Cut(from, to) => {
-            (from, format!("cut off from {}", noun(run, to)), run.is_cut_off(from, to, event))
-        }
-        Obstacle::Lost(..) => return format!("the network loses “{message}”"),
-        Obstacle::Late(..) => return format!("the network delays “{message}”"),
-    };
-    format!("{} {} {state}", noun(run, node), if lasts { "is" } else { "was" })
+    match obstacle {
+        Obstacle::Lost(..) => format!("the network loses “{message}”"),
+        Obstacle::Late(..) => format!("the network delays “{message}”"),
+        _ => causes::clause(run, obstacle, event),
+    }
 }
 
 /// Says why `server` cannot get an answer from `store` after `event`.
 pub(super) fn outage(run: &Run, server: NodeId, store: NodeId, event: u32) -> Option<String> {
-    let mut connections = [(server, store), (store, server)].into_iter();
-    let cut = connections.find(|(from, to)| run.is_cut_off(*from, *to, event));
-    let stoppage = run.stoppage(server, event).or(run.stoppage(store, event));
-    Some(clause(run, stoppage.or(cut.map(|(from, to)| Obstacle::Cut(from, to)))?, "", event))
+    Some(causes::clause(run, causes::barrier(run, server, store, event)?, event))
 }
 
 /// Says why the server of `order` has not taken it by `event`, or has not gone on with it.

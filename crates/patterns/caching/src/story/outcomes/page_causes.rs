@@ -81,13 +81,11 @@ fn why_uninformed(run: &Run, orders: &[Order], read: &Read, page: &Page) -> Opti
     let stored_again = write.told.and_then(|told| first_event(run.end, told, &is_store));
     if stored_again.is_some_and(|event| event < read.ended) {
         return Some(format!(
-            "The cache hears of the sale, but a later message puts ${price} back."
+            "The cache hears of the sale, but a late message puts ${price} back."
         ));
     }
-    let obstacle = undelivered(run, read.ended, &|it| {
-        matches!(it, Message::Delete(id) | Message::Update(id, _) if id == write.id)
-            || sale::is_of(order, it)
-    })?;
+    let obstacle =
+        undelivered(run, read.ended, &|it| sale::is_notice(order, it) || sale::is_of(order, it))?;
     Some(format!("The cache has not heard of the sale, because {obstacle}."))
 }
 
@@ -104,7 +102,7 @@ pub(super) fn why_served(run: &Run, orders: &[Order], order: &Order, read: &Read
     let now = run.trace.record(read.ended).time;
     match orders.iter().rfind(|it| it.size == 0 && it.due < now) {
         Some(sale) if sale.due > order.due && is_shown(sale) => {
-            format!("{route} The sale begins meanwhile.")
+            format!("{route} Meanwhile, the sale changes the price.")
         }
         Some(sale)
             if sale.due < order.due
@@ -136,10 +134,13 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
         );
     }
     let is_hit = read.result.is_ok_and(|page| page.source == Source::Cache);
+    let misses = run.notes(read.began).iter().filter(|(.., it)| *it == Note::Missed(read.id));
     let sentence = if wait.is_some() {
         "The cache is empty at first, so reads wait while one with a lease fetches the price."
     } else if is_hit {
         "The cache has a copy, so the database is not needed."
+    } else if !run.settings.leases && misses.count() > 1 {
+        "Both copies of the Get miss, as if two readers had asked. The server queries only once."
     } else if let Some(miss) = event_of(Note::Missed(read.id)) {
         &why_empty(run, orders, order, miss)
     } else {

@@ -28,7 +28,11 @@ pub(super) fn outcome(run: &Run, orders: &[Order], order: &Order) -> Outcome {
     {
         return outcome;
     }
-    let mut result = format!("{} no page.", shoppers_get(order, failed));
+    let mut result = if failed == order.size && failed > 1 {
+        format!("None of the {failed} shoppers gets a page.")
+    } else {
+        format!("{} no page.", shoppers_get(order, failed))
+    };
     if stale > 0 {
         result += &format!(" {} a stale price.", shoppers_get(order, stale));
     }

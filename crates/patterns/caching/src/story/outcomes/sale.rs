@@ -13,7 +13,7 @@ use crate::story::facts::requests::Write;
 const SUBJECT: &str = "The sale";
 
 pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
-    let Some(Write { saved: Some(saved), confirmed, dollars, .. }) = order.write else {
+    let Some(Write { saved: Some(saved), confirmed, dollars, told, .. }) = order.write else {
         let event = loss(run, order).unwrap_or(order.event);
         let obstacle = why_stuck(run, order, loss(run, order).unwrap_or(run.trace.last()));
         return Outcome::new(event, "The new price is not saved.")
@@ -37,7 +37,11 @@ pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
         ),
         None => {
             let server = run.trace.name(order.server);
-            let cause = format!("Saving the price takes only {server} and the database.");
+            let mut cause = format!("Saving the price takes only {server} and the database.");
+            let obstacle = undelivered(run, run.trace.last(), &|it| is_notice(order, it));
+            if let Some(obstacle) = obstacle.filter(|_| told.is_none()) {
+                cause += &format!(" But the cache is not told, because {obstacle}.");
+            }
             outcome.because(cause).row(&order.key, SUBJECT, "Saved")
         }
     }
@@ -52,6 +56,12 @@ fn why_stuck(run: &Run, order: &Order, event: u32) -> String {
 /// Whether `message` is the Write of `order`, or the reply to it.
 pub(super) fn is_of(order: &Order, message: Message) -> bool {
     let (Message::Write(id, _) | Message::Saved(id, _)) = message else { return false };
+    order.write.is_some_and(|write| write.id == id)
+}
+
+/// Whether `message` tells the cache about the write of `order`.
+pub(super) fn is_notice(order: &Order, message: Message) -> bool {
+    let (Message::Delete(id) | Message::Update(id, _)) = message else { return false };
     order.write.is_some_and(|write| write.id == id)
 }
 

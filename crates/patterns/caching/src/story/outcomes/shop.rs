@@ -35,7 +35,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
             } else {
                 (
                     format!("{} Those on Server B would get {}.", on_one(&a), b.pages),
-                    "Both servers limited".to_string(),
+                    mixed_cell([a.brief, b.brief]).to_string(),
                 )
             };
             let cause =
@@ -47,6 +47,17 @@ pub(super) fn outcome(run: &Run) -> Outcome {
         .because(cause)
         .row("shop", "Later shoppers", &cell)
         .lasting()
+}
+
+/// Returns the cell for two servers that suffer in different ways.
+fn mixed_cell(briefs: [&str; 2]) -> &'static str {
+    match (briefs.contains(&"old price"), briefs.contains(&"no pages")) {
+        (true, true) => "Stale or no pages",
+        (true, false) => "Stale or slow pages",
+        (false, true) if briefs.contains(&"slow pages") => "Slow or no pages",
+        (false, true) => "Some get nothing",
+        (false, false) => "Some pages slow",
+    }
 }
 
 fn harm(run: &Run, server: NodeId) -> Option<Harm> {

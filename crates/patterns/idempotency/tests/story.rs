@@ -72,6 +72,8 @@ const OTHER_RUNS: &[&str] = &[
     "do=100ms.crash.W&note=chapter.2",
     "do=100ms.crash.W~3s.restart.W&note=chapter.2",
     "off=outbox&do=0.crash.W~1s.crash.S&note=chapter.2",
+    "off=outbox&do=0.crash.S~800ms.restart.S&note=chapter.2",
+    "do=500ms.drop.W-S.1&note=chapter.2",
     "customers=3&do=0.crash.Crowd&note=chapter.2",
     "do=3s.rush.Ana&note=chapter.2",
     "do=3s.pay.Ana&note=chapter.2",
@@ -230,13 +232,10 @@ fn a_purchase_that_never_begins_has_an_outcome() {
 fn a_row_shows_the_result_and_names_its_cause() {
     for (query, subject, cell, cause) in [
         ("do=100ms.crash.W", "Ana's purchase", "$40, no parcel", "warehouse's crash"),
-        (
-            "do=100ms.crash.W~3s.restart.W",
-            "Ana's purchase",
-            "$40, 1 parcel, late",
-            "keeps OrderPaid",
-        ),
+        ("do=100ms.crash.W~3s.restart.W", "Ana's purchase", "$40, 1 parcel, late", "keeps trying"),
         ("keys=off&do=1s.crash.S", "Ana's purchase", "$40, 1 parcel", "By luck"),
+        ("keys=off&do=450ms.pause.S", "Ana's purchase", "$40, 1 parcel", "so far"),
+        ("do=500ms.drop.W-S.1", "Ana's purchase", "$40, 1 parcel", "ignores the repeat"),
         ("do=1s.split.Ana", "Ana's phone", "“Result unknown”", "the cut"),
         ("do=0.pause.Ana", "Ana's purchase", "Never starts", "paused"),
         ("do=3s.crash.S", "A later purchase", "Gets no reply", "service is down"),

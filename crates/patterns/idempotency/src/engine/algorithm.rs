@@ -107,7 +107,8 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "ship-once",
             ONE_PARCEL,
-            "The outbox resends until it gets an ACK, so an order can arrive twice.",
+            "The outbox resends until it gets an ACK, so an order can arrive twice. The warehouse \
+             must recognize it, or it ships a second parcel.",
             "skip=all&do=0.drop.W-S.1~100ms.pay.Ana",
         )
     },

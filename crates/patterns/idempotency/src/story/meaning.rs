@@ -12,6 +12,10 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "The service loses any request that it is working on, and answers no new one. \
              Everything in its database is safe."
         }
+        Disturbance::Crash(SERVICE) if run.stoppage(SERVICE, run.trace.last()).is_none() => {
+            "The service is down until its restart later in this run. Saved charges are safe, but \
+             it loses any running request, and any OrderPaid that waits in its memory."
+        }
         Disturbance::Crash(SERVICE) => {
             "Saved charges are safe in the database. But the service loses any running request, \
              and any OrderPaid that waits in its memory."
@@ -23,6 +27,10 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Crash(_) => {
             "A crashed phone sends nothing and misses any reply. That does not cancel a request \
              that it has already sent."
+        }
+        Disturbance::Pause(SERVICE) => {
+            "Requests wait for the paused service, so it can still charge the card once it \
+             resumes. To the phone, the pause looks like a crash."
         }
         Disturbance::Restart(SERVICE) if has_outbox => {
             "The service answers again, and resends each OrderPaid that the warehouse has not \

@@ -2,12 +2,14 @@
 
 use super::setbacks::{of_order, of_requests, stopped};
 use crate::engine::algorithm::Line;
+use crate::engine::message::Message;
 use crate::engine::protocol::ANA;
 use crate::kit::words::{counted, pluralize};
 use crate::lesson::telling::Outcome;
 use crate::live::duration;
+use crate::run::trace::Ending;
 use crate::sim::{Span, Time};
-use crate::story::facts::{Charge, Payment, Repeat};
+use crate::story::facts::{Charge, Payment, Repeat, messages};
 use crate::story::{Run, second_charge};
 
 /// The time after its charge from which a parcel counts as late.
@@ -77,7 +79,10 @@ impl Order {
 
     fn screen(&self, run: &Run, payment: &Payment) -> Outcome {
         let shows = |event, screen, cell: &str| {
-            let result = format!("Ana's phone shows {screen}.");
+            let is_charged = payment.charges.iter().any(|charge| charge.at <= event);
+            let is_unaware = is_charged && payment.confirmed.is_none();
+            let contrast = if is_unaware { ", although she has paid" } else { "" };
+            let result = format!("Ana's phone shows {screen}{contrast}.");
             self.row("phone", event, &result, cell).because(why_screen(run, payment))
         };
         match (payment.confirmed, payment.gave_up) {
@@ -144,7 +149,7 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
     let Some(charge) = payment.charges.first() else {
         let setbacks = of_requests(run, payment, 0, end);
         return setbacks
-            .map(|it| format!("No attempt is charged, because of {it}."))
+            .map(|it| format!("The service completes no request, because of {it}."))
             .unwrap_or_default();
     };
     let wants_retry = payment.confirmed.is_none() && run.settings.has_retries();
@@ -153,10 +158,18 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
         Some(setbacks) if recognizes_retries(run) => {
             format!("The charge is safe on disk, but no retry gets through, because of {setbacks}.")
         }
-        Some(setbacks) => format!("By luck, no retry is charged again, because of {setbacks}."),
+        Some(setbacks) => format!(
+            "By luck, there is no second charge so far. No retry gets through, because of \
+             {setbacks}."
+        ),
         None if !run.settings.has_retries() => "Without a retry, there is no second charge.".into(),
         None => "The service completes only one request for this purchase.".to_string(),
     }
+}
+
+fn deliveries(run: &Run, charge: Charge) -> usize {
+    let orders = messages(run, &|it| it == Message::OrderPaid(charge.id));
+    orders.iter().filter(|it| matches!(it.ending, Ending::Arrived(_))).count()
 }
 
 /// Explains a missing, extra, late or lucky parcel.
@@ -168,10 +181,16 @@ fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
         }
         [] => {
             let fate = if charge.is_order_erased(run) { "is lost for good" } else { "still waits" };
-            &format!("OrderPaid {fate}, because of {}.", of_order(run, charge, run.trace.last())?)
+            let setbacks = of_order(run, charge, run.trace.last())?;
+            &format!("The OrderPaid for an unsent parcel {fate}, because of {setbacks}.")
         }
         [shipped] => match of_order(run, charge, shipped) {
-            Some(it) => &format!("The service keeps OrderPaid until it arrives, despite {it}."),
+            Some(it) => &format!(
+                "OrderPaid is held up by {it}, but the service keeps trying until it arrives."
+            ),
+            None if deliveries(run, charge) > 1 => {
+                "OrderPaid arrives again, but the warehouse knows its ID and ignores the repeat."
+            }
             None if has_outbox => return None,
             None => "By luck, no crash falls between the charge and its OrderPaid.",
         },

@@ -89,6 +89,8 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "", "~0.crash.B"),
     changed!(3, "", "~375ms.crash.B"),
     changed!(3, "", "~0.crash.A"),
+    "do=120ms.split.A&note=chapter.2",
+    "do=120ms.split.M&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -206,6 +208,9 @@ fn the_chapters_fit_where_a_copy_coincides_with_another_event() {
 fn a_row_names_the_result_of_a_fault_and_its_cause() {
     let story = guide::lesson().story().expect("a story");
     for (query, key, cell, cause) in [
+        (changed!(3, "", "~310ms.crash.C"), "Ana: save Elm St 1", "Saved", "Node C is down"),
+        ("do=120ms.split.A", "saving", "Not possible", "both phones are cut off"),
+        ("do=620ms.crash.B", "sync", "1 of 2", "no further changes"),
         ("do=365.013ms.crash.A", "saving", "Not possible", "Node A is down"),
         ("do=0.crash.B", "Ben: reload at Node C 1", "Oak St (stale)", "session"),
         ("do=0.pause.Ana", "Ana: save Elm St 1", "Not sent", "paused"),

@@ -75,6 +75,8 @@ const OTHER_RUNS: &[&str] = &[
     "coordinator=replicated&do=1s.crash.L1&note=chapter.2",
     paused!("", "~2s.crash.B"),
     paused!("", "~6.54s.crash.S"),
+    "do=9.056739s.split.T2&note=chapter.2",
+    "do=0.split.S&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -180,6 +182,9 @@ fn the_adaptive_ending_calls_only_the_older_price_outdated() {
 fn a_row_names_the_result_of_a_fault_and_its_cause() {
     let story = lease::guide::lesson().story().expect("a story");
     for (query, key, cell, cause) in [
+        ("do=9.056739s.split.T2", "trading", "Only for Trader 1", "Trader 2 is cut off"),
+        (unleased!("do=0.split.B"), "trading", "At 1 of 2 nodes", "from both traders"),
+        ("do=0.split.S", "trading", "Not possible", "from the store"),
         ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),
         ("do=0.split.S", "Node A: set the price to $95 1", "Not saved", "cut off from the store"),
         (

@@ -70,6 +70,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=450ms.pause.C&note=chapter.2",
     changed!(3, "", "~1.152765s.crash.D~1.550831s.restart.D"),
     changed!(3, "", "~0.crash.C"),
+    changed!(3, "", "~848.289ms.split.S2"),
     changed!(3, "", "~390ms.crash.C"),
     changed!(3, "", "~450ms.crash.D"),
     changed!(3, "", "~0.drop.C-S1.1"),
@@ -85,6 +86,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=537ms.crash.C&note=chapter.2",
     "off=ask-before-read&check_quorum=off&latency=constant&skip=all&\
      do=400ms.split.B,C,OP~900ms.alert.S1~2s.read.OP&note=chapter.2",
+    "do=0.split.A,E&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -229,6 +231,16 @@ fn a_fault_changes_the_outcomes_only_if_the_factory_notices_it() {
 fn a_row_names_the_result_of_a_fault_and_its_cause() {
     let story = guide::lesson().story().expect("a story");
     for (query, key, cell, cause) in [
+        (
+            changed!(3, "", "~1.352765s.crash.S1"),
+            "Sensor 1: high temperature alert 1",
+            "Stops after 0.9\u{a0}s",
+            "no majority",
+        ),
+        ("do=0.split.A,E", "alerts", "Cannot be committed", "cuts off Nodes A and E"),
+        ("do=0.split.A,E", "agreement", "Two nodes behind", "Node A is cut off"),
+        (changed!(3, "", "~848.289ms.split.S2"), "readings", "1 of 2 late", "Sensor 2"),
+        (changed!(1, "", "~200ms.split.S1,B"), "alerts", "Not from 2 sensors", "Sensor 2 is cut"),
         (changed!(1, "", "~108ms.split.A,ES"), "readings", "0 of 1 confirmed", "cut off"),
         ("do=535.436ms.split.S1,ES", "alerts", "Not from Sensor 1", "cut off"),
         ("do=500ms.crash.A~500ms.crash.B", "alerts", "Cannot be committed", "A, B and E are down"),

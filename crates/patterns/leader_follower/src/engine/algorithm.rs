@@ -78,7 +78,8 @@ pub(crate) static RULES: [Rule; 8] = [
         ..rule(
             "remember-read",
             MONOTONIC,
-            "The next read may go to a node that is further behind than the last one.",
+            "The app must remember the position that its user saw, because the next read may go to \
+             a node that is further behind.",
             "latency=constant",
         )
     },
@@ -105,7 +106,8 @@ pub(crate) static RULES: [Rule; 8] = [
         ..rule(
             "resend",
             CONVERGED,
-            "A follower that misses the last change would stay behind until the next write.",
+            "The leader must resend a lost copy. Otherwise, a follower that misses the last change \
+             stays behind until the next write.",
             "latency=constant&skip=all&do=0.drop.A-C.1~100ms.save.Ana.elm",
         )
     },
@@ -120,8 +122,9 @@ pub(crate) static RULES: [Rule; 8] = [
         ..rule(
             "fence",
             DURABLE,
-            "The old leader may still be running. It must not collect acknowledgments for a change \
-             that the new leader lacks.",
+            "After a failover, the old leader may still be running. Followers must reject its \
+             copies, or it could confirm a change that the new leader lacks. Without a failover, \
+             this rule has no effect.",
             "replication=semi&latency=constant&skip=all&\
               do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm",
         )
@@ -137,7 +140,8 @@ pub(crate) static RULES: [Rule; 8] = [
         ..rule(
             "only-newer",
             CONVERGED,
-            "Messages can overtake each other, so a late log may be older than the node’s own.",
+            "Messages can overtake each other, so a follower must ignore a log that is older than \
+             its own.",
             "latency=constant&skip=all&\
               do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~200ms.save.Ana.pine",
         )
@@ -148,7 +152,8 @@ pub(crate) static RULES: [Rule; 8] = [
         ..rule(
             "wait-for-position",
             OWN_WRITES,
-            "A node that is behind the session lacks something that the user wrote or saw.",
+            "A node that is behind the session must hold the read, because it lacks something that \
+             the user wrote or saw.",
             "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C",
         )
     },
@@ -163,8 +168,8 @@ pub(crate) static RULES: [Rule; 8] = [
         ..rule(
             "promote-newest",
             DURABLE,
-            "A saved change may be on only one follower, and the new leader’s log replaces all \
-             others.",
+            "A failover must promote the follower with the newest log. A saved change may be on \
+             only one follower, and the new leader’s log replaces all others.",
             "replication=semi&latency=constant&skip=all&\
               do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M",
         )

@@ -130,6 +130,9 @@ fn state_of_copy(run: &Run, follower: NodeId, at: u32) -> Option<String> {
         Transit::Arrived => format!("{node} reaches position 2."),
         _ if status(run, follower, at) == Status::Paused => format!("{node} is paused."),
         _ if status(run, follower, at) == Status::Down => format!("{node} is down."),
+        _ if run.is_cut_off(FIRST_LEADER, follower, at) => {
+            format!("{node} is cut off from the leader.")
+        }
         Transit::Lagging => format!("With an average lag of {lag}, {node} has no copy yet."),
         Transit::Slow => format!("{node}’s copy is much slower than the average lag."),
         Transit::Lost => format!("{node}’s copy is lost on the way."),

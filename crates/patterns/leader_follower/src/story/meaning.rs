@@ -6,16 +6,18 @@ use crate::engine::cast::USERS;
 use crate::engine::protocol::newest_leader;
 use crate::lesson::telling::Disturbance;
 
+const NO_MANAGER: &str = "Saves and reloads do not pass through the manager. But without it, a \
+                          failed leader cannot be replaced.";
+
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let leader = run.at(event, |now| newest_leader(now.world).0);
+    let manager = run.settings.manager();
     let text = match *fault {
         Disturbance::Crash(id) if USERS.contains(&id) => {
             "The app forgets its open requests, and sends no new ones while it is down."
         }
-        Disturbance::Crash(id) if id == run.settings.manager() => {
-            "Saves and reloads do not pass through the manager. But while it is down, a failed \
-             leader cannot be replaced."
-        }
+        Disturbance::Crash(id) | Disturbance::Pause(id) if id == manager => NO_MANAGER,
+        Disturbance::Split(ref side) if *side == [manager] => NO_MANAGER,
         Disturbance::Crash(id) if id == leader => {
             "Only the leader takes changes, so saving needs its restart or a failover. Its log is \
              safe on its disk."
@@ -34,7 +36,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         }
         Disturbance::Split(_) => {
             "Every message across the cut is lost. A user reaches only the nodes on the same \
-             side, and so do the leader’s copies."
+             side, and only followers on the leader’s side get its changes."
         }
         _ => return None,
     };

@@ -100,8 +100,8 @@ pub(crate) static RULES: [Rule; 12] = [
         ..rule(
             "count-from-request",
             ONE,
-            "The holder cannot know how long the Grant was on its way, so it counts from a moment \
-             that was surely earlier (Gray and Cheriton 1989).",
+            "The holder cannot know how long the Grant was on its way. So it must count from its \
+             request, or it may stop too late (Gray and Cheriton 1989).",
             "latency=constant&skip=all&do=0.delay.L-A.1.2.5s~30ms.cut.A-L",
         )
     },
@@ -118,7 +118,7 @@ pub(crate) static RULES: [Rule; 12] = [
             "own-clock",
             ONE,
             "Two clocks may show different times, and they jump: a leap second broke a part of \
-             Cloudflare's DNS in 2017 (Graham-Cumming 2017). So each side measures a duration.",
+             Cloudflare's DNS in 2017 (Graham-Cumming 2017). So each side must measure a duration.",
             "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L",
         )
     },
@@ -127,7 +127,7 @@ pub(crate) static RULES: [Rule; 12] = [
         ..rule(
             "margin",
             ONE,
-            "No two clocks run equally fast, so the holder stops using the lease early. In \
+            "No two clocks run equally fast, so the holder must stop using the lease early. In \
              Kubernetes that is after 10 s of 15 s (client-go, leaderelection).",
             "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L",
         )
@@ -136,7 +136,7 @@ pub(crate) static RULES: [Rule; 12] = [
         "show-new-token",
         FRESH,
         "The store can reject a late write of an earlier holder only after it has seen a higher \
-         token. So a new holder first shows its own (Kleppmann 2016).",
+         token. So a new holder must first show its own (Kleppmann 2016).",
         PAUSED_HOLDER,
     ),
     Rule {
@@ -164,8 +164,8 @@ pub(crate) static RULES: [Rule; 12] = [
         ..rule(
             "one-at-a-time",
             ONE,
-            "A lease is a lock: while one node has the lease, no other node gets it \
-             (Gray and Cheriton 1989).",
+            "A lease is a lock: while one node has the lease, the coordinator must reject all \
+             others (Gray and Cheriton 1989).",
             "skip=all&do=1s.update.A.95",
         )
     },
@@ -203,8 +203,8 @@ pub(crate) static RULES: [Rule; 12] = [
         ..rule(
             "wait-after-crash",
             ONE,
-            "A crash does not take a promise back. A coordinator that has forgotten its table can \
-             still wait until every lease has expired (Gray and Cheriton 1989).",
+            "A coordinator that restarts may have forgotten a lease that is still in use. So it \
+             must wait until every lease has expired (Gray and Cheriton 1989).",
             "skip=all&do=5s.crash.L~5s.restart.L",
         )
     },

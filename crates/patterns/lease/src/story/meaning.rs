@@ -17,6 +17,12 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "The node comes back without a lease, so it has to ask for one before it may set the \
              price."
         }
+        Disturbance::Split(ref side) if *side == [lease.store()] => {
+            "No node can read or save the price in the store while this cut lasts."
+        }
+        Disturbance::Split(ref side) if side.iter().all(|id| *id > lease.store()) => {
+            "A trader who reaches no node cannot buy. The nodes do not depend on the traders."
+        }
         Disturbance::Split(_) if lease.is_leased() => {
             "Every message across the cut is lost. A node needs the network to get or renew the \
              lease, to use the store, and to answer traders."

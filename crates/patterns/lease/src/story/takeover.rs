@@ -67,7 +67,8 @@ fn holder_crashes(run: &Run, story: &mut Telling, crash: u32) {
     } else {
         part.title = "The former holder crashes";
         part.say(
-            "[[Node A]] got no renewal in time and has stopped using its lease. Now it crashes.",
+            "[[Node A]] has not renewed its lease in time, so it may no longer use it. Now it \
+             crashes.",
         );
     }
 }

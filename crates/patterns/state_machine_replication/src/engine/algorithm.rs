@@ -163,8 +163,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "apply-once",
             ONCE,
-            "A client that gets no answer has to ask again, and cannot know whether its request \
-             was applied (Ongaro 2014, section 6.3).",
+            "A client that gets no answer has to ask again. So the nodes must recognize a repeated \
+             request, or they apply it twice (Ongaro 2014, section 6.3).",
             "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1",
         )
     },
@@ -193,8 +193,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "compare-logs",
             COMPLETE,
-            "Every majority that has an entry shares a node with every majority that votes, and \
-             that node has to say no (Ongaro and Ousterhout 2014, section 5.4.1).",
+            "A node must not vote for a candidate whose log is behind its own. Otherwise, a leader \
+             can lack a committed entry (Ongaro and Ousterhout 2014, section 5.4.1).",
             led_by_c!(
                 "200ms.alert.S1~220ms.crash.A~260ms.crash.C~261ms.restart.A~\
                  261ms.clock.A.0,400%~340ms.clock.A.0,100%"
@@ -207,8 +207,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "vote-on-disk",
             ONE_VOTE,
-            "One vote for each node makes two majorities impossible, and a vote that a crash \
-             erases can be given twice (Ongaro and Ousterhout 2014, figure 2).",
+            "A node must write its vote to disk. Otherwise, it can vote again after a crash, and \
+             one term can have two leaders (Ongaro and Ousterhout 2014, figure 2).",
             "nodes=3&prevote=off&election_most=150ms&skip=all&do=160ms.crash.B~161ms.restart.B",
         )
     },
@@ -232,8 +232,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "cut-on-conflict",
             DURABLE,
-            "An old message can be shorter than the log without being newer. So only an entry that \
-             conflicts is a reason to cut (Ongaro and Ousterhout 2014, figure 2).",
+            "A follower must remove entries only if they conflict with the leader's. Otherwise, a \
+             delayed message can erase newer entries (Ongaro and Ousterhout 2014, figure 2).",
             led_by_c!("0.delay.C-B.4.100ms~200ms.alert.S1~220ms.crash.A"),
         )
     },
@@ -273,8 +273,9 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "own-term",
             COMPLETE,
-            "The best-known trap of Raft: a majority has an entry of an earlier term, and it is \
-             still replaced (Ongaro and Ousterhout 2014, figure 8).",
+            "A leader must count copies only for entries of its own term. An entry of an earlier \
+             term can be replaced even if a majority has it (Ongaro and Ousterhout 2014, figure \
+             8).",
             FIGURE_8_D,
         )
     },
@@ -312,9 +313,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "copy-first",
             COPIED,
-            "A node with an empty log counts for a majority and cannot acknowledge a single entry \
-             until it has them all. Nothing may be committed until then (Ongaro 2014, section \
-             4.2.1).",
+            "A new node must catch up before it counts toward a majority. Otherwise, commits may \
+             have to wait until it has the whole log (Ongaro 2014, section 4.2.1).",
             "nodes=4&standby=1&skip=all&do=400ms.add.C.D",
         )
     },
@@ -329,8 +329,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "commit-first",
             COMPLETE,
-            "Two leaders could change the same set in different ways, each without knowing of the \
-             other. This bug of the thesis was found a year later (Ongaro 2015, raft-dev).",
+            "A new leader must commit an entry before it adds or removes a node. Otherwise, two \
+             leaders can change the members in different ways (Ongaro 2015, raft-dev).",
             TWO_CHANGES,
         )
     },
@@ -345,8 +345,8 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         ..rule(
             "one-change",
             COMPLETE,
-            "Sets that differ by one node have no separate majorities. Sets that differ by two can \
-             have them, and then two leaders commit at once (Ongaro 2014, section 4.1).",
+            "Nodes must join or leave one at a time. Otherwise, the old and the new members can \
+             form separate majorities, and two leaders commit at once (Ongaro 2014, section 4.1).",
             FIGURE_4_3,
         )
     },

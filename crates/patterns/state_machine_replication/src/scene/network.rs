@@ -158,7 +158,8 @@ fn jagged(corners: &[Point]) -> Shape {
 }
 
 /// Returns a line around each sensor that the partition line through `corners` leaves on the wrong
-/// side. One line cannot show every split, because the sensors always stand on the left.
+/// side, or that reaches neither side. One line cannot show every split, because the sensors always
+/// stand on the left.
 fn sensor_fences(ctx: &SceneContext<'_>, corners: &[Point]) -> Vec<Shape> {
     let Some(node) = leftmost(ctx) else { return Vec::new() };
     let fence = |(number, frame): (u16, &Rect)| {
@@ -166,7 +167,8 @@ fn sensor_fences(ctx: &SceneContext<'_>, corners: &[Point]) -> Vec<Shape> {
         let (top, bottom, right) = (frame.y - 1.0, frame.bottom() + 1.0, frame.right() + 9.0);
         let fence = [(frame.x, top), (right, top), (right, bottom), (frame.x, bottom)];
         let fence = fence.map(|(x, y)| Point::new(x, y));
-        (is_beyond != ctx.shot.is_cut(node, ctx.raft.sensor(number))).then(|| jagged(&fence))
+        let is_cut = |id| ctx.shot.is_cut(id, ctx.raft.sensor(number));
+        (is_beyond != is_cut(node) || ctx.raft.servers().all(is_cut)).then(|| jagged(&fence))
     };
     (1..).zip(&ctx.layout.sensors).filter_map(fence).collect()
 }

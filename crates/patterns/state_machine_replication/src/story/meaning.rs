@@ -15,6 +15,11 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "The node misses every input while it is down, and no other node keeps them for it."
         }
         _ if !is_replicated => return None,
+        Disturbance::Split(ref side) if side.iter().all(|id| id.0 >= raft.nodes) => {
+            let text = "Requests and news across this cut are lost. It does not run between the \
+                        nodes, so it stops no vote and no copy of an entry.";
+            return Some(text.to_string());
+        }
         Disturbance::Crash(id) | Disturbance::Pause(id)
             if leaders(run, event.saturating_sub(1)).has(id) =>
         {

@@ -76,6 +76,8 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
     let clauses: Vec<String> = blocked.iter().flatten().map(|it| clause(run, *it, last)).collect();
     let cause = if clauses.is_empty() {
         format!("{node} leads, and both users can reach it.")
+    } else if blocked.iter().all(|it| matches!(it, Some(Obstacle::Cut(..)))) {
+        format!("{node} leads, but both phones are cut off from it.")
     } else {
         format!("{node} leads, but {}.", listed(&clauses))
     };
@@ -88,8 +90,8 @@ fn why_no_saves(run: &Run) -> Option<String> {
     let (leader, state) = newest_leader(run.end.world);
     let node = name(leader);
     if let Some(obstacle) = run.stoppage(leader, last) {
-        let why = because(run, Some(obstacle), last);
-        return Some(format!("No leader is at work{why} and no failover replaces it."));
+        let why = clause(run, obstacle, last);
+        return Some(format!("{why}, and no failover replaces it as the leader."));
     }
     if !state.is_leader {
         return Some(format!("{node} has stepped down for a failover that does not finish."));
@@ -105,7 +107,7 @@ fn why_no_saves(run: &Run) -> Option<String> {
 pub(super) fn followers(run: &Run) -> Outcome {
     let last = run.trace.last();
     let row =
-        |outcome: Outcome, cell: &str| outcome.row("sync", "Followers in sync", cell).lasting();
+        |outcome: Outcome, cell: &str| outcome.row("sync", "Working followers", cell).lasting();
     let (leader, newest) = newest_leader(run.end.world);
     if !newest.is_leader || run.stoppage(leader, last).is_some() {
         let outcome = Outcome::new(last, "The followers get no further changes.");
@@ -116,7 +118,7 @@ pub(super) fn followers(run: &Run) -> Outcome {
         let node = name(id);
         if let Some(obstacle) = barrier(run, id, leader, last) {
             causes.push(format!(
-                "{}, so it cannot keep up.",
+                "{}, so it gets no further changes.",
                 capitalize(&clause(run, obstacle, last))
             ));
         } else if follower.end != newest.end {
@@ -136,6 +138,6 @@ pub(super) fn followers(run: &Run) -> Outcome {
     } else {
         format!("Every follower has the log of {}.", name(leader))
     };
-    let outcome = Outcome::new(last, format!("The run ends with {cell} followers in sync."));
+    let outcome = Outcome::new(last, format!("In the end, {cell} followers can keep up."));
     row(outcome.because(cause), &cell)
 }

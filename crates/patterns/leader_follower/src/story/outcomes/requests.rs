@@ -1,5 +1,6 @@
 //! The result of one save or reload, and its cause.
 
+use super::cluster::failover;
 use super::{copy_setback, is_save};
 use crate::HOP;
 use crate::checks::history::PageLoad;
@@ -46,7 +47,9 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
             (format!("shows {address}"), short(address), cause.to_string())
         }
         End::TimedOut | End::Abandoned | End::Open => {
-            return Outcome::new(request.ended, format!("{subject} gets no answer."))
+            let is_replaced = matches!(request.end, End::Abandoned);
+            let when = if is_replaced { " before the next request" } else { "" };
+            return Outcome::new(request.ended, format!("{subject} gets no answer{when}."))
                 .because(why_unanswered(run, &request))
                 .row(&order.key, &subject, "No answer");
         }
@@ -97,12 +100,11 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
         let outcome = Outcome::new(event, format!("The failover loses {change}."));
         return Some((outcome.because(cause), "Saved, then lost"));
     }
-    orders.iter().find(|it| it.node == run.settings.manager() && it.due > save.began)?;
+    let order =
+        orders.iter().find(|it| it.node == run.settings.manager() && it.due > save.began)?;
     let cause = if promoted.is_none() {
-        format!(
-            "No new leader takes over, so the change stays in the log of {}.",
-            name(FIRST_LEADER)
-        )
+        let why = failover(run, order).cause;
+        format!("No new leader overwrites the log of {}. {why}", name(FIRST_LEADER))
     } else if leader_waits(run) {
         format!("“Saved” waited for a copy, and the new leader, {node}, has the change.")
     } else {
@@ -188,7 +190,7 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     if request.held.is_some() && !is_answered {
         let why = because(run, stopped.or(copy_setback(run, request.node, ended)), ended);
         return format!(
-            "{node} holds the read for a change that it lacks. It gives no answer in time{why}."
+            "The read has to wait for a change that {node} lacks. No page comes in time{why}."
         );
     }
     let is_ignored = |it: &Note| matches!(it, Note::IgnoredRead | Note::IgnoredWrite);
@@ -200,7 +202,7 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
         return format!("{node} does not get enough acknowledgments in time{why}.");
     }
     if matches!(request.end, End::Abandoned) {
-        return format!("{} sends another request before the page arrives.", name(user));
+        return "The app waits only for its latest request.".to_string();
     }
     format!("The app gives up after its timeout of {}.", run.settings.timeout)
 }

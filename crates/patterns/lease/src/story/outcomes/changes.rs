@@ -59,7 +59,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
             (format!("{subject} is dropped."), "Not saved", cause)
         }
         Fate::Missing => {
-            let cause = format!("The store does not get the write{why}.");
+            let cause = format!("The write does not get through{why}.");
             if run.settings.is_leased() {
                 (format!("{subject} is never saved."), "Not saved", cause)
             } else {

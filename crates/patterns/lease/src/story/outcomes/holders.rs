@@ -57,7 +57,8 @@ pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
         None => {}
     }
     if let Some(obstacle) = lease_barrier(run, id, event) {
-        return format!("No lease or renewal arrives{}.", because(run, Some(obstacle), event));
+        let why = because(run, Some(obstacle), event);
+        return format!("Writing needs a lease, and no grant or renewal arrives{why}.");
     }
     let mut earlier = run.notes(0).iter().filter(|(at, by, _)| *at <= event && *by == id);
     match earlier.rfind(|(.., it)| {

@@ -26,9 +26,9 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
         }
     }
     if lease.is_leased() {
-        all.extend([holders::last_holder(run), trades::sellers(run), holders::overlap(run)]);
+        all.extend([holders::last_holder(run), trades::further_trades(run), holders::overlap(run)]);
     } else {
-        all.push(trades::sellers(run));
+        all.push(trades::further_trades(run));
     }
     all
 }

@@ -2,7 +2,7 @@
 
 use super::{ordered_price, overwritten, setback, stored_before, why_not_begun};
 use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::{Obstacle, Outcome};
+use crate::lesson::telling::Outcome;
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::requests::{Trade, Update};
@@ -78,36 +78,56 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
     };
     let later = orders.iter().filter(|it| (stored.began + 1..trade.began).contains(&it.due));
     match later.filter_map(ordered_price).next_back() {
-        Some(other) => format!("{source} The store does not have the change to {other}."),
+        Some(other) => format!("{source} The change to {other} has not taken effect."),
         None => format!("{source} The last saved change is from {}.", node(stored.op.at)),
     }
 }
 
-pub(super) fn sellers(run: &Run) -> Outcome {
-    let last = run.trace.last();
+pub(super) fn further_trades(run: &Run) -> Outcome {
     let lease = run.settings;
-    let blocked = lease.clients().filter_map(|id| sales_obstacle(run, id));
-    let mut clauses: Vec<String> = blocked.map(|it| clause(run, it, last)).collect();
-    let cell = format!("{} of {}", usize::from(lease.nodes) - clauses.len(), lease.nodes);
-    clauses.dedup();
-    clauses.truncate(3);
+    let traders = [1, 2].map(|number| lease.trader_id(number));
+    let sells = |id, trader| sales_obstacle(run, id, trader).is_none();
+    let sellers = lease.clients().filter(|id| traders.iter().any(|it| sells(*id, *it))).count();
+    let nodes = format!("{sellers} of {} nodes", lease.nodes);
+    let (result, cell) = match traders.map(|it| lease.clients().any(|id| sells(id, it))) {
+        [true, true] => (format!("traders can buy at {nodes}"), format!("At {nodes}")),
+        [false, false] => ("neither trader can buy".to_string(), "Not possible".to_string()),
+        [is_first, _] => {
+            let who = if is_first { "Trader 1" } else { "Trader 2" };
+            (format!("only {who} can buy"), format!("Only for {who}"))
+        }
+    };
+    let mut clauses = Vec::new();
+    for why in lease.clients().flat_map(|id| traders.map(|it| sales_obstacle(run, id, it))) {
+        clauses.extend(why.filter(|it| !clauses.contains(it) && clauses.len() < 3));
+    }
     let cause = if clauses.is_empty() {
-        "Every node is running, and a trader can reach it.".to_string()
+        "Every node is running, and both traders can reach it.".to_string()
     } else {
         format!("{}.", capitalize(&listed(&clauses)))
     };
-    Outcome::new(last, format!("In the end, {cell} nodes can give a trader a price."))
+    Outcome::new(run.trace.last(), format!("In the end, {result}."))
         .because(cause)
-        .row("sellers", "Nodes that answer", &cell)
+        .row("trading", "Further trades", &cell)
         .lasting()
 }
 
-/// Returns the fault that keeps the node from answering either trader at the end of the run.
-fn sales_obstacle(run: &Run, id: NodeId) -> Option<Obstacle> {
+/// Returns a clause about the fault that keeps the node from answering `trader` in the end.
+fn sales_obstacle(run: &Run, id: NodeId, trader: NodeId) -> Option<String> {
     let last = run.trace.last();
     let lease = run.settings;
-    let [first, second] = [1, 2].map(|number| barrier(run, id, lease.trader_id(number), last));
+    if lease.clients().all(|it| run.is_cut_off(trader, it, last)) {
+        return Some(format!("{} is cut off from every node", run.trace.name(trader)));
+    }
+    let is_apart = |number| run.is_cut_off(lease.trader_id(number), id, last);
+    if is_apart(1) && is_apart(2) && run.stoppage(id, last).is_none() {
+        return Some(format!("{} is cut off from both traders", node(id)));
+    }
+    if let Some(obstacle) = barrier(run, id, trader, last) {
+        return Some(clause(run, obstacle, last));
+    }
     let slot = run.end.world.slot(id);
     let copy = lease.servable_price(slot.node.client()?, slot.clock.monotonic(run.end.now()));
-    second.and(first).or(barrier(run, id, lease.store(), last).filter(|_| copy.is_none()))
+    barrier(run, id, lease.store(), last).filter(|_| copy.is_none())?;
+    Some(format!("{} cannot get the price from the store", node(id)))
 }

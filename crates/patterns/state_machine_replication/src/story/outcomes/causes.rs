@@ -6,7 +6,7 @@ use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Obstacle;
 use crate::sim::NodeId;
 use crate::story::Run;
-use crate::story::facts::cluster::{nodes_where, reached, wins};
+use crate::story::facts::cluster::{nodes_where, reached, running, wins};
 use crate::story::facts::requests::{Request, requests};
 use crate::text::{self, names};
 use pieces::causes::{Order, barrier, because, noun, outage, setbacks};
@@ -25,7 +25,7 @@ pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obst
     })
 }
 
-/// Returns a sentence about the nodes that are down or paused at `event`, after a space.
+/// Returns a sentence about the nodes that are down, paused or cut off at `event`, after a space.
 pub(super) fn absences(run: &Run, event: u32) -> String {
     let mut clauses = Vec::new();
     for (state, kind) in
@@ -38,7 +38,18 @@ pub(super) fn absences(run: &Run, event: u32) -> String {
             _ => clauses.push(format!("{} are {state}", names::nodes(nodes))),
         }
     }
-    if clauses.is_empty() { String::new() } else { format!(" {}.", listed(&clauses)) }
+    clauses.extend(division(run, event));
+    if clauses.is_empty() { String::new() } else { format!(" {}.", capitalize(&listed(&clauses))) }
+}
+
+/// Returns a clause about the running nodes that the best-connected one cannot reach.
+fn division(run: &Run, event: u32) -> Option<String> {
+    let up = running(run, event);
+    let beyond = |from| nodes_where(run, &|id| up.has(id) && run.is_cut_off(from, id, event));
+    // Stopped nodes count toward a side, so that a crash does not change which side is named.
+    let cuts = |from| run.settings.servers().filter(|id| run.is_cut_off(from, *id, event)).count();
+    let far = beyond(up.iter().min_by_key(|id| cuts(*id))?);
+    (far.count() > 0).then(|| format!("the network cuts off {}", names::nodes(far)))
 }
 
 pub(super) fn why_leaderless(run: &Run) -> String {
@@ -57,7 +68,7 @@ pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
         return "The script never gets as far as this request.".to_string();
     }
     if let Some(obstacle) = outage(run.trace, order.node, order.due, last) {
-        let stage = if request.is_some() { "repeated or completed" } else { "sent" };
+        let stage = if request.is_some() { "completed" } else { "sent" };
         if matches!(obstacle, Obstacle::Down(_)) || run.stoppage(order.node, last).is_some() {
             return format!("The request is never {stage}{}.", because(run, Some(obstacle), last));
         }
@@ -84,16 +95,17 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
         return why_leaderless(run);
     };
     let obstacle = barrier(run, client, leader, last);
-    format!(
-        "The run ends before the leader answers a retry{}.",
-        because(run, obstacle.or(setback), last)
-    )
+    format!("No try gets an answer from the leader{}.", because(run, obstacle.or(setback), last))
 }
 
 /// Explains why `request` takes effect only at `event`.
 pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) -> String {
     let client = noun(run, order.node);
-    if let Some(obstacle) = outage(run.trace, order.node, order.due, event) {
+    // A client that is still stopped had already sent the try that succeeds.
+    if run.stoppage(order.node, event).is_none()
+        && let Some(obstacle @ Obstacle::Paused(_)) =
+            outage(run.trace, order.node, order.due, event)
+    {
         return format!("The request has to wait{}.", because(run, Some(obstacle), event));
     }
     let near = reached(run, order.due, order.node).count();

@@ -6,14 +6,14 @@ use super::is_replicated;
 use crate::checks::guarantees::{COMPLETE, ONCE, SAME};
 use crate::engine::machine::Status;
 use crate::engine::message::{Item, Note};
-use crate::kit::words::{capitalize, counted};
+use crate::kit::words::{capitalize, counted, listed};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::{PropertyStatus, Verdict};
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::cluster::{nodes_where, running_where, steps};
 use crate::text::{self, names};
-use pieces::causes::{barrier, because};
+use pieces::causes::{barrier, because, clause};
 
 fn final_leader(run: &Run) -> Option<NodeId> {
     Some(run.settings.working_leader(run.end.world)?.0)
@@ -28,14 +28,14 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
     let leader = final_leader(run);
     if is_replicated(run) && leader.is_none() {
         return row(
-            "The cluster ends up unable to commit.",
+            "In the end, another alert would have to wait.",
             "Cannot be committed",
             why_leaderless(run),
         );
     }
     let sensors = (1..=raft.sensors).map(|number| raft.sensor(number));
     let blocked: Vec<_> = sensors.filter_map(|id| Some((id, sensor_obstacle(run, id)?))).collect();
-    let Some(&(sensor, obstacle)) = blocked.first() else {
+    let Some(&(sensor, _)) = blocked.first() else {
         if let Some(sensor) = stuck_sensor(run) {
             let who = run.trace.name(sensor);
             let cause = format!("{who} sends nothing new until its previous request is answered.");
@@ -57,7 +57,9 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
         count => format!("{count} sensors"),
     };
     let target = if leader.is_some() { "the leader" } else { "a listening node" };
-    let cause = format!("Alerts do not reach {target}{}.", because(run, Some(obstacle), last));
+    let mut clauses: Vec<_> = blocked.iter().take(2).map(|it| clause(run, it.1, last)).collect();
+    clauses.dedup();
+    let cause = format!("Alerts do not reach {target}, because {}.", listed(&clauses));
     row(
         &format!("In the end, {who} cannot shut the machine down."),
         &format!("Not from {who}"),
@@ -104,11 +106,15 @@ pub(super) fn agreement(run: &Run) -> Outcome {
             "Running nodes agree",
         );
     };
-    let cause = match final_leader(run) {
-        None => why_leaderless(run),
-        Some(leader) => {
-            let why = because(run, barrier(run, first, leader, last), last);
-            format!("{} has not applied the leader’s latest entries{why}.", text::node(first))
+    let leader = final_leader(run);
+    let source = leader.or(running_where(run, last, &|it| it.applied == newest).iter().next());
+    let cause = match (leader, source.and_then(|id| barrier(run, first, id, last))) {
+        (None, None) => why_leaderless(run),
+        (_, obstacle) => {
+            format!(
+                "The latest entries are not applied everywhere{}.",
+                because(run, obstacle, last)
+            )
         }
     };
     let outcome = Outcome::new(last, format!("The run ends with {} behind.", names::nodes(behind)));

@@ -14,7 +14,7 @@ use pieces::causes::because;
 
 /// The unit in which the machine's overheating is told. Less than one makes no difference.
 const TENTH: Span = Span::ms(100);
-/// The shortest wait that the operator notices.
+/// The shortest wait that makes a reply late.
 const LONG_WAIT: Span = Span::ms(500);
 
 pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
@@ -81,8 +81,8 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     let is_stale = run.end.world.history().calls.is_stale(read.op);
     let (wrongly, told) = if is_stale { ("wrongly ", "Wrongly") } else { ("", "Told") };
     let result = format!("The operator is {wrongly}told that the machine is {status}.");
-    if !is_stale && read.age(run, at) >= LONG_WAIT {
-        return row(at, &result, &format!("“{status}”, late"), why_late(run, order, &read, at));
+    if !is_stale && let Some(cause) = lateness(run, task) {
+        return row(at, &result, &format!("“{status}”, late"), cause);
     }
     let cause = match &replies {
         _ if !is_stale && view.status != Status::ShutDown && view.alerts == 0 => {
@@ -108,14 +108,27 @@ pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
     let event = tasks.iter().map(|task| answer(task).unwrap_or(run.trace.last())).max()?;
     let confirmed = tasks.iter().filter_map(answer).count();
     let is_repeated = |(_, request): &Task| request.is_some_and(|it| it.tries(run, event) > 1);
-    let cause = match tasks.iter().find(|task| answer(task).is_none()) {
-        Some(task) => why_failed(run, task),
-        None if tasks.iter().any(is_repeated) => {
-            "A sensor without a reply tries other nodes, until it finds a working leader.".into()
-        }
-        None => "No reading has to be repeated.".to_string(),
+    let total = tasks.len();
+    let mut result = format!("The sensors get a reply to {confirmed} of {total} readings.");
+    let mut cell = format!("{confirmed} of {total} confirmed");
+    let late: Vec<String> = tasks.iter().filter_map(|task| lateness(run, task)).collect();
+    let cause = if let Some(task) = tasks.iter().find(|task| answer(task).is_none()) {
+        why_failed(run, task)
+    } else if let Some(cause) = late.first() {
+        cell = format!("{} of {total} late", late.len());
+        result = format!("The sensors get a late reply to {} of {total} readings.", late.len());
+        cause.clone()
+    } else if tasks.iter().any(is_repeated) {
+        "A sensor without a reply tries other nodes, until it finds a working leader.".to_string()
+    } else {
+        "No reading has to be repeated.".to_string()
     };
-    let result = format!("The sensors get a reply to {confirmed} of {} readings.", tasks.len());
-    let cell = format!("{confirmed} of {} confirmed", tasks.len());
     Some(Outcome::new(event, result).because(cause).row("readings", "Sensor readings", &cell))
+}
+
+/// Returns why the reply to a request is late, if it is.
+fn lateness(run: &Run, (order, request): &Task) -> Option<String> {
+    let request = request.as_ref()?;
+    let (at, _) = request.answer(run)?;
+    (request.age(run, at) >= LONG_WAIT).then(|| why_late(run, order, request, at))
 }

@@ -2,6 +2,8 @@
 
 use federated_query::Federation;
 use federated_query::guide::lesson;
+use lesson::draw::{Color, Room};
+use lesson::lesson::Direction;
 use lesson::link::Link;
 use lesson::run::Trace;
 use testing::stories::{Asked, CatalogEntry, Subject};
@@ -53,6 +55,7 @@ const OTHER_RUNS: &[&str] = &[
     // Faults
     changed!(1, "do=3s.crash.FB1"),
     changed!(1, "do=3s.crash.M"),
+    changed!(1, "do=0.drop.FA1-E.1"),
     changed!(1, "do=3s.pause.E"),
     changed!(1, "do=0.drop.FB1-M.1"),
     changed!(2, "do=1s.crash.FA2"),
@@ -182,13 +185,15 @@ fn a_second_replica_helps_under_every_bound_for_which_it_is_advised() {
 fn each_row_has_its_cell_and_names_its_cause() {
     for (query, subject, cell, cause) in [
         ("do=2.013271s.crash.R1", "The first query", "Correct", "no primary"),
-        ("do=2.013271s.crash.R1", "Later queries", "Analytics data old", "primary of Analytics"),
+        ("do=2.013271s.crash.R1", "Later queries", "Old Analytics data", "primary of Analytics"),
         ("do=1s.crash.R2", "The first query", "Correct, late", "replica of Analytics is down"),
         ("do=3s.crash.FB1", "The second query", "Correct", "luck"),
         ("do=5s.crash.FB1", "The third query", "Old prices", "primary is down"),
         ("do=5s.crash.FB2", "The sale", "As expected", "primary of Feed B"),
+        (changed!(1, "do=0.drop.FA1-E.1"), "The first query", "Correct", "asks its source"),
+        ("do=1s.split.P1,P2", "The first query", "Empty", "and to the primary"),
         ("do=3s.pause.M", "The sale", "No sale", "paused"),
-        (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Feed B data old", "central copy"),
+        (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Old Feed B data", "central copy"),
         (changed!(3, "~2s.split.E"), "The second query", "Partial, late", "retry"),
         (changed!(3, "~2s.crash.FA1"), "The second query", "Without Feed A", "too old"),
     ] {
@@ -197,6 +202,23 @@ fn each_row_has_its_cell_and_names_its_cause() {
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(subject);
         assert_eq!(row.cell, cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
+    }
+}
+
+#[test]
+fn the_close_up_marks_a_fault_outside_the_feed_that_it_follows() {
+    let direction = Direction { cues: vec![Direction::CLOSE_UP, "feed"], ..Direction::default() };
+    for (query, key) in [
+        ("do=9s.crash.R2", "replica-3-1"),
+        ("do=9s.split.P1", "primary-0"),
+        ("do=9s.split.M", "cut-track-query"),
+        ("do=9s.crash.M", "bubble"),
+        (changed!(1, "do=9s.crash.FA1"), "primary-1"),
+    ] {
+        let trace = run(query);
+        let scene = view::stage::scene(&trace, trace.last(), Room::Wide, &direction).expect(query);
+        let item = scene.items.iter().find(|item| item.key == key).expect(query);
+        assert!(item.shapes.iter().any(|shape| shape.stroke == Some(Color::Bad)), "{query}");
     }
 }
 

@@ -175,6 +175,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("do=1s.crash.C", "The warehouses", "C is down", "no orders"),
         (changed!(3, "opening=1", ""), "Order for 1 at B", "Sold, but no item", "own record"),
         (changed!(3, "opening=1", "~3ms.crash.A"), "Order for 1 at B", "Shipped", "luck"),
+        (changed!(3, "opening=1", "~0.crash.B"), "Order for 1 at A", "Shipped", "own record"),
     ] {
         let outcomes =
             version_vector::guide::lesson().story().expect("a story").outcomes(&run(query));

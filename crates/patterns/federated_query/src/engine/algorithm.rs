@@ -155,8 +155,8 @@ pub(crate) static RULES: [Rule; 13] = [
         ..rule(
             "age-of-data",
             BOUND,
-            "Rows from a replica are already old when they arrive. HTTP caches add up the age \
-             along the way, too (Fielding, Nottingham and Reschke 2022).",
+            "Rows may be old when they arrive, so counting their age from the arrival makes them \
+             look fresh. HTTP caches avoid this too (Fielding, Nottingham and Reschke 2022).",
             "freshness=2s&cache=10s&latency=constant&skip=all&do=2s.ask.M~3.5s.ask.M",
         )
     },
@@ -165,8 +165,8 @@ pub(crate) static RULES: [Rule; 13] = [
         ..rule(
             "one-moment",
             MOMENT,
-            "Correct prices of different moments can add up to a value that never existed (Guo and \
-             others 2004).",
+            "Without this check, every result claims prices from one moment. Prices from different \
+             moments can add up to a value that never existed (Guo and others 2004).",
             "latency=constant",
         )
     },
@@ -183,7 +183,7 @@ pub(crate) static RULES: [Rule; 13] = [
     rule(
         "time-at-source",
         TRACED,
-        "Only the source knows how old its data is. The engine cannot find it out.",
+        "Only the source knows how old its data is. If it does not say, old rows look new.",
         "latency=constant&skip=all&do=2s.cut.FB1-FB2~4s.ask.M",
     ),
     rule(

@@ -132,8 +132,8 @@ fn why_fresh(run: &Run, feed: &Feed, query: &Query, price: &Price) -> Option<Str
             bound(run)?
         ),
         (Origin::Primary, Some(_)) => format!(
-            "By luck, no rows come from the stale {replica} in time, so the engine asks the \
-             primary."
+            "{name}'s prices have fallen. By luck, its stale {replica} times out, so the engine \
+             asks the primary."
         ),
         _ => return None,
     })

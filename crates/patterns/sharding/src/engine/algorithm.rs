@@ -75,7 +75,8 @@ pub(crate) static RULES: [Rule; 7] = [
         ..rule(
             "wait-for-cart",
             ONE_OWNER,
-            "Until a cart arrives, its new owner lacks the items, and the old one may answer.",
+            "A new owner that does not wait for the handoff answers from an empty cart, while the \
+             old owner may still serve the real one.",
             "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D",
         )
     },

@@ -268,6 +268,9 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
     } else if let Some(key) = view.highlighted_cart().filter(is_misplaced_here) {
         (vec![format!("cart {key} is still here"), format!("still has {key}")], color(id))
     } else if view.store.settings.traffic > 0 && !view.shot.has_cue(EVEN) {
+        if view.shot.is_cut(APP, id) {
+            return plain(&["cut off", "cut"], Color::Bad);
+        }
         let percent = (100.0 * load::Load::of(view, id).served() / f64::from(CAPACITY)).round();
         if percent > 100.0 {
             return plain(&["overloaded", "too busy", "full"], Color::Bad);

@@ -4,13 +4,14 @@ use super::Run;
 use super::facts::join::Progress;
 use super::facts::shard_at;
 use super::facts::visits::Visit;
-use super::obstacles::{between, clause, of_messages, stoppage_during};
+use super::obstacles::{clause, of_messages};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{BOOK, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
 use crate::sim::NodeId;
+use pieces::causes::{barrier, because, outage};
 
 pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> String {
     if let Some(obstacle) = run.stoppage(APP, visit.ended) {
@@ -35,7 +36,7 @@ pub(super) fn why_slow(run: &Run, visit: &Visit) -> Option<String> {
     Some(format!("The reply comes late, because {}.", clause(run, obstacle, visit.ended)))
 }
 
-fn last_asked(run: &Run, visit: &Visit) -> NodeId {
+pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
     let mut messages = run.trace.letters.iter().zip(run.end.payloads);
     let last = messages.rfind(|(it, payload)| it.name.from == APP && visit.has(payload));
     last.map_or(visit.asked, |(request, _)| request.name.to)
@@ -44,7 +45,7 @@ fn last_asked(run: &Run, visit: &Visit) -> NodeId {
 /// Returns the fault that hits the messages of `visit`, or `node` while it has the request.
 fn obstacle(run: &Run, visit: &Visit, node: NodeId) -> Option<Obstacle> {
     let served = visit.served(run).map_or(visit.ended, |(event, _)| event.min(visit.ended));
-    let stoppage = visit.arrival(run, node).and_then(|at| stoppage_during(run, node, at, served));
+    let stoppage = visit.arrival(run, node).and_then(|at| outage(run.trace, node, at, served));
     stoppage.or_else(|| of_messages(run, visit.ended, &|_, it| visit.has(it)))
 }
 
@@ -63,12 +64,11 @@ fn wait_at(run: &Run, visit: &Visit, node: NodeId, event: u32) -> Option<String>
         Some(from) => {
             let handoff =
                 of_messages(run, event, &|it, _| (it.name.from, it.name.to) == (from, node));
-            ("the cart’s handoff", between(run, from, node, event).or(map_for(from)).or(handoff))
+            ("a handoff", barrier(run, from, node, event).or(map_for(from)).or(handoff))
         }
-        None => ("the new map", between(run, COORDINATOR, node, event).or(map_for(node))),
+        None => ("the new map", barrier(run, COORDINATOR, node, event).or(map_for(node))),
     };
-    let reason = obstacle.map(|it| format!(", because {}", clause(run, it, event)));
-    Some(format!("{owner} has to wait for {awaited}{}.", reason.unwrap_or_default()))
+    Some(format!("{owner} has to wait for {awaited}{}.", because(run, obstacle, event)))
 }
 
 pub(super) fn why_missing(run: &Run, visit: &Visit) -> Option<String> {

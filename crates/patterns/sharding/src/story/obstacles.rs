@@ -2,44 +2,28 @@
 
 use super::Run;
 use crate::engine::message::Message;
-use crate::engine::placement::{APP, COORDINATOR, name};
+use crate::engine::placement::{APP, letter};
+use crate::kit::words::listed;
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, Ending};
-use crate::sim::{NodeId, Span};
+use crate::sim::Span;
+use pieces::causes;
 
 /// The transit time from which a message counts as delayed.
 const DELAYED: Span = Span::ms(200);
 
-fn server(node: NodeId) -> String {
-    match node {
-        APP => "the app server".to_string(),
-        COORDINATOR => "the coordinator".to_string(),
-        _ => name(node),
-    }
-}
-
-/// Words `obstacle`, in the past tense if it is repaired by `event`.
+/// Words `obstacle`. A lasting cut at the app server names every node behind it.
 pub(super) fn clause(run: &Run, obstacle: Obstacle, event: u32) -> String {
-    let (node, state, lasts) = match obstacle {
-        Obstacle::Down(node) => (node, "down".into(), run.stoppage(node, event).is_some()),
-        Obstacle::Paused(node) => (node, "paused".into(), run.stoppage(node, event).is_some()),
-        Obstacle::Cut(from, to) => {
-            let state = format!("cut off from {}", server(from.max(to)));
-            (from.min(to), state, run.is_cut_off(from, to, event))
+    match obstacle {
+        Obstacle::Cut(APP, node) | Obstacle::Cut(node, APP) if run.is_cut_off(APP, node, event) => {
+            let nodes =
+                run.settings.all_nodes().iter().filter(|it| run.is_cut_off(APP, *it, event));
+            let letters: Vec<String> = nodes.map(|node| letter(node).to_string()).collect();
+            let noun = if letters.len() == 1 { "Node" } else { "Nodes" };
+            format!("the app server is cut off from {noun} {}", listed(&letters))
         }
-        Obstacle::Lost(from, to) | Obstacle::Late(from, to) => {
-            let fate = if matches!(obstacle, Obstacle::Lost(..)) { "lost" } else { "delayed" };
-            return format!("a message from {} to {} is {fate}", server(from), server(to));
-        }
-    };
-    format!("{} {} {state}", server(node), if lasts { "is" } else { "was" })
-}
-
-/// Returns what keeps two servers from exchanging messages after `event`.
-pub(super) fn between(run: &Run, a: NodeId, b: NodeId, event: u32) -> Option<Obstacle> {
-    let cut = [(a, b), (b, a)].into_iter().find(|(from, to)| run.is_cut_off(*from, *to, event));
-    let stoppage = run.stoppage(a, event).or(run.stoppage(b, event));
-    stoppage.or(cut.map(|(from, to)| Obstacle::Cut(from, to)))
+        _ => causes::clause(run, obstacle, event),
+    }
 }
 
 /// Returns what loses or delays the wanted messages that are sent by `event`. The latest loss or
@@ -62,7 +46,7 @@ pub(super) fn of_messages(
         };
         let (from, to) = (message.name.from, message.name.to);
         let pause = Some(Obstacle::Paused(to));
-        if stoppage_during(run, to, message.sent_by, end) == pause {
+        if causes::outage(run.trace, to, message.sent_by, end) == pause {
             return pause;
         }
         if run.span(message.sent_by, end) > longest {
@@ -71,9 +55,4 @@ pub(super) fn of_messages(
         }
     }
     delay
-}
-
-/// Returns the first crash or pause that stops `node` between two events.
-pub(super) fn stoppage_during(run: &Run, node: NodeId, from: u32, to: u32) -> Option<Obstacle> {
-    (from..=to).find_map(|event| run.stoppage(node, event))
 }

@@ -278,8 +278,8 @@ pub(crate) static RULES: [Rule; 11] = [
         ..rule(
             "movements-once",
             COUNTED,
-            "Totals cannot be merged, but movements with a unique name can, like checks with a \
-             number (Helland and Campbell 2009).",
+            "Adding up two stocks counts their shared past twice. A merge must count each delivery \
+             and shipment once (Helland and Campbell 2009).",
             CONCURRENT_WRITES,
         )
     },

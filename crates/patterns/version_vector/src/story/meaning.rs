@@ -17,7 +17,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _: u32) -> Option<String> 
              the others have written."
         }
         Disturbance::Split(_) => {
-            "A warehouse needs no other to take an order. But no sync crosses the cut, so the \
+            "Each warehouse can take orders on its own. But no sync crosses the cut, so the \
              records on its two sides can drift apart."
         }
         _ => return None,

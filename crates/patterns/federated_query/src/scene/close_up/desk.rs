@@ -1,5 +1,5 @@
 //! Draws the manager and her screen in the close-up. The screen shows only the total, and she is
-//! silent, unless the part is about the result.
+//! silent, unless the part is about the result or her laptop has stopped.
 
 use super::CloseUp;
 use crate::draw::things::{self, Mood, Tail};
@@ -11,7 +11,8 @@ use crate::scene::{cue, format, manager, screen};
 
 pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
     let (ctx, seats) = (view.ctx, &view.seats);
-    let speech = manager::speech(ctx, view.shown).filter(|_| view.has(cue::RESULT));
+    let speaks = view.has(cue::RESULT) || !ctx.shot.world.is_up(MANAGER);
+    let speech = manager::speech(ctx, view.shown).filter(|_| speaks);
     let mood = speech.as_ref().map_or(Mood::Plain, |it| it.mood);
     let slot = Rect::new(seats.screen.x - 6.0, 0.0, seats.screen.width + 12.0, seats.feet.y - 70.0);
     let bubble = speech.map(|it| {

@@ -13,11 +13,11 @@ mod source_cards;
 use super::result::ShownResult;
 use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, cue, messages};
-use crate::draw::{CapsuleContent, Color, Point, Scene};
+use crate::draw::{CapsuleContent, Color, Point, Scene, Track};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::formats::Formats;
 use crate::engine::message::{Message, Why};
-use crate::sim::Span;
+use crate::sim::{NodeId, Span};
 use crate::text;
 use seats::Seats;
 
@@ -77,13 +77,25 @@ impl CloseUp<'_, '_> {
         self.ctx.timeline.as_ref().map_or(&[], |timeline| &timeline.attempts)
     }
 
+    /// Adds the track between the engine and `node`, with a cross if it is cut.
+    fn add_link(&self, scene: &mut Scene, key: &str, track: &Track, node: NodeId) {
+        if self.ctx.shot.is_cut(ENGINE, node) {
+            scene.add_cut(key, track);
+        } else {
+            scene.add(track.idle(key));
+        }
+    }
+
     /// Adds the tracks to the sources, with the outcomes of rejected and failed attempts.
     fn add_tracks(&self, scene: &mut Scene) {
         let (lesson, seats) = (self.ctx.lesson, &self.seats);
-        scene.add(seats.track(lesson, MANAGER, ENGINE).idle("track-query"));
+        self.add_link(scene, "track-query", &seats.track(lesson, MANAGER, ENGINE), MANAGER);
         for source in lesson.all_sources() {
             if !self.follows(source) {
-                scene.items.extend(seats.stub(source).map(|it| it.idle(format!("stub-{source}"))));
+                if let Some(stub) = seats.stub(source) {
+                    let first_asked = lesson.replica(source, lesson.replicas - 1);
+                    self.add_link(scene, &format!("stub-{source}"), &stub, first_asked);
+                }
                 continue;
             }
             let mut has_outcome = false;
@@ -98,11 +110,11 @@ impl CloseUp<'_, '_> {
                 let key = format!("track-{}-{}", ENGINE.0, node.0);
                 let has_rescued =
                     attempt.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows);
-                scene.add(if has_rescued {
-                    track.used(key, Color::Answer)
+                if has_rescued {
+                    scene.add(track.used(key, Color::Answer));
                 } else {
-                    track.idle(key)
-                });
+                    self.add_link(scene, &key, &track, node);
+                }
                 let outcome = attempt.and_then(|it| messages::outcome(self.ctx, it, center));
                 // Only an enlarged source has room for the outcomes at both of its machines.
                 if outcome.is_some() && (!has_outcome || seats.enlarged.is_some()) {

@@ -3,6 +3,7 @@
 
 use super::CloseUp;
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
+use crate::engine::cast::ENGINE;
 use crate::engine::queries::Question;
 use crate::engine::relation::Tables;
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
@@ -33,6 +34,13 @@ pub(super) fn data_name(view: &CloseUp<'_, '_>, source: u8) -> &'static str {
     }
 }
 
+/// Returns the word, color and sign for a machine that is stopped, or cut off from the engine.
+fn fault(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Option<(&'static str, Color, Sign)> {
+    let (shot, node) = (view.ctx.shot, view.ctx.lesson.replica(source, number));
+    let cut = shot.is_cut(ENGINE, node).then_some(("cut off", Color::Bad, Sign::Cross));
+    things::outage(shot.status(node)).or(cut)
+}
+
 fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
     let (ctx, seats) = (view.ctx, &view.seats);
     let (frame, color) = (seats.card(source), ctx.color(source));
@@ -43,8 +51,10 @@ fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
     let (primary, replica) = (seats.machine(source, 0), seats.machine(source, 1));
     let (key, y) = (format!("source-{source}"), replica.center().y);
     if !view.follows(source) {
-        let title = plain(Point::new(primary.right() + 8.0, y), &title, Anchor::Start, Color::Soft);
-        let outline = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
+        let ink = fault(view, source, 0).or(fault(view, source, 1)).map(|(_, ink, _)| ink);
+        let start = Point::new(primary.right() + 8.0, y);
+        let title = plain(start, &title, Anchor::Start, ink.unwrap_or(Color::Soft));
+        let outline = Shape::rect(frame, 8.0).stroke(ink.unwrap_or(Color::Edge), 1.0);
         return Item::new(key, frame).shapes([outline, title]).backdrop();
     }
     let (from, to) = (Point::new(primary.x, y), Point::new(replica.right() + 2.0, y));
@@ -109,12 +119,22 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
         _ => (format!("replica-{source}-{number}"), "replica"),
     };
     if !view.follows(source) && ctx.lesson.replicas > 1 {
+        if let Some((_, ink, sign)) = fault(view, source, number) {
+            let cylinder = shapes::cylinder(&key, frame, 0.0, CylinderStyle::dashed(ink), &[]);
+            return cylinder.shape(sign.shape(frame.center(), ink, 0.9)).node(node);
+        }
         let style = CylinderStyle::new(ctx.color(source), Color::Soft);
         return shapes::cylinder(&key, frame, 0.0, style, &[]).node(node);
     }
     if !view.follows(source) {
         let frame = Rect::around(frame.center(), frame.width, frame.height.min(26.0));
         let names = [name, ctx.lesson.short_source_name(source)];
+        if let Some((word, ink, _)) = fault(view, source, number) {
+            let wordings = names.map(|name| format!("{name}: {word}"));
+            let label = shapes::fitted(frame.center(), &wordings, frame.width - 4.0, ink);
+            let outline = Shape::rect(frame, 8.0).tinted(ink);
+            return Item::new(key, frame).shapes([outline, label]).node(node);
+        }
         let name = text::first_fitting(&names, text::MIN_SIZE, frame.width - 4.0);
         let outline = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
         let name = plain(frame.center(), name, Anchor::Middle, Color::Soft);

@@ -4,35 +4,28 @@ use super::Told;
 use super::obstacles::{clause, name};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
-use crate::lesson::telling::Obstacle;
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::is_central;
+use pieces::causes::barrier;
 
 pub(super) fn tell(run: &Run) -> Told {
     let end = run.trace.last();
-    if let Some(obstacle) = run.stoppage(MANAGER, end).or_else(|| barrier(run, MANAGER, ENGINE)) {
-        let cause = format!("{}, and no query can do without it.", clause(run, obstacle));
+    if let Some(obstacle) = barrier(run, MANAGER, ENGINE, end) {
+        let cause = format!("{}, and every query needs that machine.", clause(run, obstacle));
         return Told::new(end, "would get no result", "No result", &cause);
     }
     let sources = run.settings.split.queried.iter();
     let mut harms: Vec<Told> = sources.filter_map(|source| harm(run, *source)).collect();
     if let [first, .., last] = &harms[..] {
         let count = harms.len();
-        let predicate = format!("would suffer at {count} sources");
+        let predicate = format!("would have trouble with {count} sources");
         let cause = format!("{} {}", first.cause, last.cause);
-        return Told::new(end, &predicate, &format!("{count} sources impaired"), &cause);
+        return Told::new(end, &predicate, &format!("Trouble at {count} sources"), &cause);
     }
     harms.pop().unwrap_or_else(|| {
         let cause = "At the end, every source that the query needs can be reached.";
         Told::new(end, "would work as usual", "Work as usual", cause)
     })
-}
-
-/// Returns what keeps `from` from getting a reply from `to` at the end.
-fn barrier(run: &Run, from: NodeId, to: NodeId) -> Option<Obstacle> {
-    let is_cut = run.end.is_cut(from, to) || run.end.is_cut(to, from);
-    run.stoppage(to, run.trace.last()).or(is_cut.then_some(Obstacle::Cut(from, to)))
 }
 
 /// Tells the lasting harm at one source, if it has any.
@@ -43,15 +36,15 @@ fn harm(run: &Run, source: u8) -> Option<Told> {
     let primary = it.replica(source, 0);
     let aging = |cause: String| {
         let predicate = format!("would get ever older data from {full}");
-        Told::new(end, &predicate, &format!("{short} data old"), &cause)
+        Told::new(end, &predicate, &format!("Old {short} data"), &cause)
     };
     let missing = |cause: String| {
         Told::new(end, &format!("would lack {full}"), &format!("Without {short}"), &cause)
     };
-    let at_primary = barrier(run, ENGINE, primary).map(|obstacle| clause(run, obstacle));
+    let at_primary = barrier(run, ENGINE, primary, end).map(|obstacle| clause(run, obstacle));
     let replicas = (1..it.replicas).map(|index| it.replica(source, index));
-    let at_replica = replicas.clone().find_map(|id| barrier(run, ENGINE, id));
-    let mut reachable = replicas.filter(|id| barrier(run, ENGINE, *id).is_none());
+    let at_replica = replicas.clone().find_map(|id| barrier(run, ENGINE, id, end));
+    let mut reachable = replicas.filter(|id| barrier(run, ENGINE, *id, end).is_none());
     let has_bound = it.is_enabled(Line::RejectOld) && !is_central(run);
     if let Some(why) = at_primary {
         return Some(if is_central(run) {
@@ -59,7 +52,7 @@ fn harm(run: &Run, source: u8) -> Option<Told> {
         } else if reachable.next().is_none() {
             missing(format!("{why}, and no replica can answer."))
         } else if has_bound {
-            missing(format!("{why}, so its replica ages past the bound."))
+            missing(format!("{why}, so its replica gets too old for the bound."))
         } else {
             aging(format!("{why}, so its replica answers without getting updates."))
         });

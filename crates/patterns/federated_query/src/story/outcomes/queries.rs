@@ -1,6 +1,6 @@
 //! The result of one query, and the causes of its flaws and of its wait.
 
-use super::obstacles::{clause, failed_attempts, hindered, name, why_behind};
+use super::obstacles::{CUT_BLOCKS, clause, failed_attempts, hindered, name, why_behind};
 use super::{LONG_WAIT, Told, commands};
 use crate::Asked;
 use crate::engine::algorithm::Line;
@@ -177,7 +177,10 @@ fn why_partial(run: &Run, query: &Query) -> String {
             format!("{only}, and with a rule off the engine asks no other node.")
         }
         [only] => format!("{only}."),
-        [first, .., last] => format!("{first}, and {last}."),
+        [first, .., last] => {
+            let shortened = last.strip_prefix(CUT_BLOCKS).filter(|_| first.starts_with(CUT_BLOCKS));
+            format!("{first}, and {}.", shortened.unwrap_or(last))
+        }
     }
 }
 
@@ -227,10 +230,12 @@ fn how_served(run: &Run, query: &Query) -> String {
     };
     let text = if all_from(Origin::Copy) {
         "The central copy answers, so the query needs no source."
+    } else if is_central(run) {
+        "A table is missing from the central copy, so the database asks its source for the rows."
     } else if query.sub_queries.len() < query.answer.reads.len() {
         "The engine's cache still has rows for this query."
     } else if !all_from(Origin::Replica) {
-        "Every source answers in time."
+        "The engine gets rows from every source."
     } else if follows_fall(run, query) && run.trace.stretches.iter().any(is_healed_cut) {
         "By then the network has healed, and an update has brought the replica the new prices."
     } else {

@@ -61,7 +61,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     if replies.is_empty() {
         return no_sale(
             event,
-            &format!("Her order goes straight to the live feed, once, but {why}."),
+            &format!("Her order must reach the live feed, but {why}. She does not retry."),
         );
     }
     let cause = format!("The shares are sold, but {why}.");

@@ -7,11 +7,12 @@ use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::kit::words::{capitalize, pluralize};
 use crate::lesson::telling::Outcome;
 use crate::story::Run;
-use crate::story::causes::{why_missing, why_slow, why_unanswered};
+use crate::story::causes::{last_asked, why_missing, why_slow, why_unanswered};
 use crate::story::facts::join::{Move, Progress};
 use crate::story::facts::order::Order;
 use crate::story::facts::visits::{Answer, Visit, anas_visits};
 use crate::story::phrases::the_items;
+use pieces::causes::barrier;
 
 pub(super) const APPS_ROLE: &str = "every request has to go through it";
 /// The most characters that a cell or a subject has for the names of items.
@@ -42,11 +43,15 @@ fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -
         ));
     };
     let cart = visit.request.key;
-    let has_left = Move::of(run, cart).is_some_and(|it| it.from == visit.asked)
-        && Progress::after(run, visit.began).sent.contains(&cart);
+    let asked = last_asked(run, visit);
     let mut cause = why_unanswered(run, visit);
-    if has_left && visit.redirected(run).is_none() && run.stoppage(APP, visit.ended).is_none() {
-        cause = format!("The old map still points to {}. {cause}", name(visit.asked));
+    if let Some(Move { from, to, .. }) = Move::of(run, cart) {
+        let has_left = asked == from && Progress::after(run, visit.began).sent.contains(&cart);
+        if asked == to && run.stoppage(APP, visit.ended).is_none() {
+            cause = format!("The join has made {} her cart’s owner. {cause}", name(to));
+        } else if has_left && barrier(run, APP, to, visit.ended).is_none() {
+            cause = format!("The old map still points to {}. {cause}", name(asked));
+        }
     }
     Outcome::new(visit.ended, result).because(cause)
 }

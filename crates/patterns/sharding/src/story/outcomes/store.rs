@@ -4,15 +4,16 @@ use super::first_causes;
 use crate::checks::guarantees::lost_item;
 use crate::engine::algorithm::Line;
 use crate::engine::message::BOOK;
-use crate::engine::placement::{APP, COORDINATOR, Key, Map, letter, name};
+use crate::engine::placement::{APP, COORDINATOR, Key, Map, name};
 use crate::engine::protocol::{app, coordinator, shards};
-use crate::kit::words::{capitalize, listed};
+use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
-use crate::story::obstacles::{between, clause};
+use crate::story::obstacles::clause;
 use crate::story::phrases::of_the_carts;
+use pieces::causes::barrier;
 
 /// The reason why a view of a cart would fail.
 enum Flaw {
@@ -30,12 +31,14 @@ pub(super) fn usable_carts(run: &Run) -> Outcome {
     let usable = carts.len() - flaws.len();
     let lost = lost_item(run.settings, run.end.world);
     let cause = if !flaws.is_empty() {
-        first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost)))
+        let lacks_owner = usable > 0 && matches!(flaws[0], Flaw::Unreachable(_));
+        let rule = if lacks_owner { "Each cart has only one owner. " } else { "" };
+        format!("{rule}{}", first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost))))
     } else if !run.settings.is_on(Line::HandOff) && map.version == 1 {
         "By luck, requests still follow the old list of nodes, which fits where the carts are."
             .into()
     } else {
-        "The app server reaches a node with each cart, which is all that a request needs.".into()
+        "The app server can reach the owner of every cart.".into()
     };
     let result = format!("In the end, shoppers can use {}.", of_the_carts(run, usable));
     let outcome = Outcome::new(run.trace.last(), result).because(cause);
@@ -46,10 +49,10 @@ pub(super) fn usable_carts(run: &Run) -> Outcome {
 fn flaw(run: &Run, cart: Key, map: Map) -> Option<Flaw> {
     let (store, world, end) = (run.settings, run.end.world, run.trace.last());
     let node = store.hashing.owner(map.nodes, cart);
-    if let Some(obstacle) = between(run, APP, node, end) {
+    if let Some(obstacle) = barrier(run, APP, node, end) {
         // The app server fetches the newest map when a node stays silent.
         let newest = coordinator(world).map;
-        if newest.version > map.version && between(run, APP, COORDINATOR, end).is_none() {
+        if newest.version > map.version && barrier(run, APP, COORDINATOR, end).is_none() {
             return flaw(run, cart, newest);
         }
         return Some(Flaw::Unreachable(obstacle));
@@ -70,20 +73,18 @@ fn flaw(run: &Run, cart: Key, map: Map) -> Option<Flaw> {
 fn explain(run: &Run, flaw: &Flaw, lost: Option<(Key, &str)>) -> String {
     let end = run.trace.last();
     match (flaw, lost) {
-        (Flaw::Unreachable(Obstacle::Cut(APP, _)), _) => {
-            let nodes = run.settings.all_nodes().iter().filter(|it| run.is_cut_off(APP, *it, end));
-            let letters: Vec<String> = nodes.map(|node| letter(node).to_string()).collect();
-            let noun = if letters.len() == 1 { "Node" } else { "Nodes" };
-            format!("The app server is cut off from {noun} {}.", listed(&letters))
-        }
         (Flaw::Unreachable(obstacle), _) => {
             capitalize(&format!("{}.", clause(run, *obstacle, end)))
         }
-        (Flaw::Held(node), _) => format!("{} still waits to take over its carts.", name(*node)),
+        (Flaw::Held(node), _) => {
+            format!("{} cannot serve a cart whose move is stuck.", name(*node))
+        }
         (Flaw::Incomplete, Some((cart, item))) => {
             format!("The {item} in cart {cart} is lost for good.")
         }
-        (Flaw::Incomplete, None) => "Some carts are not on the node that is asked for them.".into(),
+        (Flaw::Incomplete, None) => {
+            "Some carts are not where the app server looks for them.".into()
+        }
     }
 }
 
@@ -98,7 +99,7 @@ pub(super) fn coordination(run: &Run) -> Outcome {
         None => ("Running", "running"),
     };
     Outcome::new(end, format!("In the end, the coordinator is {state}."))
-        .because("No node can join or leave without the coordinator, but requests bypass it.")
+        .because("No node can join or leave without the coordinator, but shoppers do not need it.")
         .row("coordinator", "The coordinator", cell)
         .lasting()
 }

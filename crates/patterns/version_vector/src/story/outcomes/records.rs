@@ -29,7 +29,7 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
     let [low, high] = extremes.map(|stock| letters(&holders(stock)));
     let mut result = if low != high {
         let range = format!("{least} at {low} to {most} at {high}");
-        format!("The true stock is {right}, but records range from {range}.")
+        format!("The records disagree, from {range}. The true stock is {right}.")
     } else if least != most {
         format!("The true stock is {right}, but both {least} and {most} remain at {low}.")
     } else if most == right {
@@ -70,7 +70,7 @@ fn why_true(run: &Run, requests: &[Request]) -> String {
     match requests.iter().find(|request| request.delta != 0 && request.is_missed()) {
         Some(missed) => {
             let who = run.trace.name(missed.node);
-            format!("A request that {who} misses moves no items. {reason}")
+            format!("{who} has missed a request, so those items never move. {reason}")
         }
         None => reason.to_string(),
     }

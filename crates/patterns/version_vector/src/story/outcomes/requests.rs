@@ -5,12 +5,12 @@ use crate::engine::message::{Note, Read, StoredWrite};
 use crate::engine::version::{letter, warehouse};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
-use crate::run::trace::{PlannedIntervention, Source};
-use crate::sim::sorted::sort_by_key;
+use crate::run::trace::PlannedIntervention;
 use crate::sim::{NodeId, Time};
 use crate::story::Run;
 use crate::story::facts::{news, true_stock};
 use crate::text::names::{describe_movement, items};
+use pieces::causes::Order;
 
 pub(super) const BLIND_WRITES: &str =
     "A write ignores the record and starts from the opening stock.";
@@ -32,11 +32,9 @@ pub(super) struct Request<'r> {
 impl<'r> Request<'r> {
     /// Returns the requests of the script, and then those of the link.
     pub fn all(run: &Run<'r>) -> Vec<Request<'r>> {
-        let mut acts: Vec<_> = run.trace.acts.iter().filter(|act| !act.skipped).collect();
-        sort_by_key(&mut acts, |act| u32::from(matches!(act.source, Source::Link(_))));
         let mut all: Vec<Request> = Vec::new();
-        for act in acts {
-            let (Some(due), Some((node, delta))) = (act.time, command_of(run, act)) else {
+        for Order { act, node, command, .. } in Order::listed(run.trace) {
+            let (Some(due), Some(delta)) = (act.time, delta_of(command)) else {
                 continue;
             };
             let repeats = all.iter().filter(|other| other.act.text == act.text).count();
@@ -82,7 +80,7 @@ impl<'r> Request<'r> {
         };
         if self.is_missed() {
             let state = if self.act.void.is_some() { "down" } else { "paused" };
-            let cause = format!("{who} is {state} at that moment, and no other takes its place.");
+            let cause = format!("The request comes while {who} is {state}, and nobody takes over.");
             return told(start, &format!("misses the {}", self.noun()), &cause, "Missed");
         }
         let Some((event, note)) = self.reply(run, start) else {
@@ -111,7 +109,12 @@ impl<'r> Request<'r> {
                 let cause = why_oversold(run, event);
                 told(event, "sells an item that does not exist", &cause, "Sold, but no item")
             }
-            _ => told(event, &describe_movement(self.delta), &why_shipped(run, all), SHIPPED),
+            _ => told(
+                event,
+                &describe_movement(self.delta),
+                &why_shipped(run, all, self.due),
+                SHIPPED,
+            ),
         }
     }
 
@@ -130,27 +133,25 @@ impl<'r> Request<'r> {
     }
 }
 
-/// Reads the description of `act`, because a request that no node takes leaves no note.
-fn command_of(run: &Run, act: &PlannedIntervention) -> Option<(NodeId, i64)> {
-    let (name, command) = act.text.split_once(": ")?;
-    let index = run.trace.cast.iter().position(|actor| actor.name == name)?;
+/// Reads the text of a command, because a request that no node takes leaves no note.
+fn delta_of(command: &str) -> Option<i64> {
     let amount: i64 = command.replace(|it: char| !it.is_ascii_digit(), "").parse().unwrap_or(0);
-    let delta = match command.split(' ').next()? {
-        "receive" | "read" => amount,
-        "ship" => -amount,
-        _ => return None,
-    };
-    Some((NodeId(index as u16), delta))
+    match command.split(' ').next()? {
+        "receive" | "read" => Some(amount),
+        "ship" => Some(-amount),
+        _ => None,
+    }
 }
 
-fn why_shipped(run: &Run, all: &[Request]) -> String {
+fn why_shipped(run: &Run, all: &[Request], due: Time) -> String {
     let left = true_stock(run, run.trace.last());
-    match all.iter().find(|other| other.is_missed() && other.delta < 0 && left + other.delta < 0) {
+    let mut missed = all.iter().filter(|other| other.is_missed() && other.due < due);
+    match missed.find(|other| other.delta < 0 && left + other.delta < 0) {
         Some(rival) => format!(
-            "By luck the stock is enough, because {} misses an order.",
+            "By luck the stock is enough, because {} has missed an earlier order.",
             run.trace.name(rival.node)
         ),
-        None => "A warehouse ships on its own record, without asking the others.".to_string(),
+        None => "A warehouse checks only its own record, and does not ask the others.".to_string(),
     }
 }
 

@@ -64,7 +64,7 @@ pub(super) fn connections(run: &Run) -> Outcome {
         (
             "All connected".to_string(),
             "Every warehouse is running and connected.".to_string(),
-            "No fault is left to block a further sync.",
+            "A later sync could reach every warehouse.",
         )
     };
     let outcome = Outcome::new(run.trace.last(), result).because(cause);
@@ -115,7 +115,7 @@ fn why_stuck(run: &Run, stopped: &[NodeId], behind: &[NodeId]) -> Option<String>
     let mut effect = "the others never hear of a change made there";
     if ids.is_empty() {
         ids = stopped.iter().copied().filter(|id| behind.contains(id)).collect();
-        effect = "no sync brings the newer record there";
+        effect = "the record there stays outdated";
     }
     (!ids.is_empty()).then(|| format!("{} {}, so {effect}.", warehouses(&ids), state(run, &ids)))
 }
@@ -139,7 +139,7 @@ fn failed_sync(run: &Run, write: Dot, id: NodeId, event: u32) -> Option<String> 
         is_sent && run.end.world.history().includes(&record.dots(), write)
     })?;
     let fate = match run.obstacle_of(message, event)? {
-        Obstacle::Down(_) => "arrives during the crash",
+        Obstacle::Down(_) => "is lost in the crash",
         Obstacle::Paused(_) => "waits during the pause",
         Obstacle::Cut(..) => "is lost in the cut",
         Obstacle::Lost(..) => "is lost",

@@ -23,8 +23,11 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
     let (fault, effect) = match request.progress {
         Progress::RolledBack => (own, "A rollback undoes every write of its transaction.".into()),
         Progress::Committed | Progress::Failed => {
+            // Ana goes first, so her trouble can leave the seats to another clerk.
+            let is_affected = wait.is_some() || (clerk != ANA && !request.sold.is_empty());
+            let fault = own.or_else(|| theirs().filter(|_| is_affected));
             let effect = wait.or_else(|| abort(request));
-            (own.or_else(theirs), effect.unwrap_or_else(|| count(run, request)))
+            (fault, effect.unwrap_or_else(|| count(run, request)))
         }
         _ if own.is_none() && wait.is_some() => (theirs(), wait.unwrap_or_default()),
         _ => (own, leftovers(request)),
@@ -39,13 +42,13 @@ pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
     let event = run.events(is_end).pop().map_or(event, |end| end.min(event));
     let stop = run.trace.stretches.iter().filter(|it| it.from <= event).find_map(|stretch| {
         let verb = match stretch.kind {
-            StretchKind::Down(id) if id == clerk => "crashes",
-            StretchKind::Paused(id) if id == clerk => "pauses",
+            StretchKind::Down(id) if id == clerk => "crashed",
+            StretchKind::Paused(id) if id == clerk => "paused",
             _ => return None,
         };
         let is_back = stretch.to.is_some_and(|end| end <= event);
-        let sequel = if is_back { ", and comes back later" } else { "" };
-        Some((stretch.from, format!("{}'s computer {verb}{sequel}.", name(clerk))))
+        let sequel = if is_back { " and come back" } else { "" };
+        Some((stretch.from, format!("{}'s computer has {verb}{sequel}.", name(clerk))))
     });
     let until = stop.as_ref().map_or(event, |(from, _)| *from);
     let messages = run.trace.letters.iter().zip(run.end.payloads);
@@ -82,6 +85,7 @@ fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> 
         Some(Obstacle::Cut(..)) => "is lost at the cut",
         Some(Obstacle::Lost(..)) => "is lost in the network",
         _ if run.span(message.sent_by, end) <= OVERDUE => return None,
+        _ if message.held.is_some() => "is held back",
         _ if meets_pause => "waits while the database is paused",
         _ => "is delayed",
     };
@@ -131,8 +135,8 @@ fn leftovers(request: &Request) -> String {
     let text = match request.abort {
         _ if request.is_committed => "The COMMIT has reached the database, so it counts.",
         Some(Cause::Idle) => {
-            "After 5\u{a0}s, the database's idle timeout aborts the transaction and frees any \
-             locks."
+            "After 5\u{a0}s of silence, the database's idle timeout aborts the transaction and \
+             frees any locks."
         }
         _ if request.progress == Progress::TimedOut => "A clerk never resends a statement.",
         _ => "Without a commit, nothing is sold.",

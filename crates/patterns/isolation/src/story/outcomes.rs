@@ -69,7 +69,7 @@ fn transaction(run: &Run, request: &Request, number: u32) -> Outcome {
     let retry = if tx.attempt > 1 { " on a retry" } else { "" };
     let (brief, work) = work(request);
     let (cell, predicate) = match request.progress {
-        Progress::Committed => (format!("{brief}{late}"), format!("{work}{retry}")),
+        Progress::Committed => (format!("{brief}{late}"), format!("{work}{retry}{late}")),
         Progress::RolledBack => (format!("Rolls back{late}"), "rolls back".into()),
         _ if request.is_committed => {
             ("Commits, unconfirmed".into(), format!("{work}, but gets no confirmation"))
@@ -130,9 +130,9 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
         }
         (None, []) => "No sale is committed, so 2 seats stay empty.".to_string(),
         (None, [writer]) if is_lucky(run) => {
-            format!("Both clerks sell the same seats. By luck, only {writer} gets to commit.")
+            format!("Both clerks try to sell the same seats. By luck, only {writer} commits.")
         }
-        (None, [writer]) => format!("Only {writer} commits a write."),
+        (None, [writer]) => format!("Only {writer} commits a change to the tickets."),
         _ if is_overbooked && history.anomalies.disorder.is_some() => {
             "The clerks miss each other's writes, and still commit.".to_string()
         }

@@ -75,7 +75,7 @@ pub static RULES: [Rule; 5] = [
         ..rule(
             "dedup",
             ONCE,
-            "An order that has shipped but is not committed is handed out again.",
+            "An order that reaches the dock twice would otherwise ship twice.",
             "skip=all&do=100ms.order.S.Ana~975ms.crash.P1",
         )
     },

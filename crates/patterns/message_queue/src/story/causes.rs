@@ -8,10 +8,11 @@ use crate::engine::broker::Partition;
 use crate::engine::message::{Order, PackerId};
 use crate::engine::note::Note;
 use crate::engine::progress::can_talk;
-use crate::engine::protocol::{BROKER, Cluster, Node, SHOP};
+use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::kit::words::listed;
 use crate::sim::simulation::Loss;
 use crate::sim::{NodeId, Status};
+use pieces::causes::noun;
 
 /// Returns the event at which `order` is lost, and the cause.
 pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
@@ -54,7 +55,7 @@ pub(super) fn why_waiting(run: &Run, order: Order) -> Option<String> {
         let holder = run.settings.packer_ids().find(holds).unwrap_or(PACKER_1);
         ("at its packer", packers_obstacle(run, holder)?)
     };
-    Some(format!("Order {order} is kept {place}, but {fault}."))
+    Some(format!("Order {order} waits {place}, because {fault}."))
 }
 
 /// Returns a clause that says why the orders of `partition` cannot ship at the end, if so.
@@ -93,7 +94,7 @@ pub(super) fn obstacle(run: &Run, from: NodeId, to: NodeId) -> Option<String> {
     if can_talk(run.end.world, from, to) {
         return None;
     }
-    let cut = format!("{} is cut off from {}", name(run, from), name(run, to));
+    let cut = format!("{} is cut off from {}", noun(run, from), noun(run, to));
     outage(run, from).or(outage(run, to)).or(Some(cut))
 }
 
@@ -104,14 +105,5 @@ pub(super) fn outage(run: &Run, node: NodeId) -> Option<String> {
         Status::Paused => "paused",
         Status::Down => "down",
     };
-    Some(format!("{} is {state}", name(run, node)))
-}
-
-/// Returns the name of `node` as it stands inside a sentence.
-pub(super) fn name(run: &Run, node: NodeId) -> String {
-    let name = run.trace.name(node);
-    match run.end.world.node(node) {
-        Node::Packer(_) => name.to_string(),
-        _ => format!("the {}", name.to_lowercase()),
-    }
+    Some(format!("{} is {state}", noun(run, node)))
 }

@@ -10,7 +10,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::broker::Broker;
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
-use crate::engine::protocol::Cluster;
+use crate::engine::protocol::{BROKER, Cluster};
 use crate::lesson::telling::{Plot, Question, Telling};
 use crate::scene::KEY;
 use crate::sim::Span;
@@ -188,6 +188,8 @@ fn silence(run: &Run, story: &mut Telling) -> Option<()> {
     part.say(format!("gives {whose} partition to [[{successor}]]. This is called a rebalance."));
     if run.stoppage(run.settings.node_of(successor), removal.at).is_some() {
         part.say("That packer has stopped too.");
+    } else if run.is_cut_off(BROKER, run.settings.node_of(successor), removal.at) {
+        part.say("That packer is cut off.");
     }
     part.focus(focus_on(successor, &["inset"])).detail(
         "The broker waits for a session timeout first. Each rebalance starts a new generation of \

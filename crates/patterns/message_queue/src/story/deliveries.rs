@@ -1,8 +1,8 @@
 //! Says why a customer's parcels ship when they do, twice, or out of order.
 
 use super::Run;
-use super::causes::{name, obstacle};
-use super::facts::{appended, event_of, packer_of, shipped};
+use super::causes::obstacle;
+use super::facts::{PACKER_1, appended, event_of, packer_of, shipped};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
@@ -13,6 +13,7 @@ use crate::live::duration;
 use crate::run::trace::{Ending, StretchKind};
 use crate::sim::NodeId;
 use crate::sim::simulation::Loss;
+use pieces::causes::noun;
 
 /// The way of one customer's orders. Numbers are events.
 struct Journey {
@@ -34,7 +35,8 @@ pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
     let taken = run.events(|it| *it == Note::Took(order)).into_iter().rfind(|it| *it < shipped)?;
     let journey = Journey { order, packer, began, taken, shipped };
     let holdup = journey.outage(run).or_else(|| journey.mishap(run));
-    let luck = stranded_copy(run, parcels).filter(|_| !run.settings.is_on(Line::Dedup));
+    let luck = stranded_copy(run, parcels).or_else(|| idle_packer(run, order));
+    let luck = luck.filter(|_| !run.settings.is_on(Line::Dedup));
     let reasons = [journey.takeover(run), holdup, luck];
     let reasons: Vec<String> = reasons.into_iter().flatten().take(2).collect();
     if !reasons.is_empty() {
@@ -49,7 +51,7 @@ pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
         is_other && *at < shipped && packer_of(run, *at) == Some(packer)
     });
     let turn = if is_shared { " after another customer’s order" } else { "" };
-    Some(format!("{packer} gets {order}{turn}, and can reach the dock."))
+    Some(format!("{packer} packs {order}{turn}, and gets it to the dock."))
 }
 
 impl Journey {
@@ -76,10 +78,14 @@ impl Journey {
             let until = self.needs_until(run, node)?;
             let end =
                 stretch.to.filter(|it| *it <= until && run.trace.record(*it).time >= start)?;
+            let is_packer = stretch.kind == StretchKind::Down(run.settings.node_of(self.packer));
+            if is_packer && !run.settings.queue {
+                return Some("By luck, the call arrives only after Packer 1 has restarted.".into());
+            }
             let span = duration(run.span(stretch.from, end));
             Some(format!(
                 "{} {verb} after {span}, and the work goes on.",
-                capitalize(&name(run, node))
+                capitalize(&noun(run, node))
             ))
         })
     }
@@ -103,7 +109,7 @@ impl Journey {
                 Ending::Arrived(_) => return None,
             };
             let is_on_way = at >= self.began && message.sent_by < until;
-            is_on_way.then(|| format!("“{}” from {} {fate}.", message.label, name(run, from)))
+            is_on_way.then(|| format!("“{}” from {} {fate}.", message.label, noun(run, from)))
         })
     }
 
@@ -114,8 +120,10 @@ impl Journey {
         earlier.find_map(|&(at, _, note)| {
             let Note::Rebalanced { packer, cause: Cause::Silent, .. } = note else { return None };
             let owner = run.before(at, |world| world.broker()?.partitions[partition].owner)?;
-            let state = match run.stoppage(run.settings.node_of(packer), at) {
+            let node = run.settings.node_of(packer);
+            let state = match run.stoppage(node, at) {
                 Some(Obstacle::Down(_)) => "down",
+                _ if run.is_cut_off(node, BROKER, at) => "cut off",
                 Some(_) => "paused",
                 None => "out of reach",
             };
@@ -125,6 +133,14 @@ impl Journey {
             })
         })
     }
+}
+
+/// Tells that Packer 1, the first owner of the partition of `order`, has nothing to repeat.
+fn idle_packer(run: &Run, order: Order) -> Option<String> {
+    appended(run, order).filter(|(_, partition)| *partition == 0)?;
+    let takes = run.events(|note| matches!(note, Note::Took(_)));
+    let is_idle = takes.iter().all(|at| packer_of(run, *at) != Some(PACKER_1));
+    is_idle.then(|| "Packer 1 never gets an order, so it cannot repeat one.".to_string())
 }
 
 /// Tells of a packer that has also taken one of `parcels`, but can no longer ship it.
@@ -152,20 +168,24 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> String {
         [.., previous, last] => interruption(run, previous, last),
         _ => None,
     };
+    let repeat = run.events(|note| *note == Note::ShippedAgain(order)).pop();
+    let packer = repeat.and_then(|at| packer_of(run, at)).unwrap_or(PACKER_1);
     format!(
-        "{} before {order} is committed, so the broker hands it out again. The dock does not \
-         check for repeats.",
-        reason.unwrap_or("The work is interrupted".to_string())
+        "{} before {order} was committed, so the broker handed it out again. {packer} brings the \
+         extra parcel, and the dock does not check for repeats.",
+        reason.unwrap_or("The work was interrupted".to_string())
     )
 }
 
-/// Returns a clause about the first rebalance between two events.
+/// Returns a clause about the first rebalance that can interrupt the work begun at `from`.
 fn interruption(run: &Run, from: u32, to: u32) -> Option<String> {
     let (at, clause) = run.first(from, |note| match *note {
         Note::Rebalanced { packer, cause: Cause::Silent, .. } => {
-            Some(format!("{packer} times out"))
+            (packer_of(run, from) == Some(packer)).then(|| format!("{packer} timed out"))
         }
-        Note::Rebalanced { packer, .. } => Some(format!("{packer} rejoins and causes a rebalance")),
+        Note::Rebalanced { packer, .. } => {
+            Some(format!("{packer} rejoined and caused a rebalance"))
+        }
         _ => None,
     })?;
     (at < to).then_some(clause)

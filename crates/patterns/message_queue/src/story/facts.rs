@@ -33,9 +33,9 @@ pub(super) fn appended(run: &Run, order: Order) -> Option<(u32, usize)> {
     })
 }
 
-/// Returns the event at which a message from the shop with `order` is lost, and the reason.
+/// Returns the event at which the shop's last message with `order` is lost, and the reason.
 pub(super) fn lost_call(run: &Run, order: Order) -> Option<(u32, Loss)> {
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let mut messages = run.trace.letters.iter().zip(run.end.payloads).rev();
     messages.find_map(|(message, payload)| match message.ending {
         Ending::Lost(event, reason) if *payload == Message::Order(order) => Some((event, reason)),
         _ => None,

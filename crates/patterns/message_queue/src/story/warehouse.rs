@@ -8,8 +8,10 @@ use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Outcome;
 
 pub(super) fn new_orders(run: &Run) -> Outcome {
-    let (fate, cause) = first_obstacle(run)
-        .unwrap_or(("would ship", "the way from the shop to the dock is open".to_string()));
+    let (fate, cause) = first_obstacle(run).unwrap_or((
+        "would ship",
+        "by the end of the run, the way to the dock is open".to_string(),
+    ));
     Outcome::new(run.trace.last(), format!("From now on, new orders {fate}."))
         .because(format!("{}.", capitalize(&cause)))
         .row("new-orders", "New orders", &capitalize(fate))
@@ -41,7 +43,7 @@ pub(super) fn packers(run: &Run) -> Outcome {
     let cell = format!("{} of {total}", total - faults.len());
     faults.dedup();
     let cause = if faults.is_empty() {
-        "No packer is stopped or cut off.".to_string()
+        "By the end of the run, every packer is up and reaches the dock.".to_string()
     } else {
         format!("{}.", capitalize(&listed(&faults)))
     };

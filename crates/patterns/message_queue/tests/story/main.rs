@@ -85,6 +85,8 @@ const OTHER_RUNS: &[&str] = &[
     "do=0.drop.P2-D.1&note=chapter.2",
     "do=0.crash.P2&note=chapter.2",
     "do=0.crash.B&note=chapter.2",
+    "do=1.35s.split.B&note=chapter.2",
+    changed!(3, "off=dedup", "~0.split.P1"),
     "do=5s.poison.S.Cy&note=chapter.2",
     "commit=before&do=1s.crash.D&note=chapter.2",
     changed!(1, "queue=off", "~0.split.S"),

@@ -11,6 +11,25 @@ const CASES: &[[&str; 4]] = &[
     ["do=5s.crash.B", "New orders", "Would wait", "broker is down"],
     ["do=5s.restart.P1~6s.crash.P2", "New orders", "Would ship", "is open"],
     ["off=rebalance", "Ana’s orders", "2 stuck", "“rebalance”"],
+    [
+        "off=dedup&skip=all&do=0.split.P1~100ms.order.S.Ana",
+        "Ana’s orders",
+        "1 parcel by 3\u{a0}s",
+        "never gets an order",
+    ],
+    [
+        "off=dedup&skip=all&do=0.split.P2~100ms.order.S.Ana~600ms.pause.P1~5s.resume.P1",
+        "Ana’s orders",
+        "2 shipped, 1 extra",
+        "Packer 1 timed out",
+    ],
+    [
+        "queue=off&skip=all&do=0.pause.S~100ms.crash.P1~200ms.order.S.Ana\
+         ~1s.restart.P1~1s.resume.S",
+        "Ana’s orders",
+        "1 parcel by 2\u{a0}s",
+        "By luck",
+    ],
 ];
 
 #[test]

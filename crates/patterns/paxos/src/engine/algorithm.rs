@@ -66,7 +66,7 @@ pub static RULES: [Rule; 10] = [
         ..rule(
             "adopt",
             AGREEMENT,
-            "A reported color may already be chosen, and the other robot may have painted it.",
+            "A robot that ignores a reported color may overrule one that is already chosen.",
             sharing_b!(),
         )
     },
@@ -130,7 +130,7 @@ pub static RULES: [Rule; 10] = [
         ..rule(
             "save-accepted",
             AGREEMENT,
-            "A restarted acceptor may be the only one in the next quorum with the chosen color.",
+            "An acceptor that forgets its vote in a crash can let a quorum miss the chosen color.",
             sharing_b!("~200ms.crash.B~250ms.restart.B"),
         )
     },

@@ -7,7 +7,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, acceptors, codes, is_robot, person};
 use crate::engine::message::Note;
-use crate::kit::words::{capitalize, listed};
+use crate::kit::words::listed;
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, SortedSet, Span};
@@ -24,7 +24,7 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
         Note::Abandoned(it) if it.request() == request.id => Round::of(run.end, it),
         _ => None,
     });
-    let delay = pause(run, request).or_else(|| timeout(run, failed.as_ref()?));
+    let delay = pause(run, request).or_else(|| setback(run, failed.as_ref()?));
     let has_won = color == request.own_color || failed.is_some();
     let rival = rivals_trouble(run, request).filter(|_| has_won);
     let rejection =
@@ -39,12 +39,20 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
     }
 }
 
+/// Explains a try that has failed because of a fault.
+fn setback(run: &Run, failed: &Round) -> Option<String> {
+    timeout(run, failed, "An earlier try").or_else(|| {
+        let (_, stall) = stall(run).filter(|_| failed.ballot.number == 1)?;
+        Some(format!("{stall} She must retry."))
+    })
+}
+
 pub(super) fn why_given_up(run: &Run, round: &Round) -> String {
     let duel = || match stall(run) {
         Some((_, stall)) => format!("{stall} {DUEL}"),
         None => DUEL.to_string(),
     };
-    timeout(run, round).unwrap_or_else(duel)
+    timeout(run, round, "The last try").unwrap_or_else(duel)
 }
 
 /// Returns the start of Tom's first ballot, if faults have kept Mia's open until then, and says so.
@@ -72,9 +80,9 @@ fn origin(run: &Run, request: &Request, round: &Round, color: Paint) -> String {
     let settings = &run.settings.0;
     let name = person(request.id.at);
     let heard = codes(&round.heard());
+    let voters = round.accepts.iter().filter(|it| it.vote.is_some_and(|it| it.color == color));
+    let voters = codes(&voters.map(|reply| reply.from).collect());
     if !settings.is_paxos() {
-        let voters = round.accepts.iter().filter(|it| it.vote.is_some_and(|it| it.color == color));
-        let voters = codes(&voters.map(|reply| reply.from).collect());
         return format!("{name}'s quorum for {color} consists of {voters}.");
     }
     let mut reports = round.promises.iter().filter_map(|reply| reply.vote);
@@ -88,7 +96,8 @@ fn origin(run: &Run, request: &Request, round: &Round, color: Paint) -> String {
     } else {
         "but ignores the reported color, because the rule “adopt” is off".to_string()
     };
-    format!("{name} hears from {heard}, {finding}.")
+    let votes = if voters == heard { String::new() } else { format!(" Phase 2 uses {voters}.") };
+    format!("{name} gets promises from {heard}, {finding}.{votes}")
 }
 
 /// Says what keeps the other robot from painting before `request` does.
@@ -100,6 +109,9 @@ fn rivals_trouble(run: &Run, request: &Request) -> Option<String> {
     let fate = theirs.filter(|it| it.ended < request.ended).map(|it| it.fate);
     let state = match (fate, run.stoppage(rival, request.ended)) {
         (Some(Fate::Painted(_)), _) => return None,
+        (Some(Fate::GaveUp), _) if request.tries > 2 => {
+            return Some(format!("The robots close each other's ballots until {name} gives up."));
+        }
         (Some(Fate::GaveUp), _) => "has given up",
         (Some(Fate::Crashed), _) | (_, Some(Obstacle::Down(_))) => "has crashed",
         (_, Some(_)) => "is paused",
@@ -113,12 +125,11 @@ fn rivals_trouble(run: &Run, request: &Request) -> Option<String> {
 }
 
 /// Explains the end of `round`, unless that is a Reject.
-pub(super) fn timeout(run: &Run, round: &Round) -> Option<String> {
+pub(super) fn timeout(run: &Run, round: &Round, subject: &str) -> Option<String> {
     let event = round.abandoned.filter(|event| run.trace.record(*event).message.is_none())?;
-    let name = person(round.ballot.owner());
     let split = if round.is_split() { "The vote is split between the two colors. " } else { "" };
     let faults = silence(run, round, event).map(|it| format!(", because {it}")).unwrap_or_default();
-    Some(format!("{split}{name} times out without a quorum{faults}."))
+    Some(format!("{split}{subject} times out without a quorum{faults}."))
 }
 
 /// Returns a clause about the messages of the last phase of `round` that are missing at `event`.
@@ -148,17 +159,22 @@ pub(super) fn usable_acceptors(run: &Run, robot: NodeId) -> (u16, Option<String>
         Some((id, run.stoppage(id, last).or(is_cut.then_some(Obstacle::Cut(robot, id)))?))
     };
     let obstacles: Vec<_> = acceptors(run.settings.0.n).filter_map(obstacle).collect();
-    let cause = clause(&obstacles).map(|it| format!("{}.", capitalize(&it)));
-    (run.settings.0.n - obstacles.len() as u16, cause)
+    (run.settings.0.n - obstacles.len() as u16, clause(&obstacles))
 }
 
 /// Lists the acceptors by their obstacles: "A and B are down and C is paused".
 fn clause(obstacles: &[(NodeId, Obstacle)]) -> Option<String> {
+    let direction = |obstacle: &Obstacle| match *obstacle {
+        Obstacle::Lost(_, to) | Obstacle::Late(_, to) if is_robot(to) => "from",
+        _ => "to",
+    };
+    let kind = |obstacle: &Obstacle| (discriminant(obstacle), direction(obstacle));
     let mut clauses = Vec::new();
     for (_, obstacle) in obstacles {
-        let alike = obstacles.iter().filter(|(_, it)| discriminant(it) == discriminant(obstacle));
+        let alike = obstacles.iter().filter(|(_, it)| kind(it) == kind(obstacle));
         let group: SortedSet<NodeId> = alike.map(|(acceptor, _)| *acceptor).collect();
         let who = codes(&group);
+        let way = direction(obstacle);
         let (messages, are) =
             if group.len() == 1 { ("a message", "is") } else { ("messages", "are") };
         let clause = match *obstacle {
@@ -166,8 +182,8 @@ fn clause(obstacles: &[(NodeId, Obstacle)]) -> Option<String> {
             Obstacle::Down(_) => format!("{who} {are} down"),
             Obstacle::Paused(_) => format!("{who} {are} paused"),
             Obstacle::Cut(..) => format!("{who} {are} across the cut"),
-            Obstacle::Lost(..) => format!("{messages} to or from {who} {are} lost"),
-            Obstacle::Late(..) => format!("{messages} to or from {who} {are} delayed"),
+            Obstacle::Lost(..) => format!("{messages} {way} {who} {are} lost"),
+            Obstacle::Late(..) => format!("{messages} {way} {who} {are} delayed"),
         };
         if !clauses.contains(&clause) {
             clauses.push(clause);

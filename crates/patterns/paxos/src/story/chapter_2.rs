@@ -66,7 +66,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let tom = Round::latest(run.end, TOM, FIRST_CAR)?;
     let asked = tom.asked?;
     // After a duel, the outcomes tell more than the last ballot does.
-    if toms_first.abandoned.is_some() && timeout(run, &toms_first).is_none() {
+    if toms_first.abandoned.is_some() && timeout(run, &toms_first, "Tom").is_none() {
         return None;
     }
     let cause = Cause::find(settings, &mia, &tom)?;
@@ -86,7 +86,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn tom_retries(run: &Run, story: &mut Telling, first: &Round) {
-    if let Some((event, cause)) = first.abandoned.zip(timeout(run, first)) {
+    if let Some((event, cause)) = first.abandoned.zip(timeout(run, first, "Tom")) {
         let part = story.part("tom-retries", event, "Tom tries again").focus(&["robot-Tom"]);
         part.say(cause).say("He needs a new ballot, with a higher number.");
     }

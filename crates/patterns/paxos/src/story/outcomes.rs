@@ -144,13 +144,13 @@ fn next_car(run: &Run) -> Outcome {
     let reach = format!("{} reaches {}", person(robot), pluralize(count, "acceptor"));
     let cause = match (stopped, faults) {
         (Some(robot), _) => format!("{}'s robot is no longer running.", person(robot)),
-        (None, Some(faults)) => format!("{faults} {reach}, and a quorum is {needed}."),
+        (None, Some(faults)) => format!("{faults}, so {reach} and needs {needed}."),
         (None, None) => "Both robots reach every acceptor.".to_string(),
     };
     let (cell, result) = if stopped.is_some() || count < needed {
         ("Cannot be finished", "The robots could not finish another car.")
     } else if count == needed && count < run.settings.0.n {
-        ("No acceptor to spare", "Another car needs every acceptor that is left.")
+        ("No acceptor to spare", "Another car could be painted, with no acceptor to spare.")
     } else {
         ("Can be painted", "The robots could still paint another car.")
     };

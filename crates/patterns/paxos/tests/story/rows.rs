@@ -12,6 +12,9 @@ const CASES: &[[&str; 4]] = &[
     ["do=1s.crash.A", "The next car", "No acceptor to spare", "A is down"],
     ["do=1s.split.M", "The next car", "Cannot be finished", "Mia reaches 0"],
     ["off=adopt", "Tom's half", "Purple", "“adopt”"],
+    ["do=310ms.crash.C", "Tom's half", "Gold", "Phase 2 uses A and B"],
+    ["do=110ms.split.B", "Mia's half", "Gold on try 2", "a message to C is delayed"],
+    ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "until Mia gives up"],
 ];
 
 #[test]

@@ -35,9 +35,9 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         2,
         "jitter-phi",
         "On the same connection, φ adapts",
-        "Until 22\u{a0}s the heartbeats arrive at the same times as with the timeout, whose first \
-         false alarm then restarts the service. The more uneven the gaps get, the larger σ is, and \
-         the more slowly φ rises.",
+        "On this jittery connection, a fixed timeout of 1.6\u{a0}s often suspects the live Service \
+         1. Watch the chart of its gaps from 15\u{a0}s on: the more they vary, the longer the \
+         monitor waits before a failover.",
         "services=2&workload=empty&jitter=350ms&seed=2&do=15s.jitter.S1~75s.calm.S1",
     ),
     Experiment::claim(
@@ -60,9 +60,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         4,
         "high-threshold",
         "A high threshold is hardly ever wrong, but late",
-        "Until 7.8\u{a0}s the heartbeats arrive at the same times as with φ = 1, where a false \
-         alarm then restarts the service. A monitor that waits longer is wrong less often, and it \
-         finds the crash later.",
+        "The monitor suspects a crash only at φ = 12, so it waits out every late heartbeat. Watch \
+         how long the clients get no answer when Service 1 really crashes, after a minute.",
         "phi=12&services=1&workload=probe&latency=exponential&delay=300ms",
     ),
     Experiment::claim(
@@ -216,8 +215,9 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "true-tail",
         "Broken rule: the tail is computed as 1 − cdf",
-        "The two numbers are nearly equal, so from φ = 16 on nothing is left of their difference, \
-         and φ is infinite. The suspicion comes 7\u{a0}ms late, which is too little to see.",
+        "φ comes from the tiny chance that a gap lasts so long, the tail of the bell curve. Watch \
+         φ near 16: that chance is rounded to 0, so φ jumps to infinity. The suspicion comes \
+         7\u{a0}ms late, which is too little to see.",
         "mistake=naive-tail&phi=16&services=1&latency=constant&workload=empty&do=20s.crash.S1",
     ),
     Experiment::mistake(

@@ -144,7 +144,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "hedged",
         "Sending slow sub-queries twice cuts the longest waits",
         "A sub-query that takes longer than 95 of 100 others also goes to another node, and the \
-         first rows count. Compare the slowest results with the experiment before.",
+         first rows count. Watch Feed B at 2.76\u{a0}s, where the primary is asked as well.",
         "join=hash&service=tail&hedge=p95&latency=constant&rows=40&workload=probe&asks=100",
     ),
     Experiment::claim(
@@ -159,16 +159,16 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         9,
         "four-workers",
         "Four workers more than double the results per second",
-        "While one query waits for its rows, others are sent. Compare the results per second with \
-         the experiment before.",
+        "The manager sends 40 queries at once, which take 1.2\u{a0}s with one worker. Watch the \
+         replicas: while the rows of one query travel, they already work on the next.",
         "workload=burst&latency=constant&join=hash&workers=4",
     ),
     Experiment::claim(
         9,
         "eight-workers",
         "Eight workers do not help, because the sources are busy",
-        "Every replica works without a pause now, so the queries wait there. Compare the results \
-         per second with the experiment before.",
+        "The manager sends 40 queries at once. Watch the queues at the replicas: 4 workers already \
+         keep them busy, so the sub-queries of the other 4 only wait there.",
         "workload=burst&latency=constant&join=hash&workers=8",
     ),
     Experiment::claim(
@@ -183,8 +183,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         10,
         "many-rows",
         "With many rows, the keys of one side are sent first",
-        "Watch the engine ask Portfolio DB only after Analytics has answered. Sending all \
-         positions would take longer than another round trip.",
+        "Watch the engine ask Portfolio DB only after Analytics has answered. Sending all holdings \
+         would take longer than another round trip.",
         "query=limits&rows=10000&delay=2ms&work=2ms&latency=constant&skip=all&do=2s.ask.M",
     ),
     Experiment::claim(
@@ -265,8 +265,9 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         12,
         "csv-file",
         "Does pushdown work on a CSV file?",
-        "Under Settings, “Source formats” is mixed. Watch the reply of Portfolio DB, then choose \
-         same and compare the number of rows.",
+        "With pushdown, a source filters and groups its rows before it sends them. Watch how many \
+         rows Portfolio DB sends. To compare with a SQL database, change “Source formats” from \
+         mixed to same under Settings.",
         "formats=mixed&query=crowded&latency=constant&skip=all&do=2s.ask.M",
     ),
     Experiment::claim(

@@ -388,8 +388,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "lease-margin",
         "Broken rule: a lease leaves no margin for drift",
-        "The clock of Node C runs at 40%, and the settings allow for that. Watch the read at 625 \
-         ms: without the margin the lease is not over yet, so the answer is stale.",
+        "The clock of Node C runs at 40%, but its lease is not shortened to allow for that. Watch \
+         the read at 625 ms: the lease has not expired yet, so the answer is stale.",
         lease_runs::SLOW_LEADER_MISTAKE
     ),
     Experiment::claim(

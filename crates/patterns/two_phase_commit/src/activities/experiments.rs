@@ -229,7 +229,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "saga-turns-back",
         "A step of a saga fails, so the one before it is undone",
         "Node 2 crashes before its credit. Watch the coordinator give up after 0.3 s: Node 1 gets \
-         its $1,000 back without waiting for Node 2.",
+         its $1,000 back while Node 2 is still down.",
         algorithm::SAGA_COMPENSATES,
     ),
     Experiment::claim(

@@ -251,7 +251,7 @@ fn generic_code_names_no_pattern() {
     let mut problems = Vec::new();
     for source in product().iter().filter(|source| !source.is_test()) {
         let exempt = ["crates/patterns/", "crates/logs/", "crates/lesson/src/draw/", "src/"];
-        // The challenges link to their lessons. Saved progress is migrated before any pattern loads.
+        // The challenges link to their lessons. Saved progress is migrated before a pattern loads.
         let mut exempt = exempt
             .iter()
             .chain(&["crates/challenges/", "crates/session/src/progress/added_parts.rs"]);

@@ -96,20 +96,23 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
     Some(all)
 }
 
-/// A written story tells the reader's fault in one part, which also says if the fault lasts.
+/// A written story tells the reader's fault in one part, and its card shows if the fault lasts.
 fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str])) -> Vec<String> {
     // A fault before the chapter's opening is told once the opening has introduced the nodes.
     let opening = changed.stops()[0].at;
     let told = told_at(changed, event.max(opening)).to_lowercase();
-    let mut expected = vec![words];
-    for stretch in changed.trace.stretches.iter().filter(|it| it.from == event && it.to.is_none()) {
-        expected.push(match stretch.kind {
-            StretchKind::Down(_) => &["stays down"],
-            _ => &["never repaired"],
-        });
+    let mut omitted = Vec::new();
+    if !words.iter().any(|word| told.contains(word)) {
+        omitted.push(format!("{}: “{told}” lacks {words:?}", changed.link));
     }
-    expected.retain(|words| !words.iter().any(|word| told.contains(word)));
-    expected.iter().map(|words| format!("{}: “{told}” lacks {words:?}", changed.link)).collect()
+    if changed.trace.stretches.iter().any(|it| it.from == event && it.to.is_none()) {
+        let end = changed.update(&catalog(), Action::End);
+        let card = end.what_if().unwrap();
+        if card.headings[0].repaired.is_some() || !card.can_repair(&end) {
+            omitted.push(format!("{}: the card does not show that the fault lasts", changed.link));
+        }
+    }
+    omitted
 }
 
 #[test]
@@ -181,12 +184,12 @@ fn a_fault_of_a_person_hits_their_device() {
 }
 
 #[test]
-fn an_added_fault_is_told_relative_to_the_one_before() {
+fn each_further_fault_gets_a_part_of_its_own() {
     for (link, words) in [
-        ("paxos?do=10ms.crash.C~200ms.pause.A~201ms.resume.A", "After 1 ms, Acceptor A resumes."),
-        ("2pc?do=0.hold.C-N1.1~30ms.deliver.C-N1.1", "After 25 ms, it is delivered."),
-        ("2pc?do=0.hold.C-N1.1~20ms.pause.N2~30ms.deliver.C-N1.1", "After 10 ms, a message from"),
-        ("paxos?do=10ms.crash.C~20ms.drop.M-A.9", "After 10 ms, message 9"),
+        ("paxos?do=10ms.crash.C~200ms.pause.A~201ms.resume.A", "Acceptor A resumes."),
+        ("2pc?do=0.hold.C-N1.1~30ms.deliver.C-N1.1", "A message to Node 1 is delivered."),
+        ("2pc?do=0.hold.C-N1.1~20ms.pause.N2~30ms.deliver.C-N1.1", "Node 1 is delivered."),
+        ("paxos?do=10ms.crash.C~20ms.drop.M-A.9", "That message is never sent"),
     ] {
         let story = story(&format!("{link}&note=chapter.2")).replace('\u{a0}', " ");
         assert!(story.contains(words), "{link}: {story}");

@@ -41,7 +41,8 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
         let chapters = lesson.storyboard().expect("a scene").chapters;
         let mut later = 0;
         for chapter in chapters {
-            let slide = presented(chapter.part_link(lesson.about().name, chapter.parts.len() / 2));
+            let placed = chapter.parts.iter().filter(|part| part.has_place()).count();
+            let slide = presented(chapter.part_link(lesson.about().name, placed / 2));
             for intervention in interventions(&slide) {
                 let branch = acted(&slide, &intervention);
                 let (stop, start) = (waited(&branch), slide.act_time());

@@ -25,7 +25,10 @@ fn open(link: &str) -> Session {
 
 fn story(link: &str) -> String {
     let session = open(link);
-    let parts = session.trace.beats.iter().filter(|part| part.at.is_some());
+    // An experiment's stops replace the adaptive story only in the page.
+    let adaptive = session.experiment().map(|_| run(link));
+    let trace = adaptive.as_ref().unwrap_or(&session.trace);
+    let parts = trace.beats.iter().filter(|part| part.at.is_some());
     parts.map(|part| format!("{} ", part.text)).collect()
 }
 

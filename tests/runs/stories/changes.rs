@@ -87,11 +87,14 @@ fn another_wording_of_the_same_result_is_no_change() {
 }
 
 #[test]
-fn a_setting_from_the_drawer_gets_parts_for_its_outcomes_and_no_card() {
+fn a_setting_from_the_drawer_gets_parts_for_untold_harm_and_no_card() {
     let script = "100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8";
     let uncached = at(&format!("caching?cache=off&skip=all&do={script}&note=chapter.3"));
-    assert!(ids(&uncached).contains(&"other-settings"), "{}", uncached.printed_story());
     assert!(!uncached.has_what_if());
+    assert_eq!(outcomes(&uncached), "", "the written parts tell them all");
+    assert_eq!(outcomes(&at("isolation?clerks=3&note=chapter.2")), "");
+    let unrepaired = at("quorum?read_repair=off&note=chapter.2");
+    assert!(text(&unrepaired, "other-settings").contains("four of five"));
 }
 
 #[test]

@@ -15,8 +15,8 @@ pub(crate) struct LeftChapter {
 
 impl Session {
     /// Returns the link to the last part of the previous chapter, if the current chapter's first
-    /// part is showing. It has the changes with which the reader left that chapter. At the start of a
-    /// run that a part has opened, it leads to that part.
+    /// part is showing. It has the changes with which the reader left that chapter. At the start
+    /// of a run that a part has opened, it leads to that part.
     pub fn before_chapter(&self) -> Option<Link> {
         if let Some(link) = self.before_detour() {
             return Some(link.clone());

@@ -147,7 +147,8 @@ impl Subject {
     }
 }
 
-/// Returns the crash, the pause and the cut-off of each node, at the event of each part.
+/// Returns the crash, the pause and the cut-off of each node, at the event of each part. Each
+/// node also gets a slow disk and a wrong clock at the start.
 fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
     let mut events: Vec<u32> = shown_parts(start).iter().map(|(event, _)| *event).collect();
     events.dedup();
@@ -158,6 +159,10 @@ fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
                 ["crash", "split", "pause"].map(|verb| (event, format!("{verb}.{}", actor.code))),
             );
         }
+    }
+    for code in start.trace.cast.iter().map(|actor| &actor.code) {
+        all.push((start.cursor, format!("disk.{code}.50ms")));
+        all.push((start.cursor, format!("clock.{code}.-1s,100%")));
     }
     all
 }

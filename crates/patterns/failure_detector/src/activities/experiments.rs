@@ -34,7 +34,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         2,
         "jitter-phi",
-        "On the same connection, φ adapts",
+        "On a jittery connection, φ adapts",
         "On this jittery connection, a fixed timeout of 1.6\u{a0}s often suspects the live Service \
          1. Watch the chart of its gaps from 15\u{a0}s on: the more they vary, the longer the \
          monitor waits before a failover.",

@@ -49,8 +49,8 @@ fn with_row(outcome: Outcome, clerk: NodeId, number: u32, cell: &str) -> Outcome
 
 /// Returns the commands for `clerk`. Of one that it never saw, the run has only the description.
 fn commands<'r>(run: &Run<'r>, clerk: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
-    let due = run.trace.acts.iter().filter(|it| !it.skipped);
-    due.filter(move |it| it.text.starts_with(name(clerk)) && it.text.contains(": "))
+    let all = pieces::causes::Order::all(run.trace).into_iter();
+    all.filter(move |order| order.node == clerk).map(|order| order.act)
 }
 
 fn never_started(run: &Run, clerk: NodeId) -> Outcome {

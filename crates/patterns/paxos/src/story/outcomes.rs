@@ -82,8 +82,9 @@ fn delay(run: &Run, request: &Request) -> String {
 
 /// Returns the commands for `robot`. Of one that it never saw, the run has only the description.
 fn commands<'r>(run: &Run<'r>, robot: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
-    let due = run.trace.acts.iter().filter(|it| it.time.is_some() && !it.skipped);
-    due.filter(move |it| it.text.starts_with(person(robot)) && it.text.contains(": propose"))
+    let all = pieces::causes::Order::all(run.trace).into_iter();
+    all.filter(move |order| order.node == robot && order.command.starts_with("propose"))
+        .map(|order| order.act)
 }
 
 /// Tells a command that its robot never saw, because it was down or stayed paused.

@@ -3,10 +3,9 @@
 use super::requests::{Visit, Write, visits, writes};
 use crate::engine::commands::Command;
 use crate::engine::protocol::{SERVER_A, SERVER_B};
-use crate::run::trace::PlannedIntervention;
-use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Time};
 use crate::story::Run;
+use pieces::causes;
 
 pub(crate) struct Order {
     /// Its description and time, which no fault or other request changes.
@@ -27,8 +26,8 @@ impl Order {
         let mut all: Vec<Order> = Vec::new();
         let mut visits = visits(run.end);
         let writes = writes(run.end);
-        for act in &run.trace.acts {
-            let Some(mut order) = Order::parse(run, act) else { continue };
+        for listed @ causes::Order { act, .. } in &causes::Order::all(run.trace) {
+            let Some(mut order) = Order::parse(run, listed) else { continue };
             while all.iter().any(|other| other.key == order.key) {
                 order.key.push('+');
             }
@@ -37,16 +36,14 @@ impl Order {
             order.write = writes.iter().find(|write| Some(write.began) == act.event).copied();
             all.push(order);
         }
-        sort_by_key(&mut all, |order| order.due);
         all
     }
 
-    /// Reads the description of `act`, because a command that no server takes leaves no note.
-    fn parse(run: &Run, act: &PlannedIntervention) -> Option<Order> {
-        let due = act.time.filter(|_| !act.skipped)?;
-        let (addressee, command) = act.text.split_once(": ")?;
-        let is_named = |server: &NodeId| addressee.starts_with(run.trace.name(*server));
-        let server = [SERVER_A, SERVER_B].into_iter().find(is_named)?;
+    fn parse(
+        run: &Run,
+        &causes::Order { act, node: server, command, .. }: &causes::Order,
+    ) -> Option<Order> {
+        let due = act.time.filter(|_| [SERVER_A, SERVER_B].contains(&server))?;
         let size = match command.strip_prefix(&Command::Read.to_string()) {
             Some(rest) => rest.split(' ').find_map(|word| word.parse().ok()).unwrap_or(1),
             None => 0,

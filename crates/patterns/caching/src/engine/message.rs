@@ -81,9 +81,9 @@ impl Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Timer::NextShopper(..) => write!(f, "the next shopper opens the page"),
-            Timer::CacheTimeout(read) => write!(f, "the Get for read {} timed out", read.number),
-            Timer::AskAgain(read) => write!(f, "the wait of read {} is over", read.number),
-            Timer::ReadTimeout(read) => write!(f, "read {} timed out", read.number),
+            Timer::CacheTimeout(read) => write!(f, "the Get for request {} timed out", read.number),
+            Timer::AskAgain(read) => write!(f, "the wait of request {} is over", read.number),
+            Timer::ReadTimeout(read) => write!(f, "request {} timed out", read.number),
             Timer::LeaseExpiry(_) => write!(f, "a miss has gone unfilled for 1\u{a0}s"),
             Timer::Expiry => write!(f, "the copy's lifetime is over"),
             Timer::QueryDone => write!(f, "a query is done"),
@@ -128,13 +128,14 @@ pub enum Note {
 
 describe! {
     impl Note as NoteKind {
-        Note::Reads(read, _) => fact("reads").begins(read), "It starts read {}.", read.number;
+        Note::Reads(read, _) => fact("reads").begins(read),
+            "It starts request {}, a read.", read.number;
         Note::Bypasses(read) => fact("bypassed").flag("skips cache", Tone::Warn),
-            "It gives up on the cache for read {}.", read.number;
+            "It gives up on the cache for request {}.", read.number;
         Note::Shown(read, price, _) => fact("shown").completes(read),
-            "Read {} shows ${price}.", read.number;
+            "Request {} shows ${price}.", read.number;
         Note::Failed(read) => fact("failed").completes(read).flag("read fails", Tone::Bad),
-            "Read {} fails without a price.", read.number;
+            "Request {} fails without a price.", read.number;
         Note::Writes(write, price) => fact("writes").begins(write),
             "It starts to change the price to ${price}.";
         Note::Confirmed(write, price) => fact("confirmed").completes(write),

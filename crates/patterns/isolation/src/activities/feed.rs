@@ -44,6 +44,7 @@ impl ClerkFeed {
             match note.1 {
                 Step::Begins => self.began = Some(now.step.time),
                 Step::Waits(..) | Step::Ended(End::Aborted(_)) => self.tell_setback(note, journal),
+                Step::Retries => self.tell_retry(note, journal),
                 Step::Committed | Step::RolledBack | Step::GaveUp | Step::TimedOut => {
                     self.end_transaction(now.step.time, note.1, journal);
                     result = Some(note);
@@ -78,6 +79,14 @@ impl ClerkFeed {
         // A replay can refuse a sale whose own entry has long been told.
         if finished == 0 && matches!(result.1, Step::SoldOut(..)) {
             self.tell_setback(result, journal);
+        }
+    }
+
+    fn tell_retry(&self, Note(tx, _): &Note, journal: &mut Journal) {
+        if let Some(current) = self.unfinished.first() {
+            let text = format!("{tx} retries the whole transaction, from its first statement.");
+            journal.tell(current.entry, &text);
+            journal.pend(current.entry, WAITING);
         }
     }
 

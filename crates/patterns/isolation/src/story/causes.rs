@@ -26,6 +26,7 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
             // Ana goes first, so her trouble can leave the seats to another clerk.
             let is_affected = wait.is_some() || (clerk != ANA && !request.sold.is_empty());
             let fault = own.or_else(|| theirs().filter(|_| is_affected));
+            let fault = fault.or_else(|| earlier_crash(run, request));
             let effect = wait.or_else(|| abort(request));
             (fault, effect.unwrap_or_else(|| count(run, request)))
         }
@@ -62,6 +63,16 @@ fn undone_by_restart(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
         run.events(|it| it.0.clerk == clerk && it.1 == Step::Ended(End::Aborted(Cause::Restart)));
     aborts.first().filter(|abort| **abort <= event)?;
     Some(format!("The database's restart undoes {}'s open transaction.", name(clerk)))
+}
+
+/// Tells a crash that has aborted an attempt of `request`, unless its latest abort says so.
+fn earlier_crash(run: &Run, request: &Request) -> Option<String> {
+    let tx = request.tx;
+    let aborts = run.events(|it| {
+        it.0.request() == tx.request() && it.1 == Step::Ended(End::Aborted(Cause::Restart))
+    });
+    let is_untold = !aborts.is_empty() && request.abort != Some(Cause::Restart);
+    is_untold.then(|| format!("The database's crash makes {tx} start over."))
 }
 
 fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> Option<String> {

@@ -39,6 +39,7 @@ const OTHER_RUNS: &[&str] = &[
     "level=read-committed&do=0.delay.A-D.2.150ms&note=chapter.2",
     write_skew!("retry=on", "~250ms.crash.D~260ms.restart.D"),
     // Causes and meanings
+    "do=350ms.crash.D~360ms.restart.D&note=chapter.2",
     "do=540ms.crash.D&note=chapter.2",
     "do=220ms.crash.A~250ms.restart.A&note=chapter.2",
     "off=idle&do=410ms.crash.A&note=chapter.2",

@@ -6,6 +6,7 @@ use lesson::link::Link;
 const CASES: &[[&str; 4]] = &[
     ["do=410ms.crash.A", "Ben's transaction", "Sells 2 seats, late", "idle timeout"],
     ["do=410ms.crash.A", "Ana's transaction", "Never finishes", "idle timeout"],
+    ["do=350ms.crash.D~360ms.restart.D", "Ana's transaction", "Turns 2 away", "crash"],
     ["do=520ms.crash.D", "Ben's transaction", "Times out", "database is down"],
     ["do=0.drop.D-A.3", "Ana's transaction", "Commits, unconfirmed", "is lost"],
     ["do=220ms.crash.A~250ms.restart.A", "Ana's transaction", "Sells 2 seats", "come back"],

@@ -111,7 +111,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
     )
     .exported_as("No trade is made at a stale price")
     .reported(
-        "a trader did not pay the store's current price",
+        "a trader did not pay the most recently set price",
         "no trader has bought at an outdated price"
     )
     .ranked(1)

@@ -28,6 +28,11 @@ pub(crate) fn command_caption(who: NodeId, trader: u16, command: &Command) -> St
     }
 }
 
+/// Describes the timeout after which a node sends its write again.
+pub(crate) fn retried(at: NodeId) -> String {
+    format!("{} has no answer from the store, so it retries its write.", node(at))
+}
+
 /// Describes a trader's receipt of a price that its node fetched from the store.
 pub(crate) fn fetched(trader: u16, current: i64, at: NodeId) -> String {
     format!(

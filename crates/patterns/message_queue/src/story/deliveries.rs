@@ -37,7 +37,7 @@ pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
     let holdup = journey.outage(run).or_else(|| journey.mishap(run));
     let luck = stranded_copy(run, parcels).or_else(|| idle_packer(run, order));
     let luck = luck.filter(|_| !run.settings.is_on(Line::Dedup));
-    let reasons = [journey.takeover(run), holdup, luck];
+    let reasons = [journey.takeover(run), holdup, luck, journey.extra_work(run)];
     let reasons: Vec<String> = reasons.into_iter().flatten().take(2).collect();
     if !reasons.is_empty() {
         return Some(reasons.join(" "));
@@ -115,7 +115,26 @@ impl Journey {
 
     /// Tells the last rebalance that takes the order's partition from another, silent packer.
     fn takeover(&self, run: &Run) -> Option<String> {
-        let (_, partition) = appended(run, self.order)?;
+        let (packer, state) = self.former_owner(run, self.order)?;
+        Some(format!("{packer} is {state}, so a rebalance gives its partition to {}.", self.packer))
+    }
+
+    /// Tells of an order that the packer has inherited from a further packer, and ships first.
+    fn extra_work(&self, run: &Run) -> Option<String> {
+        let own = self.former_owner(run, self.order).map(|(packer, _)| packer);
+        let ordered = event_of(run, 0, Note::Ordered(self.order))?;
+        run.notes(ordered).iter().find_map(|&(at, _, note)| {
+            let Note::Shipped(other) = note else { return None };
+            let (packer, state) = self.former_owner(run, other)?;
+            let is_ahead = at < self.shipped && packer_of(run, at) == Some(self.packer);
+            (is_ahead && Some(packer) != own)
+                .then(|| format!("{packer} is {state}, so {} must also pack {other}.", self.packer))
+        })
+    }
+
+    /// Returns the last other packer to lose the partition of `order` by silence, and its state.
+    fn former_owner(&self, run: &Run, order: Order) -> Option<(PackerId, &'static str)> {
+        let (_, partition) = appended(run, order)?;
         let mut earlier = run.notes(0).iter().rev().filter(|(at, ..)| *at < self.taken);
         earlier.find_map(|&(at, _, note)| {
             let Note::Rebalanced { packer, cause: Cause::Silent, .. } = note else { return None };
@@ -127,10 +146,7 @@ impl Journey {
                 Some(_) => "paused",
                 None => "out of reach",
             };
-            let successor = self.packer;
-            (owner == packer && packer != successor).then(|| {
-                format!("{packer} is {state}, so a rebalance gives its partition to {successor}.")
-            })
+            (owner == packer && packer != self.packer).then_some((packer, state))
         })
     }
 }

@@ -46,6 +46,7 @@ const OTHER_RUNS: &[&str] = &[
     "work=3s&note=chapter.2",
     "off=by-key&note=chapter.2",
     "off=by-key&partitions=3&packers=3&note=chapter.2",
+    "packers=3&do=1s.split.P2&note=chapter.2",
     "off=rebalance&note=chapter.2",
     changed!(3, "off=dedup&session=10s", ""),
     changed!(3, "off=dedup&work=100ms", ""),

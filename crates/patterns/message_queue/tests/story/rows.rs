@@ -10,6 +10,7 @@ const CASES: &[[&str; 4]] = &[
     ["do=0.crash.D~3s.restart.D", "Ben’s orders", "1 parcel by 4\u{a0}s", "dock restarts"],
     ["do=5s.crash.B", "New orders", "Would wait", "broker is down"],
     ["do=5s.restart.P1~6s.crash.P2", "New orders", "Would ship", "is open"],
+    ["packers=3&do=1s.split.P2", "Ana’s orders", "2 parcels by 5\u{a0}s", "Packer 2 is cut off"],
     ["off=rebalance", "Ana’s orders", "2 stuck", "“rebalance”"],
     [
         "off=dedup&skip=all&do=0.split.P1~100ms.order.S.Ana",

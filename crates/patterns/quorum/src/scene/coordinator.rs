@@ -3,18 +3,21 @@
 
 use super::cue::NO_QUORUMS;
 use super::labels::version;
+use super::orders::stopped_clinic;
 use super::requests::{Request, State};
 use super::{SceneContext, color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, things};
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
-use crate::engine::record::letter;
+use crate::engine::record::{clinic, letter};
 use crate::sim::Status;
+
+const LOST: &str = "A crash lost the request";
 
 pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> Item {
     let (frame, request) = (ctx.layout.coordinator(side), ctx.requests.latest(side));
-    let node = request.map(|request| request.op.at);
+    let node = ctx.requests.clinic(side).or_else(|| stopped_clinic(ctx.shot, side));
     let status = node.map_or(Status::Up, |node| ctx.shot.status(node));
     let (item, body) = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
@@ -34,8 +37,16 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
             (Item::new(key, frame).shape(panel), frame)
         }
     };
+    let is_untaken = ctx.requests.untaken(side).is_some();
+    let stoppage = node.and_then(|node| match status {
+        Status::Up => None,
+        Status::Paused => Some(format!("{} is paused", clinic(node))),
+        Status::Down => Some(format!("{} is down", clinic(node))),
+    });
     let note = match request.map(|request| &request.state) {
-        Some(State::Lost) => Some("A crash lost the request"),
+        _ if is_untaken => stoppage.as_deref().or(Some(LOST)),
+        None => stoppage.as_deref(),
+        Some(State::Lost) => Some(LOST),
         Some(State::Full) => Some("The chart is full"),
         Some(State::Querying) if !request.is_some_and(Request::reads_first) => {
             Some("Reads the versions first")

@@ -65,7 +65,8 @@ pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
         return items;
     }
     items.extend(clinic_label(ctx, side, &items[0]));
-    if let Some(listing) = Listing::of(ctx).filter(|_| side == OpKind::Read) {
+    let may_list = side == OpKind::Read && ctx.requests.untaken(side).is_none();
+    if let Some(listing) = Listing::of(ctx).filter(|_| may_list) {
         items.push(listing.bubble("reader-speech", slot));
     } else if let Some(Speech { wordings, color, .. }) = speech {
         let max_width = slot.width - 12.0;
@@ -84,8 +85,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, side: OpKind) -> Vec<Item> {
 
 /// Names the clinic of a doctor's latest request, below her name.
 fn clinic_label(ctx: &SceneContext<'_>, side: OpKind, doctor: &Item) -> Option<Item> {
-    let request = ctx.requests.latest(side)?;
-    let caption = format!("at {}", clinic(request.op.at));
+    let caption = format!("at {}", clinic(ctx.requests.clinic(side)?));
     let margin = text::width(&caption, MIN_SIZE) / 2.0 + 2.0;
     let x = doctor.bounds.center().x.clamp(margin, ctx.layout.room.area().width - margin);
     let label = Shape::label(Point::new(x, doctor.bounds.bottom() + 10.0), caption, MIN_SIZE);
@@ -93,10 +93,13 @@ fn clinic_label(ctx: &SceneContext<'_>, side: OpKind, doctor: &Item) -> Option<I
 }
 
 pub(super) fn speech(ctx: &SceneContext<'_>, side: OpKind) -> Option<Speech> {
-    let request = ctx.requests.latest(side)?;
     let say = |wordings: &[&str], mood, color| {
         Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
     };
+    if ctx.requests.untaken(side).is_some() {
+        return say(&["I get no reply."], Mood::Sad, Color::Warn);
+    }
+    let request = ctx.requests.latest(side)?;
     if let Some(speech) = chart::added(&request.value).and_then(|it| add_speech(request, it)) {
         return Some(speech);
     }

@@ -17,6 +17,7 @@ mod inset;
 mod labels;
 mod layout;
 mod messages;
+mod orders;
 mod poster;
 mod repair;
 mod requests;

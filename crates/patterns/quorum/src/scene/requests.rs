@@ -6,6 +6,7 @@
 //! reported (their notes).
 
 use super::cue::TWO_WRITERS;
+use super::orders::{Untaken, untaken};
 use crate::Quorum;
 use crate::checks::history::Entry;
 use crate::engine::algorithm::Line;
@@ -50,7 +51,7 @@ pub(super) struct Request {
     owners: Vec<NodeId>,
     /// The clinics that have acknowledged a read's write-back, in order of arrival.
     pub(super) written_back: Vec<NodeId>,
-    began: u32,
+    pub(super) began: u32,
     /// The last event at which a reply could count.
     closed_at: u32,
 }
@@ -66,6 +67,8 @@ pub(super) struct Requests {
     pub(super) previous_answer: Option<Copy>,
     /// The clinics that read repair has reached since the latest write began.
     pub(super) repaired: Vec<NodeId>,
+    untaken_write: Option<Untaken>,
+    untaken_read: Option<Untaken>,
 }
 
 impl Requests {
@@ -111,7 +114,32 @@ impl Requests {
         let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= since);
         let repairs = recent.filter(|(_, sent)| matches!(sent.message, Message::Repair { .. }));
         let repaired = repairs.map(|(_, sent)| sent.to).collect();
-        Requests { write, read, has_two_writers, earlier_read, previous_answer, repaired }
+        let untaken_write = untaken(shot, OpKind::Write, write.as_ref());
+        let untaken_read = untaken(shot, OpKind::Read, read.as_ref());
+        Requests {
+            write,
+            read,
+            has_two_writers,
+            earlier_read,
+            previous_answer,
+            repaired,
+            untaken_write,
+            untaken_read,
+        }
+    }
+
+    pub(super) fn untaken(&self, kind: OpKind) -> Option<Untaken> {
+        match kind {
+            _ if self.has_two_writers => None,
+            OpKind::Write => self.untaken_write,
+            OpKind::Read => self.untaken_read,
+        }
+    }
+
+    /// Returns the clinic of a doctor's latest request, whether or not it was taken.
+    pub(super) fn clinic(&self, kind: OpKind) -> Option<NodeId> {
+        let taken = self.latest(kind).map(|request| request.op.at);
+        self.untaken(kind).map(|order| order.clinic).or(taken)
     }
 
     pub(super) fn latest(&self, kind: OpKind) -> Option<&Request> {
@@ -124,7 +152,10 @@ impl Requests {
     /// Returns the kind (read or write) of the request that began most recently. Before any
     /// request, that is a write.
     pub(super) fn active(&self) -> OpKind {
-        let began = |kind| self.latest(kind).map(|request| request.began);
+        let began = |kind| {
+            let taken = self.latest(kind).map(|request| request.began);
+            self.untaken(kind).map(|order| order.event).or(taken)
+        };
         if began(OpKind::Read) > began(OpKind::Write) { OpKind::Read } else { OpKind::Write }
     }
 }

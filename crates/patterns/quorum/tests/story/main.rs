@@ -3,6 +3,7 @@
 mod oracles;
 mod quorum_sizes;
 mod rows;
+mod scenes;
 
 use testing::stories::{CatalogEntry, Subject};
 

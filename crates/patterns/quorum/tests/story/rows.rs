@@ -10,6 +10,7 @@ const CASES: &[[&str; 4]] = &[
     ["do=20.411ms.crash.B", "Doctor 2’s read", "Sees the allergy", "Clinics A, C, and D"],
     ["skip=5&do=0.crash.A~26.411ms.read.D", "Doctor 1’s write", "No answer", "Clinic A"],
     ["skip=5&do=0.crash.A~26.411ms.read.D", "Doctor 2’s read", "Misses the allergy", "No clinic"],
+    ["do=25ms.pause.D", "Doctor 2’s read", "No chart", "another clinic could"],
     ["do=0.crash.B", "Doctor 1’s write", "Confirmed", "Clinics A, C, and D"],
     ["do=0.crash.B~0.crash.C", "Doctor 1’s write", "Fails", "B, C, and E have crashed"],
     ["do=26.411ms.split.D,E", "Doctor 2’s read", "No chart", "Clinics A, B, and C"],

@@ -54,8 +54,12 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
     let may_be_undone = ctx.shot.has_cue(live::CUE)
         && lesson.variant == Variant::Saga
         && !tx_history.is_committed();
-    let is_canceled =
-        done(Decision::Abort) > 0 || (lesson.has_voting_phase() && tx_history.is_aborted());
+    let is_canceled = if lesson.variant == Variant::Saga {
+        // The customer hears of a rejected step only through the coordinator.
+        done(Decision::Abort) > 0 && tx_history.verdict.is_some()
+    } else {
+        done(Decision::Abort) > 0 || (lesson.has_voting_phase() && tx_history.is_aborted())
+    };
     Some(match ctx.missing_money() {
         missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
         ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),

@@ -31,6 +31,8 @@ pub(super) struct Graph {
     pub rows: u32,
     /// Number of versions in the fullest row.
     pub lanes: usize,
+    /// Number of branches that some record holds, including those that do not fit.
+    pub held_branches: usize,
 }
 
 impl Graph {
@@ -41,6 +43,9 @@ impl Graph {
     /// version that no record holds, or else the oldest of all.
     pub fn new(mut cards: Vec<VersionCard>, siblings: &[Dot], rows: u32, lanes: usize) -> Graph {
         const CARDS_MAX: usize = 16;
+        let (_, heights) = levels(&cards, siblings);
+        let held_branches =
+            cards.iter().zip(heights).filter(|(card, height)| card.is_held && *height == 0).count();
         cards.drain(..cards.len().saturating_sub(CARDS_MAX));
         loop {
             let (parents, heights) = levels(&cards, siblings);
@@ -58,7 +63,7 @@ impl Graph {
                 parents,
             };
             let placed = cards.into_iter().zip(parents).zip(&heights).map(place).collect();
-            let mut graph = Graph { placed, rows: top + 1, lanes: widest };
+            let mut graph = Graph { placed, rows: top + 1, lanes: widest, held_branches };
             (0..=top).for_each(|row| graph.assign_sides(row));
             return graph;
         }

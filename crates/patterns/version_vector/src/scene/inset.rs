@@ -188,7 +188,10 @@ impl Panel<'_> {
         if branches > 1 && labels.is_empty() {
             let center = self.middle(68.0 * f64::from(self.graph.rows) + 26.0);
             let all_shipped = self.graph.tips().all(|it| it.card.is_shipment);
-            let (text, ink) = if branches == 2 && all_shipped && self.ctx.true_stock < 0 {
+            let total = self.graph.held_branches;
+            let (text, ink) = if total > branches {
+                (format!("{branches} of {total} branches"), Color::Soft)
+            } else if branches == 2 && all_shipped && self.ctx.true_stock < 0 {
                 ("sold on both branches".to_string(), Color::Warn)
             } else {
                 (format!("{branches} separate branches"), Color::Soft)

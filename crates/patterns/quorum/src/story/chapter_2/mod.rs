@@ -38,7 +38,10 @@ fn pattern(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     quorum_sizes(run, story);
-    let write = Request::find(run, OpKind::Write, 0)?;
+    let Some(write) = Request::find(run, OpKind::Write, 0) else {
+        write::scripted_crash(run, story);
+        return None;
+    };
     write::begins(run, story, &write)?;
     let read = Request::find(run, OpKind::Read, 0);
     let has_ended = write.ends_before(read.as_ref());

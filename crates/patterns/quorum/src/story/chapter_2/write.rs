@@ -2,6 +2,7 @@
 
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Telling, label};
+use crate::run::trace::{Source, StretchKind};
 use crate::story::Run;
 use crate::story::choices::majority;
 use crate::story::facts::{Clinics, Cluster, Request};
@@ -33,6 +34,23 @@ pub(super) fn begins(run: &Run, story: &mut Telling, write: &Request) -> Option<
         );
     }
     Some(())
+}
+
+/// Tells the chapter's own crash in a run whose write never begins.
+pub(super) fn scripted_crash(run: &Run, story: &mut Telling) {
+    let script = run.trace.acts.iter().filter(|act| !matches!(act.source, Source::Link(_)));
+    for stretch in &run.trace.stretches {
+        if let StretchKind::Down(id) = stretch.kind
+            && script.clone().any(|act| act.event == Some(stretch.from))
+        {
+            let part = story.part("to-every-clinic", stretch.from, "The chapter’s own crash");
+            part.focus(focus_on(&[], "clinic", Clinics::only(id)));
+            part.say(format!(
+                "{} has [[crashed]], as it always does in this chapter.",
+                run.trace.name(id)
+            ));
+        }
+    }
 }
 
 pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {

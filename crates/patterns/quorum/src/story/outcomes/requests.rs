@@ -6,7 +6,9 @@ use crate::engine::record::Copy;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::StretchKind;
 use crate::story::Run;
-use crate::story::facts::{Clinics, Order, Request, Status, follows_write, takes_newest};
+use crate::story::facts::{
+    Clinics, Order, Request, Status, follows_write, largest_group, takes_newest,
+};
 use crate::story::phrases::{
     counted, form, named, ordinal, replies, spelled, subject, why_no_old_quorum, why_silent,
     why_too_few,
@@ -176,15 +178,17 @@ fn why_missed(run: &Run, read: &Request) -> String {
 /// Returns the event and the cause of a request that does not succeed.
 pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
     let clinic = run.trace.name(order.clinic);
-    let stopped =
-        |state: &str| format!("The doctor’s coordinator runs at {clinic}, which {state}.");
+    let stopped = |event: u32, state: &str| {
+        let remark = other_coordinator(run, order.kind, event);
+        (event, format!("The doctor’s coordinator runs at {clinic}, which {state}.{remark}"))
+    };
     let Some(request) = order.taken else {
         return match order.event {
             Some(event) if Some(run.trace.record(event).time) > order.time => {
-                (event, stopped("is paused, and crashes before it takes the request"))
+                stopped(event, "is paused, and crashes before it takes the request")
             }
-            Some(event) => (event, stopped("is down when the request arrives")),
-            None => (order.due, stopped("is paused and never takes the request")),
+            Some(event) => stopped(event, "is down when the request arrives"),
+            None => stopped(order.due, "is paused and never takes the request"),
         };
     };
     if let Status::Failed { had, needs } = request.status {
@@ -192,10 +196,10 @@ pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
     }
     for stretch in run.trace.stretches.iter().filter(|stretch| stretch.from >= request.begin) {
         if stretch.kind == StretchKind::Down(order.clinic) {
-            return (stretch.from, stopped("crashes and forgets the request"));
+            return stopped(stretch.from, "crashes and forgets the request");
         }
         if stretch.kind == StretchKind::Paused(order.clinic) && stretch.to.is_none() {
-            return (stretch.from, stopped("stays paused and counts no more replies"));
+            return stopped(stretch.from, "stays paused and counts no more replies");
         }
     }
     if run.settings.is_enabled(Line::GiveUp) {
@@ -203,6 +207,19 @@ pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
     }
     let why = why_too_few(run, request);
     (request.end, format!("Without a timeout, the request waits forever, because {why}."))
+}
+
+/// Returns a further sentence if enough clinics are left at `event` for a request of this kind.
+fn other_coordinator(run: &Run, kind: OpKind, event: u32) -> &'static str {
+    let quorum = run.settings;
+    let needs = match kind {
+        OpKind::Read if !quorum.write_back => quorum.r,
+        _ => quorum.r.max(quorum.w),
+    };
+    if largest_group(run, event) < needs {
+        return "";
+    }
+    " That is no failure of quorums, because another clinic could have coordinated the request."
 }
 
 fn shortfall(run: &Run, request: &Request, had: u16, needs: u16) -> String {

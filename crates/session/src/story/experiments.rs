@@ -198,7 +198,7 @@ mod tests {
     fn suggested_experiments_open_before_anything_breaks_and_end_with_their_result() {
         let (mut skipped, mut dropped) = (0, 0);
         for lesson in catalog().iter() {
-            let (name, story) = (lesson.about().name, lesson.run(&Link::of(lesson.about().name)));
+            let story = lesson.run(&Link::of(lesson.about().name));
             for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
                 let preset = lesson.experiment(id).expect("an experiment");
                 let session = open(link_to(lesson, preset));

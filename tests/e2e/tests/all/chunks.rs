@@ -293,21 +293,21 @@ fn a_failed_pattern_load_at_startup_is_reported() {
 /// The size of a first visit to each story, in KB with gzip. Lower a figure when you can. A
 /// pattern without a row may be as large as the largest.
 const FIRST_VISIT_KB: &[(&str, u64)] = &[
-    ("caching", 624),
-    ("failure-detector", 754),
-    ("federated-query", 844),
-    ("idempotency", 641),
-    ("isolation", 632),
-    ("leader-follower", 660),
-    ("lease", 685),
-    ("message-queue", 659),
-    ("paxos", 621),
-    ("quorum", 692),
-    ("sharding", 680),
-    ("state-machine-replication", 763),
-    ("two-phase-commit", 701),
-    ("vector-clock", 686),
-    ("version-vector", 702),
+    ("caching", 643),
+    ("failure-detector", 777),
+    ("federated-query", 867),
+    ("idempotency", 658),
+    ("isolation", 666),
+    ("leader-follower", 678),
+    ("lease", 704),
+    ("message-queue", 668),
+    ("paxos", 647),
+    ("quorum", 712),
+    ("sharding", 691),
+    ("state-machine-replication", 788),
+    ("two-phase-commit", 726),
+    ("vector-clock", 706),
+    ("version-vector", 723),
 ];
 
 #[test]

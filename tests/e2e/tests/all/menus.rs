@@ -21,10 +21,10 @@ fn arguments_replace_the_list_and_back_returns_the_focus() {
 }
 
 #[test]
-fn an_own_entry_replaces_the_identical_command() {
+fn each_command_is_listed_once() {
     let page = Page::open("#/isolation?live=on&skip=all&do=100ms.read.A.all&at=300ms&select=A");
-    page.wait_count("[data-test=own-choice]", 2);
-    assert_eq!(page.count("[data-test=do-commit], [data-test=do-rollback]"), 0);
+    page.wait_count("[data-test=do-commit], [data-test=do-rollback]", 2);
+    assert_eq!(page.count("[data-test=own-choice]"), 0);
     assert_eq!(page.count("[data-test=open-sell]"), 1);
 }
 

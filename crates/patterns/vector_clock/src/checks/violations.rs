@@ -55,7 +55,7 @@ pub mod broken {
 
     pub fn complete(who: NodeId, post: &Post, expected: i128) -> String {
         format!(
-            "{} has a clock that covers every change, but at {} it shows {} instead of {expected}",
+            "{} should reflect every change by now, but at {} it shows {} instead of {expected}",
             server(who),
             post.clock,
             likes(post.likes.count())

@@ -77,7 +77,7 @@ impl Session {
         let baseline = edits.baseline.as_ref()?;
         let comparison = Comparison::new(story, &self.trace, Some(baseline));
         let headings = self.headings(&edits, FaultTexts { story, trace: &self.trace });
-        let broken = now_broken(&self.trace, baseline);
+        let broken = now_broken(&self.trace, baseline, &edits);
         let spared = edits.rules.last().filter(|_| broken.is_none());
         Some(WhatIf {
             usual_column: usual_column(&edits, headings.len()),
@@ -133,11 +133,12 @@ fn usual_column(edits: &Edits, headings: usize) -> &'static str {
     }
 }
 
-fn now_broken(trace: &Trace, baseline: &Trace) -> Option<Broken> {
+fn now_broken(trace: &Trace, baseline: &Trace, edits: &Edits) -> Option<Broken> {
     let verdict = newly_broken(trace, baseline)?;
     let PropertyStatus::Broken(event, _) = verdict.standing else { return None };
     let usual = baseline.verdicts.iter().find(|other| other.name == verdict.name);
-    let excuse = usual.and_then(|it| it.promised.as_ref().err());
+    // Beside a missing rule, the remark would seem to blame a setting that both runs have.
+    let excuse = usual.filter(|_| edits.rules.is_empty()).and_then(|it| it.promised.as_ref().err());
     let remark = excuse.map(|why| format!("Not guaranteed here: {why}."));
     Some(Broken { title: verdict.title, event, remark })
 }

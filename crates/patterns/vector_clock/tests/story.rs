@@ -242,6 +242,14 @@ fn a_row_names_the_cause_in_its_own_run() {
 }
 
 #[test]
+fn a_row_says_how_copies_with_equal_counts_differ() {
+    let lesson = vector_clock::guide::lesson();
+    let link = Link::parse(concat!("vector-clock?", problem_with!("0.drop.S2-S1.1")));
+    let outcomes = lesson.story().expect("a story").outcomes(&lesson.run(&link));
+    assert!(outcomes.iter().any(|outcome| outcome.result.contains("know of different likes")));
+}
+
+#[test]
 fn a_late_first_copy_keeps_the_double_count_and_its_remedy() {
     let lesson = vector_clock::guide::lesson();
     let link = Link::parse(concat!("vector-clock?", limit_with!("0.delay.S1-S2.1.35ms")));

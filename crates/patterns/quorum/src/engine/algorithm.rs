@@ -106,8 +106,8 @@ pub(crate) static RULES: [Rule; 14] = [
     rule(
         "number-once",
         CONVERGED,
-        "Two values under one version cannot be told apart, so each clinic keeps the one that came \
-         first. Riak lost data when counters were used again (riak_kv issue 679, 2013).",
+        "Each write needs its own version, or clinics keep whichever value came first. Riak lost \
+         data when counters were used again (riak_kv issue 679, 2013).",
         "n=2&latency=constant&skip=all&do=0.delay.A-B.1.20ms~5ms.write.A.latex~5ms.write.A.iodine",
     ),
     Rule {

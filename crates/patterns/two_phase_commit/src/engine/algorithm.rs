@@ -298,8 +298,8 @@ pub(crate) static RULES: [Rule; 23] = [
         ..rule(
             "lock-again",
             MONEY,
-            "A prepared transfer and its lock must outlive a restart, until the node learns the \
-             decision (PostgreSQL documentation, PREPARE TRANSACTION).",
+            "After a restart, a prepared node must lock its account again. Otherwise it forgets a \
+             transfer that it has promised (PostgreSQL documentation, PREPARE TRANSACTION).",
             "latency=constant&do=30ms.crash.N2~40ms.restart.N2",
         )
     },

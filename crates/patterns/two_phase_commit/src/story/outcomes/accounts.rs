@@ -21,6 +21,7 @@ pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome
         .or_else(|| locks(run, banks, all))
         .or_else(|| in_transit(run, banks))
         .or_else(|| pending(run, banks))
+        .or_else(|| unavailable(run, banks, all))
         .or_else(|| all.iter().find_map(|transaction| long_wait(transaction)))
         .unwrap_or_else(|| unharmed(run, all))
 }
@@ -82,6 +83,20 @@ fn pending(run: &Run, banks: &Banks) -> Option<Outcome> {
     Some(row(run, "Credit stays pending", &result, &cause))
 }
 
+/// Tells accounts that have no lock but are not free either, because their nodes have stopped.
+fn unavailable(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
+    let ids = banks.iter().map(|(id, _)| *id);
+    let stopped: Vec<_> = ids.filter(|id| run.stoppage(*id, run.trace.last()).is_some()).collect();
+    if stopped.is_empty() || !run.settings.has_voting_phase() {
+        return None;
+    }
+    let cell = format!("{} of {} unavailable", stopped.len(), banks.len());
+    let result = format!("The run ends with {} unavailable.", accounts(run.settings, &stopped));
+    let wait = all.iter().find_map(|transaction| long_wait(transaction));
+    let wait = wait.map(|outcome| outcome.result).unwrap_or_default();
+    Some(row(run, &cell, &result, &sentences(&standstill(run, &stopped)?, &wait)))
+}
+
 /// Tells locks that are held for longer than the retry interval, and are then released.
 fn long_wait(transaction: &Transaction) -> Option<Outcome> {
     let run = transaction.run;
@@ -118,7 +133,7 @@ fn unharmed(run: &Run, all: &[&Transaction]) -> Outcome {
             return row(run, "Never locked", "No account is ever locked.", cause);
         }
         let cause = "No node has to hold a lock for long.";
-        return row(run, "Unlocked", "Every account is unlocked in the end.", cause);
+        return row(run, "Locked briefly", "Every account is unlocked in the end.", cause);
     }
     let transfers = all.iter().filter(|it| it.history.task == Task::Transfer);
     let cause = match transfers.map(|transfer| transfer.fate()).max() {

@@ -63,8 +63,13 @@ fn servers(run: &Run) -> Outcome {
     let hindered = ids().filter(|id| copies::is_kept_behind(run, *id));
     let cause =
         phones::broken_rule(run).map(String::from).or_else(|| hindered.chain(ids()).find_map(lag));
-    let cause = cause.as_deref().unwrap_or("Their counts differ.");
-    row("Out of sync", "The servers end with different copies.", cause)
+    let counts_match = ids().all(|id| post(id).likes.count() == post(NodeId(0)).likes.count());
+    let result = if counts_match && cause.is_some() {
+        "The counts match, but the servers know of different likes."
+    } else {
+        "The servers end with different copies."
+    };
+    row("Out of sync", result, cause.as_deref().unwrap_or("Their counts differ."))
 }
 
 fn comments(run: &Run) -> Option<Outcome> {

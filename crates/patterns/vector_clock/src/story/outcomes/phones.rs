@@ -111,7 +111,7 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
         Merge::Add if is_spared && !run.trace.stretches.is_empty() => {
-            "No copy that repeats a like is added, so none counts twice."
+            "The server adds no like that it already has, so none counts twice."
         }
         _ if is_spared => return None,
         Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",

@@ -26,8 +26,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         2,
         "jitter-timeout",
         "On a jittery connection, a fixed timeout is often wrong",
-        "Service 1 is alive all the time. Watch it between 15 s and 75 s: a timeout of 1.6 s \
-         suspects it again and again.",
+        "Service 1 never crashes. Watch it between 15\u{a0}s and 75\u{a0}s: a timeout of \
+         1.6\u{a0}s suspects it again and again.",
         "services=2&workload=empty&model=timeout&timeout=1.6s&jitter=350ms&seed=2&\
          do=15s.jitter.S1~75s.calm.S1",
     ),
@@ -78,7 +78,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         5,
         "alike-connections",
         "If all connections are alike, a timeout is as good",
-        "One number fits every connection all day, so there is nothing to learn. Watch φ raise \
+        "One number fits every connection all day, so φ gains nothing by adapting. Watch φ raise \
          false alarms that an equally fast timeout avoids in this run.",
         "action=alert&workload=probe&services=2&latency=exponential&delay=250ms&phi=4",
     ),
@@ -128,8 +128,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         10,
         "first-probe",
         "A crash is pinged within 1.58 periods on average",
-        "That is so in a group of any size. Measure many seeds, and look at the time from the \
-         crash to the first ping.",
+        "Even in a very large group, it takes no longer. Measure many seeds, and look at the time \
+         from the crash to the first ping.",
         "detector=swim&probe=random&members=50&periods=12&skip=all&do=2s.crash.M50",
     ),
     Experiment::claim(

@@ -257,8 +257,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         12,
         "mixed-formats",
         "Can one query join SQL, CSV and JSON sources?",
-        "Under Settings, “Source formats” is mixed. Watch what Portfolio DB and Feed B send, and \
-         what the engine makes of it.",
+        "Portfolio DB is a CSV file here, and Feed B is a JSON API. Watch what they send, and what \
+         the engine makes of it.",
         "formats=mixed&latency=constant&skip=all&do=2s.ask.M",
     ),
     Experiment::claim(
@@ -274,8 +274,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         12,
         "changed-unit",
         "What if a feed switches from dollars to cents?",
-        "Under Settings, “Source formats” is changed. No node fails and no message is lost. Follow \
-         the price of SAGE from Feed B to the manager's screen.",
+        "Feed B now quotes its prices in cents. No node fails and no message is lost. Follow the \
+         price of SAGE from Feed B to the manager's screen.",
         "formats=changed&latency=constant&skip=all&do=2s.ask.M",
     ),
 ];

@@ -60,8 +60,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         4,
         "jitter",
         "Backoff with jitter dissolves the waves",
-        "Watch the chart. Each phone waits a random time, so the retries fill the gaps. The \
-         same 40 purchases take about half of the storm's 220 requests.",
+        "Watch the chart. Each phone waits a random time, so the retries do not come in waves. The \
+         40 purchases take about half of the 220 requests that they need without jitter.",
         "attempts=20&key_ttl=off&customers=40&workload=probe"
     ),
     Experiment::claim(

@@ -24,8 +24,9 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         2,
         "wait-for-all",
         "The leader waits for every follower",
-        "Ben sees Elm St without a session. Watch Ana’s phone: because Node C is slow, saving \
-         takes 530 ms instead of 20 ms.",
+        "Ben sees Elm St without a session. Watch Ana’s phone: saving takes 530\u{a0}ms, because \
+         the leader waits for the slow Node C. With asynchronous replication, it would take \
+         20\u{a0}ms.",
         "replication=sync&reads=any&latency=constant&skip=all&\
          do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~700ms.reload.Ben.C",
     ),

@@ -227,8 +227,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         12,
         "one-writer",
         "Does a lease keep the price history in order?",
-        "This time the nodes use a lease. Node A is asked to set $95 at 1 s, and Node B to set $97 \
-         only 10 ms later. Watch the store's price history.",
+        "Node A holds the lease. It is asked to set $95 at 1\u{a0}s, and Node B to set $97 only \
+         10\u{a0}ms later. Watch the store's price history.",
         "latency=constant&skip=all&do=1s.update.A.95~1.01s.update.B.97~2s.read.T1.A~2s.read.T2.B",
     ),
     Experiment::claim(

@@ -46,8 +46,8 @@ pub const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "poison",
         "One order blocks a partition",
-        "Watch partition 0. Packer 1 retries a bad address forever, so the lag stays at 5, and \
-         only Ben's 2 orders ship. With dead letters, all 6 good orders ship.",
+        "Watch partition 0. Packer 1 retries a bad address forever, so 4 good orders are stuck \
+         behind it, and only Ben's 2 orders ship. With dead letters, all 6 good orders ship.",
         "off=dead-letter&skip=all&do=100ms.poison.S.Ana~200ms.rush.S.6",
     ),
 ];

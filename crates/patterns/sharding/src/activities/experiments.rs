@@ -66,7 +66,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         5,
         "even-traffic",
         "Without a hot key, four nodes keep up",
-        "Watch the bars. The same 24 requests a second now visit all carts in turn, so each node \
+        "Watch the bars. Shoppers send 24 requests a second, for all carts in turn, so each node \
          gets 6 and stays below its limit.",
         "nodes=4&traffic=24",
     ),

@@ -318,9 +318,9 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::mistake(
         "disjoint",
         "Broken rule: two nodes are added at once",
-        "Figure 4.3 of Ongaro's thesis. Nodes C, D and E are a majority of 5 nodes, and Nodes A \
-         and B one of the 3 before. Watch Node B at 679 ms: it leads without the alert that Node C \
-         has committed.",
+        "Nodes C, D and E are a majority of the 5 new voters, and A and B of the 3 old ones \
+         (Figure 4.3 of Ongaro's thesis). Watch Node B at 679 ms: it leads without the alert \
+         that Node C has committed.",
         paper::FIGURE_4_3_MISTAKE
     ),
     Experiment::mistake(

@@ -41,8 +41,8 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         3,
         "same-crash",
         "With two-phase commit, the same crash loses nothing",
-        "The coordinator crashes before its next message. Watch its restart at 300 ms: the log \
-         says what is left to do, and the audit finds all the money.",
+        "Without a protocol, a crash of the coordinator in mid-transfer loses $1,000. Watch its \
+         restart at 300 ms: the log says what is left to do, and the audit finds all the money.",
         "latency=constant&do=20ms.crash.C.0~300ms.restart.C~500ms.audit.C",
     ),
     Experiment::claim(

@@ -134,7 +134,8 @@ impl<'s> Fleet<'s> {
         let suspects_all =
             detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
         // So does a part that follows no node, or one that the close-up would hide.
-        let follows_node = shot.named().next().is_some() || shot.has_cue(cue::SPARED);
+        let is_cued = shot.has_cue(cue::SPARED) || shot.has_cue(cue::LONG_TIMEOUT);
+        let follows_node = shot.named().next().is_some() || is_cued;
         let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && !suspects_all;
         let is_hiding = shot.named().any(|id| is_hidden_in_close_up(shot, id));
         let framing = match (is_close && !is_hiding, shot.has_cue(cue::TRAFFIC)) {

@@ -4,7 +4,6 @@
 
 use super::blame;
 use crate::algorithm::disabled_lines;
-use crate::break_it::warning;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::{Panel, anchored, event_button};
 use crate::text::{capitalize, prose};
@@ -62,8 +61,8 @@ fn may_blame_a_rule(session: &Session) -> bool {
 }
 
 fn banner(panel: &Panel, blame: &Blame) -> Html {
-    // The What if card says what a fault breaks. The banner would add what the chapter breaks.
-    if panel.session.has_what_if() && warning(&panel.session).is_none() {
+    // The What if card says what a change breaks. The banner would add what the chapter breaks.
+    if panel.session.has_what_if() {
         return html! {};
     }
     let violation = panel.session.violation(blame);

@@ -55,7 +55,9 @@ impl Session {
         }
         all.extend(edits.requests.iter().map(|it| plain(Mark::Request, it.description.clone())));
         for line in edits.rules.iter().filter_map(|rule| trace.algorithm.line(rule.line)) {
-            all.push(plain(Mark::Rule, line.text(&self.declared.params, &self.declared.values)));
+            let text = line.text(&self.declared.params, &self.declared.values);
+            let code = text.split("//").next().unwrap_or_default();
+            all.push(plain(Mark::Rule, code.trim_end().to_string()));
         }
         all
     }

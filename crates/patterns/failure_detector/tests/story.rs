@@ -40,6 +40,8 @@ const SUBJECT: Subject = Subject {
          &note=chapter.3",
         "model=timeout&timeout=1.5s&latency=constant&workload=empty&do=2.1s.slow.S2~1s.crash.B\
          &note=chapter.1",
+        // A heartbeat that is lost just before the crash.
+        "do=8.625s.drop.S3-M.9&note=chapter.2",
         // Thresholds and timeouts between the points of the grid.
         "phi=4&note=chapter.2",
         "alert=5&note=chapter.2",
@@ -294,6 +296,8 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("do=0.drop.S2-M.5&note=chapter.2", "false-alarms", "1 (Service 2)", "lost heartbeat"),
         ("do=3.5s.crash.S1~15s.crash.B", "clients-S1", "No answers", "down itself"),
         ("do=3.5s.pause.S1~5.04s.resume.S1", "clients-S1", "Wait 1.54\u{a0}s", "back before"),
+        ("do=8.625s.drop.S3-M.9", "clients-S3", "Wait 0.68\u{a0}s", "By luck"),
+        ("off=skip-outage", "next-crash", "May be noticed late", "learned an outage"),
         ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),
         ("do=12s.crash.M&note=chapter.2", "next-crash", "Goes unnoticed", "monitor"),
         (problem_with!("1s.crash.O~8s.restart.O"), "in-use", "4 of 4, late", "orchestrator"),

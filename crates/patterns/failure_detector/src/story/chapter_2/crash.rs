@@ -85,7 +85,8 @@ fn back_to_normal(facts: &Facts, story: &mut Telling, alarm: &Alarm, back: u32) 
     let mut faults = facts.run.trace.stretches.iter();
     let is_normal = facts.outages.iter().all(|it| back < it.from || it.to <= back)
         && faults.all(|it| back < it.from || it.to.is_some_and(|to| to <= back));
-    let title = if is_normal { "Back to normal" } else { "The clients move back" };
+    let is_skewed = *learning == GapHandling::Learns && facts.settings.model != Model::Timeout;
+    let title = if is_normal && !is_skewed { "Back to normal" } else { "The clients move back" };
     let part = story.part("back-to-normal", back, title);
     part.focus(THIRD).cues(&[OUTAGE, TRAFFIC]).lasting().say(
         "The new instance of [[Service 3]] has sent its first heartbeat, so its clients move back \

@@ -160,7 +160,7 @@ impl<'r> Facts<'r> {
     }
 
     /// Returns the first heartbeat that `service` sends after the event `after`.
-    fn sent_heartbeat(&self, service: NodeId, after: u32) -> Option<&'r Message> {
+    pub(super) fn sent_heartbeat(&self, service: NodeId, after: u32) -> Option<&'r Message> {
         let mut all = self.run.trace.letters.iter();
         all.find(|it| it.sent_by > after && it.name.from == service && it.name.to == MONITOR)
     }

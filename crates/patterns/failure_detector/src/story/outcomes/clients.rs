@@ -168,6 +168,15 @@ fn silence_start(facts: &Facts, alarm: &Alarm, outage: u32) -> String {
     }
 }
 
+/// Returns whether a missing heartbeat starts the silence before the service stops at `outage`.
+fn has_head_start(facts: &Facts, alarm: &Alarm, outage: u32) -> bool {
+    let unheard = facts.sent_heartbeat(alarm.service, alarm.since);
+    alarm.since > 0
+        && unheard.is_some_and(|it| it.sent_by < outage)
+        && facts.trouble(alarm.service, outage, outage).is_some()
+        && facts.trouble(MONITOR, alarm.since, alarm.at).is_none()
+}
+
 /// Says why the standby does not take over any sooner, or at all.
 fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
     let alarm = open_alarm(facts, service, from).filter(|alarm| alarm.at <= to);
@@ -191,6 +200,10 @@ fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
         (Some(alarm), None) if alarm.gaps.is_none() => format!(
             "The monitor fails over at the alert threshold, after only {} of silence.",
             seconds(alarm.silence),
+        ),
+        (Some(alarm), None) if has_head_start(facts, &alarm, from) => format!(
+            "By luck, a heartbeat is already missing, so the silence starts {} before the outage.",
+            seconds(facts.run.span(alarm.since, from)),
         ),
         (Some(alarm), None) => format!(
             "The monitor acts after {} of silence, counted from {}.{}",

@@ -3,15 +3,17 @@
 
 use super::orders::{Order, holdup};
 use super::{few, nodes_are};
-use crate::Action;
-use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
+use crate::engine::message::{
+    GATEWAY, GapHandling, Level, MONITOR, Note, ORCHESTRATOR, STANDBY, Site, name,
+};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::scene::seconds;
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
-use crate::story::facts::{Facts, NEVER};
+use crate::story::facts::{Facts, NEVER, gaps_in};
 use crate::story::meaning::noun;
+use crate::{Action, Model};
 
 pub(super) fn in_use(facts: &Facts) -> Outcome {
     let last = facts.run.trace.last();
@@ -107,12 +109,31 @@ pub(super) fn next_crash(facts: &Facts) -> Outcome {
         ("May go unnoticed", "behind the cut would go unnoticed", cause)
     } else if let Some(cause) = restart.filter(|_| action != Action::Alert) {
         ("Gets no restart", "would be noticed, but get no restart", cause)
+    } else if let Some(cause) = each_service(&|it| learned_outage(facts, it)) {
+        ("May be noticed late", "may be noticed late", cause)
     } else {
         let cause = "The monitor is running, and its orders can get through.".to_string();
         ("Is handled", "would be handled as usual", cause)
     };
     let outcome = Outcome::new(facts.run.trace.last(), format!("The next crash {fate}."));
     outcome.because(cause).row("next-crash", "The next crash", cell).lasting()
+}
+
+/// Says that an outage is still among the gaps that set the limit for a service, if one is.
+fn learned_outage(facts: &Facts, of: NodeId) -> Option<String> {
+    let gaps =
+        gaps_in(facts.run.end.world, of).filter(|_| facts.settings.model != Model::Timeout)?;
+    facts.first(0, &|_, note| match *note {
+        Note::Heard {
+            service, gap, learning: GapHandling::Learns, was: Level::Suspected, ..
+        } => service == of && facts.is_long(gap) && gaps.iter().any(|it| it == gap),
+        _ => false,
+    })?;
+    Some(format!(
+        "The monitor has learned an outage as a normal gap, so {} may now be silent for {}.",
+        name(of),
+        seconds(facts.limit(&gaps)),
+    ))
 }
 
 fn halted(facts: &Facts, node: NodeId) -> Option<String> {

@@ -35,6 +35,8 @@ const UNCACHED_LIMIT: &str =
     "cache=off&skip=all&do=100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8&note=chapter.3";
 
 const OTHER_RUNS: &[&str] = &[
+    // The copy expires while the database is down
+    "do=250ms.crash.D&note=chapter.2",
     // Settings from the drawer
     changed!(1, "cache=on", ""),
     changed!(1, "leases=on", ""),
@@ -247,6 +249,7 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("do=250ms.split.A,D", "Later shoppers", "Slow or no pages", "cut off from the cache"),
         ("ttl=off&do=520ms.split.B,D", "Later shoppers", "Stale or slow pages", "old copy"),
         ("ttl=off&do=1.015s.crash.B", "Later shoppers", "Stale or no pages", "Server B is down"),
+        ("do=250ms.crash.D", "Later shoppers", "No pages", "no copy"),
         ("do=2s.crash.C", "Later shoppers", "Slow pages", "cache is down"),
     ] {
         let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));

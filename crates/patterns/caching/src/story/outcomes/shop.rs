@@ -19,7 +19,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     let on_one = |harm: &Harm| {
         format!("Later shoppers on {} would get {}.", run.trace.name(harm.server), harm.pages)
     };
-    let (result, cause, cell) = match [SERVER_A, SERVER_B].map(|server| harm(run, server)) {
+    let (result, mut cause, cell) = match [SERVER_A, SERVER_B].map(|server| harm(run, server)) {
         [None, None] => (
             "Later shoppers would get the current price.".to_string(),
             "In the end, both servers reach everything that they need.".to_string(),
@@ -43,10 +43,20 @@ pub(super) fn outcome(run: &Run) -> Outcome {
             (result, cause, cell)
         }
     };
+    if lacks_copy(run, SERVER_A) || lacks_copy(run, SERVER_B) {
+        cause += " The cache has no copy to fall back on.";
+    }
     Outcome::new(run.trace.last(), result)
         .because(cause)
         .row("shop", "Later shoppers", &cell)
         .lasting()
+}
+
+/// Whether `server` reaches only the cache in the end, and that is empty.
+fn lacks_copy(run: &Run, server: NodeId) -> bool {
+    let reaches = |store| outage(run, server, store, run.trace.last()).is_none();
+    let is_empty = cache(run.end.world).is_some_and(|cache| cache.entry.is_none());
+    run.settings.cache && is_empty && reaches(CACHE) && !reaches(DATABASE)
 }
 
 /// Returns the cell for two servers that suffer in different ways.

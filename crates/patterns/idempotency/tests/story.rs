@@ -31,6 +31,9 @@ macro_rules! changed {
 }
 
 const OTHER_RUNS: &[&str] = &[
+    // A slow OrderPaid, and a duplicated reply
+    "do=450ms.delay.S-W.1.710ms&note=chapter.2",
+    "do=2.078889s.dup.S-Ana.2&note=chapter.2",
     // Settings from the drawer
     "keys=on&note=chapter.1",
     "keys=off&attempts=1&note=chapter.1",
@@ -236,6 +239,8 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("keys=off&do=1s.crash.S", "Ana's purchase", "$40, 1 parcel", "By luck"),
         ("keys=off&do=450ms.pause.S", "Ana's purchase", "$40, 1 parcel", "so far"),
         ("do=500ms.drop.W-S.1", "Ana's purchase", "$40, 1 parcel", "ignores the repeat"),
+        ("do=450ms.delay.S-W.1.710ms", "Ana's purchase", "$40, 1 parcel", "not lost"),
+        ("do=2.078889s.dup.S-Ana.2", "Ana's phone", "“Paid”", "second “Paid”"),
         ("do=1s.split.Ana", "Ana's phone", "“Result unknown”", "the cut"),
         ("do=0.pause.Ana", "Ana's purchase", "Never starts", "paused"),
         ("do=3s.crash.S", "A later purchase", "Gets no reply", "service is down"),

@@ -2,7 +2,7 @@
 
 use super::setbacks::{of_order, of_requests, stopped};
 use crate::engine::algorithm::Line;
-use crate::engine::message::Message;
+use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::ANA;
 use crate::kit::words::{counted, pluralize};
 use crate::lesson::telling::Outcome;
@@ -115,11 +115,26 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
     let setbacks = of_requests(run, payment, 0, end);
     if payment.confirmed.is_some() {
         let delay = setbacks.map(|it| format!(" after {it}")).unwrap_or_default();
-        return format!("The phone makes {attempts}, and “Paid” gets through{delay}.");
+        let repeat = if confirmations(run, payment) > 1 {
+            " A second “Paid” changes nothing on the phone."
+        } else {
+            ""
+        };
+        return format!("The phone makes {attempts}, and “Paid” gets through{delay}.{repeat}");
     }
     let reason = setbacks.map(|it| format!(", because of {it}")).unwrap_or_default();
     let limit = if run.settings.has_retries() { &attempts } else { "its only attempt" };
     format!("The phone gives up after {limit}{reason}.")
+}
+
+/// Counts how often “Paid” reaches the phone.
+fn confirmations(run: &Run, payment: &Payment) -> usize {
+    let replies = messages(run, &|it| match it {
+        Message::Reply(_, Answer::Busy | Answer::InProgress) => false,
+        Message::Reply(request, _) => request.key.purchase == payment.id,
+        _ => false,
+    });
+    replies.iter().filter(|it| matches!(it.ending, Ending::Arrived(_))).count()
 }
 
 fn why_deal(run: &Run, payment: &Payment) -> String {
@@ -172,6 +187,12 @@ fn deliveries(run: &Run, charge: Charge) -> usize {
     orders.iter().filter(|it| matches!(it.ending, Ending::Arrived(_))).count()
 }
 
+/// Whether the OrderPaid that leaves with `charge` is the one that arrives at the event `shipped`.
+fn needs_no_retry(run: &Run, charge: Charge, shipped: u32) -> bool {
+    let orders = messages(run, &|it| it == Message::OrderPaid(charge.id));
+    orders.iter().any(|it| it.sent_by == charge.at && it.ending == Ending::Arrived(shipped))
+}
+
 /// Explains a missing, extra, late or lucky parcel.
 fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
     let has_outbox = run.settings.is_on(Line::Outbox);
@@ -185,6 +206,9 @@ fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
             &format!("The OrderPaid for an unsent parcel {fate}, because of {setbacks}.")
         }
         [shipped] => match of_order(run, charge, shipped) {
+            Some(it) if needs_no_retry(run, charge, shipped) => {
+                &format!("OrderPaid is held up by {it}, but it is not lost.")
+            }
             Some(it) => &format!(
                 "OrderPaid is held up by {it}, but the service keeps trying until it arrives."
             ),

@@ -84,6 +84,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=500ms.crash.A~500ms.crash.B&note=chapter.2",
     "do=0.drop.C-S1.1~400ms.alert.S1&note=chapter.2",
     "do=537ms.crash.C&note=chapter.2",
+    "do=1.420442s.crash.A&note=chapter.2",
     "off=ask-before-read&check_quorum=off&latency=constant&skip=all&\
      do=400ms.split.B,C,OP~900ms.alert.S1~2s.read.OP&note=chapter.2",
     "do=0.split.A,E&note=chapter.2",
@@ -245,6 +246,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         ("do=535.436ms.split.S1,ES", "alerts", "Not from Sensor 1", "cut off"),
         ("do=500ms.crash.A~500ms.crash.B", "alerts", "Cannot be committed", "A, B and E are down"),
         (changed!(1, "", "~0.drop.A-S1.2"), "alerts", "Not from Sensor 1", "previous request"),
+        ("do=1.420442s.crash.A", "readings", "1 of 3 late", "Node A, fails"),
         ("do=0.crash.ES", "database", "Out of date", "the event stream is down"),
     ] {
         let all = story.outcomes(&run(query));

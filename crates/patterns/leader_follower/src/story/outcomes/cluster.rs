@@ -91,7 +91,9 @@ fn why_no_saves(run: &Run) -> Option<String> {
     let node = name(leader);
     if let Some(obstacle) = run.stoppage(leader, last) {
         let why = clause(run, obstacle, last);
-        return Some(format!("{why}, and no failover replaces it as the leader."));
+        return Some(format!(
+            "{why}, and no follower replaces it. Here, a failover never starts by itself."
+        ));
     }
     if !state.is_leader {
         return Some(format!("{node} has stepped down for a failover that does not finish."));

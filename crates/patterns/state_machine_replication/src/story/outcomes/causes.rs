@@ -115,16 +115,20 @@ pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) 
     if !is_replicated(run) {
         return format!("The request has to wait{why}.");
     }
+    let wins = wins(run, order.due, event);
+    let interim = wins.iter().rev().skip(1).find(|it| run.stoppage(it.node, event).is_some());
     let start = if near < run.settings.initial_voters().majority() {
         format!("At first, {client} reaches no majority.")
     } else if previous.is_some() {
         format!("The previous request is still open{why}.")
+    } else if let Some(win) = interim {
+        format!("The new leader, {}, fails, so another election is needed.", text::node(win.node))
     } else if setback.is_some() {
         format!("A try goes unanswered{why}.")
     } else {
         "At first, no leader hears from a majority.".to_string()
     };
-    let end = match (wins(run, order.due, event).last(), request.tries(run, event)) {
+    let end = match (wins.last(), request.tries(run, event)) {
         (Some(win), _) => format!(
             " The request succeeds after {} has won term {}.",
             text::node(win.node),

@@ -116,7 +116,7 @@ pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
         why_failed(run, task)
     } else if let Some(cause) = late.first() {
         cell = format!("{} of {total} late", late.len());
-        result = format!("The sensors get a late reply to {} of {total} readings.", late.len());
+        result = format!("Every reading is confirmed, but {} only after a long wait.", late.len());
         cause.clone()
     } else if tasks.iter().any(is_repeated) {
         "A sensor without a reply tries other nodes, until it finds a working leader.".to_string()

@@ -184,6 +184,9 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
     for (query, key, cell, cause) in [
         ("do=9.056739s.split.T2", "trading", "Only for Trader 1", "Trader 2 is cut off"),
         (unleased!("do=0.split.B"), "trading", "At 1 of 2 nodes", "from both traders"),
+        ("do=9.602688s.crash.T1", "trading", "Only for Trader 2", "computer is down."),
+        (paused!("", "~0.drop.A-L.1"), "holder", "Node B", "was lost"),
+        ("do=1.5s.split.A", "holder", "Node B", "Node A is cut off"),
         ("do=0.split.S", "trading", "Not possible", "from the store"),
         ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),
         ("do=0.split.S", "Node A: set the price to $95 1", "Not saved", "cut off from the store"),

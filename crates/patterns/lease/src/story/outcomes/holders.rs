@@ -5,6 +5,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::roles::A;
 use crate::lesson::telling::{Obstacle, Outcome};
+use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::leases::{Margin, time_left};
@@ -25,6 +26,16 @@ fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
     run.stoppage(id, event).or(outage(run.trace, id, 0, event)).or(setback(run, &path, 0, event))
 }
 
+/// Returns the fault that has cost the node its lease by `event`. A crash or pause is not to blame
+/// if an earlier fault has already left the node without one.
+fn loss_of_lease(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+    let stops = [StretchKind::Down(id), StretchKind::Paused(id)];
+    let stop = run.trace.stretches.iter().rfind(|it| it.from <= event && stops.contains(&it.kind));
+    let before = stop.and_then(|it| it.from.checked_sub(1));
+    let unleased = before.filter(|at| time_left(run, id, *at).is_none());
+    unleased.and_then(|at| lease_setback(run, id, at)).or(lease_setback(run, id, event))
+}
+
 fn holder_at(run: &Run, event: u32) -> Option<NodeId> {
     let running = run.settings.clients().filter(|id| run.stoppage(*id, event).is_none());
     running.filter(|id| time_left(run, *id, event).is_some()).max()
@@ -41,7 +52,7 @@ pub(super) fn how_obtained(run: &Run, holder: NodeId, event: u32) -> String {
     let is_rival = |id: &NodeId| *id != holder && (*id == A || holder == A);
     let mut rivals = run.settings.clients().filter(is_rival);
     let has_lapsed = holder != A || lease_setback(run, A, event).is_some();
-    match rivals.find_map(|id| lease_setback(run, id, event)).filter(|_| has_lapsed) {
+    match rivals.find_map(|id| loss_of_lease(run, id, event)).filter(|_| has_lapsed) {
         Some(obstacle) => {
             format!("The lease has gone to {name}, because {}.", clause(run, obstacle, event))
         }

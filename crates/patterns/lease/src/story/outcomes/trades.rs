@@ -89,7 +89,8 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
     let sells = |id, trader| sales_obstacle(run, id, trader).is_none();
     let sellers = lease.clients().filter(|id| traders.iter().any(|it| sells(*id, *it))).count();
     let nodes = format!("{sellers} of {} nodes", lease.nodes);
-    let (result, cell) = match traders.map(|it| lease.clients().any(|id| sells(id, it))) {
+    let can_buy = traders.map(|it| lease.clients().any(|id| sells(id, it)));
+    let (result, cell) = match can_buy {
         [true, true] => (format!("traders can buy at {nodes}"), format!("At {nodes}")),
         [false, false] => ("neither trader can buy".to_string(), "Not possible".to_string()),
         [is_first, _] => {
@@ -97,9 +98,16 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
             (format!("only {who} can buy"), format!("Only for {who}"))
         }
     };
+    let affected = match can_buy {
+        [false, true] => &traders[..1],
+        [true, false] => &traders[1..],
+        _ => &traders[..],
+    };
     let mut clauses = Vec::new();
-    for why in lease.clients().flat_map(|id| traders.map(|it| sales_obstacle(run, id, it))) {
-        clauses.extend(why.filter(|it| !clauses.contains(it) && clauses.len() < 3));
+    for id in lease.clients() {
+        for why in affected.iter().map(|it| sales_obstacle(run, id, *it)) {
+            clauses.extend(why.filter(|it| !clauses.contains(it) && clauses.len() < 3));
+        }
     }
     let cause = if clauses.is_empty() {
         "Every node is running, and both traders can reach it.".to_string()
@@ -123,7 +131,7 @@ fn sales_obstacle(run: &Run, id: NodeId, trader: NodeId) -> Option<String> {
     if is_apart(1) && is_apart(2) && run.stoppage(id, last).is_none() {
         return Some(format!("{} is cut off from both traders", node(id)));
     }
-    if let Some(obstacle) = barrier(run, id, trader, last) {
+    if let Some(obstacle) = run.stoppage(trader, last).or(barrier(run, id, trader, last)) {
         return Some(clause(run, obstacle, last));
     }
     let slot = run.end.world.slot(id);

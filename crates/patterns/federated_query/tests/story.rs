@@ -187,7 +187,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("do=2.013271s.crash.R1", "The first query", "Correct", "no primary"),
         ("do=2.013271s.crash.R1", "Later queries", "Old Analytics data", "primary of Analytics"),
         ("do=1s.crash.R2", "The first query", "Correct, late", "replica of Analytics is down"),
-        ("do=3s.crash.FB1", "The second query", "Correct", "luck"),
+        ("do=3s.crash.FB1", "The second query", "Correct", "luck: prices were due to fall"),
         ("do=5s.crash.FB1", "The third query", "Old prices", "primary is down"),
         ("do=5s.crash.FB2", "The sale", "As expected", "primary of Feed B"),
         (changed!(1, "do=0.drop.FA1-E.1"), "The first query", "Correct", "asks its source"),

@@ -48,8 +48,8 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
              ages, because no more updates are sent."
         }
         Disturbance::Crash(_) => {
-            "The engine asks replicas first, and is not told of the crash. It notices only that \
-             no rows come back."
+            "The engine asks replicas first, and is not told of the crash. It notices only when \
+             a sub-query gets no reply. A crash does not stop rows that are already on their way."
         }
         Disturbance::Restart(ENGINE) if is_central(run) => {
             "It has lost its copy in the crash, so it starts a new one at once."

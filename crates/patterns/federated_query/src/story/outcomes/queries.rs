@@ -189,7 +189,10 @@ pub(super) fn no_fall(run: &Run, event: u32) -> Option<&'static str> {
     let &(due, fall) = commands(run, &Command::Tick(FALL)).first()?;
     let has_fallen = fall.void.is_none() && fall.event.is_some_and(|at| at < event);
     let is_overdue = !has_fallen && due < run.trace.record(event).time;
-    is_overdue.then_some("That is luck: the feed was stopped when its prices would have fallen.")
+    is_overdue.then_some(
+        "That is luck: prices were due to fall, but their feed was not running then. So the \
+         old prices are still about right.",
+    )
 }
 
 /// Names the luck to which a result owes being correct, if any.

@@ -208,6 +208,7 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("do=0.crash.A~1s.restart.A", "Node D’s join", "Finishes in", "resend"),
         ("off=hand-off&do=0.crash.K", "Ana’s second look", "Book, tea", "By luck"),
         ("off=wait-for-cart", "Usable carts", "11 of 12", "lost for good"),
+        ("do=561.683ms.hold.C-K.1", "Node D’s join", "Finishes in", "C to the coordinator"),
         ("do=1s.crash.K", "The coordinator", "Down", "join or leave"),
     ] {
         let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));

@@ -3,12 +3,18 @@
 use super::{WAIT_STEP, stopped, with_row};
 use crate::checks::guarantees::blocking_outage;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Change, Note};
+use crate::engine::message::{Change, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, Map};
 use crate::lesson::telling::{Obstacle, Outcome};
+use crate::run::trace;
+use crate::sim::Span;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::obstacles::{clause, of_messages};
+use pieces::causes::setbacks;
+
+/// The transit time from which a message without carts counts as delayed.
+const OVERDUE: Span = Span::ms(100);
 
 pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
     let (verb, node) = order.command.split_once(' ').unwrap_or_default();
@@ -68,8 +74,18 @@ fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
 }
 
 /// Returns the obstacle of the maps, handoffs and replies that are sent between two events.
+/// A handoff is slow even without a fault, so the delay of any other message outranks it.
 fn obstacle(run: &Run, from: u32, to: u32) -> Option<Obstacle> {
-    of_messages(run, to, &|it, _| it.sent_by >= from && it.name.from != APP && it.name.to != APP)
+    let is_part =
+        |it: &trace::Message| it.sent_by >= from && it.name.from != APP && it.name.to != APP;
+    let found = of_messages(run, to, &|it, _| is_part(it));
+    if !matches!(found, Some(Obstacle::Late(..))) {
+        return found;
+    }
+    let mut delays = setbacks(run, to, OVERDUE, &|it, sent| {
+        is_part(it) && !matches!(sent, Message::Handoff { .. })
+    });
+    delays.pop().or(found)
 }
 
 fn why_finished(run: &Run, order: &Order, began: u32, event: u32) -> String {

@@ -24,7 +24,9 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
         Progress::RolledBack => (own, "A rollback undoes every write of its transaction.".into()),
         Progress::Committed | Progress::Failed => {
             // Ana goes first, so her trouble can leave the seats to another clerk.
-            let is_affected = wait.is_some() || (clerk != ANA && !request.sold.is_empty());
+            let has_seats = clerk != ANA && !request.sold.is_empty();
+            let is_overbooked = run.end.world.history().boat.overbooked() > 0;
+            let is_affected = wait.is_some() || (has_seats && !is_overbooked);
             let fault = own.or_else(|| theirs().filter(|_| is_affected));
             let fault = fault.or_else(|| earlier_crash(run, request));
             let effect = wait.or_else(|| abort(request));

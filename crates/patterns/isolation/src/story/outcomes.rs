@@ -148,9 +148,10 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
 /// Whether a fault, and not the database, has stopped one of two overlapping sales.
 fn is_lucky(run: &Run) -> bool {
     let [ana, ben] = [ANA, BEN].map(|clerk| Attempt::first(run, clerk));
-    let overlaps = ana
-        .saved
-        .zip(ben.saved)
+    let wrote =
+        |clerk| run.events(|note| note.0.clerk == clerk && matches!(note.1, Step::Wrote(_))).pop();
+    let overlaps = wrote(ANA)
+        .zip(wrote(BEN))
         .is_some_and(|(hers, his)| ana.is_open_at(his) && ben.is_open_at(hers));
     let is_cut_short = [ana, ben].iter().any(|it| it.ended_as(End::Aborted(Cause::Idle)).is_some());
     let sales = run.events(|note| matches!(note.1, Step::Sells(Party { size: 2, .. })));

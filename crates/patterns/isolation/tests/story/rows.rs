@@ -14,6 +14,13 @@ const CASES: &[[&str; 4]] = &[
     ["off=first-wins", "The boat", "8 tickets, 6 seats", "lost update"],
     ["do=110ms.hold.D-A.1", "Ana's transaction", "Times out", "held back"],
     ["do=0.crash.A", "Ben's transaction", "Sells 2 seats", "Ana's computer has crashed"],
+    [
+        "skip=all&do=100ms.read.A.all~200ms.read.B.all~300ms.sell.A.kids.2\
+         ~400ms.sell.B.adults.2~500ms.commit.A~600ms.commit.B~310ms.hold.D-A.2",
+        "The boat",
+        "6 tickets, 6 seats",
+        "By luck",
+    ],
 ];
 
 #[test]

@@ -108,9 +108,18 @@ impl Journey {
                 Ending::Arrived(at) if run.span(message.sent_by, at) > DELAY => (at, "is delayed"),
                 Ending::Arrived(_) => return None,
             };
-            let is_on_way = at >= self.began && message.sent_by < until;
-            is_on_way.then(|| format!("“{}” from {} {fate}.", message.label, noun(run, from)))
+            let blocks = matches!(content, Message::Order(it) if self.waits_behind(run, *it, at));
+            let is_on_way = (blocks || at >= self.began) && message.sent_by < until;
+            let sequel = if blocks { " Later orders wait for it." } else { "" };
+            let sender = noun(run, from);
+            is_on_way.then(|| format!("“{}” from {sender} {fate}.{sequel}", message.label))
         })
+    }
+
+    /// Whether another customer's earlier order, held up at `event`, keeps this one out of the log.
+    fn waits_behind(&self, run: &Run, other: Order, event: u32) -> bool {
+        let is_ahead = other.customer != self.order.customer && other.number < self.order.number;
+        is_ahead && appended(run, other).is_some_and(|(at, _)| at >= event.max(self.began))
     }
 
     /// Tells the last rebalance that takes the order's partition from another, silent packer.

@@ -9,7 +9,7 @@ const CASES: &[[&str; 4]] = &[
     ["do=300ms.crash.S", "Ana’s orders", "1 shipped, 1 missed", "shop is down"],
     ["do=0.crash.D~3s.restart.D", "Ben’s orders", "1 parcel by 4\u{a0}s", "dock restarts"],
     ["do=5s.crash.B", "New orders", "Would wait", "broker is down"],
-    ["do=5s.restart.P1~6s.crash.P2", "New orders", "Would ship", "is open"],
+    ["do=5s.restart.P1~6s.crash.P2", "New orders", "Would ship", "on to the dock"],
     ["packers=3&do=1s.split.P2", "Ana’s orders", "2 parcels by 5\u{a0}s", "Packer 2 is cut off"],
     ["off=rebalance", "Ana’s orders", "2 stuck", "“rebalance”"],
     [
@@ -31,6 +31,7 @@ const CASES: &[[&str; 4]] = &[
         "1 parcel by 2\u{a0}s",
         "By luck",
     ],
+    ["do=200ms.drop.S-B.1", "Ben’s orders", "1 parcel by 3\u{a0}s", "Later orders wait"],
 ];
 
 #[test]

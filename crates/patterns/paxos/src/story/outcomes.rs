@@ -144,7 +144,13 @@ fn next_car(run: &Run) -> Outcome {
     let stopped = ROBOTS.into_iter().find(|robot| !run.end.world.is_up(*robot));
     let reach = format!("{} reaches {}", person(robot), pluralize(count, "acceptor"));
     let cause = match (stopped, faults) {
-        (Some(robot), _) => format!("{}'s robot is no longer running.", person(robot)),
+        (Some(robot), _) => {
+            let state = if run.end.status(robot) == Status::Down { "down" } else { "paused" };
+            format!(
+                "{}'s robot stays {state}, and each robot paints only its own half.",
+                person(robot)
+            )
+        }
         (None, Some(faults)) => format!("{faults}, so {reach} and needs {needed}."),
         (None, None) => "Both robots reach every acceptor.".to_string(),
     };

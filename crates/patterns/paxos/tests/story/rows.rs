@@ -15,6 +15,7 @@ const CASES: &[[&str; 4]] = &[
     ["do=310ms.crash.C", "Tom's half", "Gold", "Phase 2 uses A and B"],
     ["do=110ms.split.B", "Mia's half", "Gold on try 2", "a message to C is delayed"],
     ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "until Mia gives up"],
+    ["do=180ms.pause.M", "The next car", "Cannot be finished", "stays paused"],
 ];
 
 #[test]

@@ -12,6 +12,7 @@ use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::{BROKER, Cluster};
 use crate::lesson::telling::{Plot, Question, Telling};
+use crate::run::trace::StretchKind;
 use crate::scene::KEY;
 use crate::sim::Span;
 
@@ -236,7 +237,10 @@ fn catching_up(run: &Run, story: &mut Telling) -> Option<()> {
         );
         return Some(());
     }
-    part.say("The crash cost time, but no order was lost.");
+    let begun = run.trace.stretches.iter().filter(|it| it.from <= at);
+    let crashes = begun.filter(|it| matches!(it.kind, StretchKind::Down(_))).count();
+    let which = if crashes > 1 { "[[Packer 1]]’s" } else { "The" };
+    part.say(format!("{which} crash cost time, but no order was lost."));
     if run.settings.is_on(Line::Dedup) {
         part.detail(
             "A takeover can also repeat work, which the queue cannot prevent. So the dock checks \

@@ -67,6 +67,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(1, "queue=off", "~0.delay.S-P1.1.1s"),
     "do=1s.restart.P1&note=chapter.2",
     "do=200ms.drop.S-B.1&note=chapter.2",
+    "do=2.05s.crash.S&note=chapter.2",
     "packers=3&do=3.2s.crash.P3&note=chapter.2",
     "partitions=1&do=150ms.restart.P1~300ms.pause.S~3s.resume.S&note=chapter.2",
     changed!(3, "off=dedup", "~300ms.crash.P2"),

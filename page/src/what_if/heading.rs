@@ -10,7 +10,7 @@ use patternscope::session::what_if::{Heading, Mark};
 use yew::prelude::*;
 
 pub fn heading(session: &Session, Heading { mark, text, repaired }: &Heading) -> Html {
-    let repaired = repaired.filter(|repaired| session.reveals(repaired.event));
+    let repaired = repaired.filter(|repaired| repaired.event <= session.cursor);
     let (class, sign) = sign(*mark);
     html! {
         <li {class} data-test="fault-heading">

@@ -368,7 +368,8 @@ mod tests {
                     }
                 }
                 shown.dedup();
-                assert!(shown.into_iter().eq(chapter.parts.iter().map(|part| part.id)));
+                let placed = chapter.parts.iter().filter(|part| part.has_place());
+                assert!(shown.into_iter().eq(placed.map(|part| part.id)));
             }
         }
     }

@@ -8,7 +8,7 @@
 //! end | The price | Choosing the color has taken {ballots} ballots.
 //! ```
 //!
-//! A line is a [moment](moment), a title and a text. An adaptive part keeps its own title and text
+//! A line is a moment, a title and a text. An adaptive part keeps its own title and text
 //! if the line has none. A name in braces stands for that metric of the run.
 
 mod moment;

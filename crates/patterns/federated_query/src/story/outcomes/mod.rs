@@ -1,5 +1,5 @@
-//! What the manager gets in any run: a row for each query and each sale, and one for what later
-//! queries would get.
+//! The outcomes of any run: a row for each query and each sale, and one for what later queries
+//! would get.
 
 mod later;
 mod obstacles;

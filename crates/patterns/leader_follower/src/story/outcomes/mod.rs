@@ -1,4 +1,4 @@
-//! What the users get in any run: a row for each request and failover, and two for the end state.
+//! The outcomes of any run: a row for each request and failover, and two for the end state.
 
 mod cluster;
 mod requests;

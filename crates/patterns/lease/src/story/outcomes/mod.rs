@@ -1,5 +1,5 @@
-//! What any run does to the price and the traders: a row for each change and each trade, and rows
-//! for the lease and the nodes in the end.
+//! The outcomes of any run: a row for each change and each trade, and rows for the lease and the
+//! nodes in the end.
 
 mod changes;
 mod holders;

@@ -1,5 +1,5 @@
-//! What the doctors get in any run: a row for each request, and one for the charts in the end.
-//! As in the scene, Doctor 1 writes and Doctor 2 reads.
+//! The outcomes of any run: a row for each request, and one for the charts in the end. As in the
+//! scene, Doctor 1 writes and Doctor 2 reads.
 
 mod charts;
 mod requests;

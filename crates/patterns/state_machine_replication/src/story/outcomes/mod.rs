@@ -1,5 +1,5 @@
-//! What the factory gets in any run: a row for each alert and each read, one for all readings, and
-//! rows for the state in which the cluster ends.
+//! The outcomes of any run: a row for each alert and each read, one for all readings, and rows for
+//! the state in which the cluster ends.
 
 mod causes;
 mod cluster;

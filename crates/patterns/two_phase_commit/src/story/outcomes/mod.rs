@@ -1,5 +1,5 @@
-//! What the customer and the bank get in any run: a row for each transfer and each audit, and one
-//! for the accounts in the end.
+//! The outcomes of any run: a row for each transfer and each audit, and one for the accounts in the
+//! end.
 
 mod accounts;
 mod decisions;

@@ -6,7 +6,7 @@ use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
 use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
+use patternscope::session::{Action, Session};
 use patternscope::worksheet::Item;
 use test_catalog::chunks::with_only;
 
@@ -65,7 +65,7 @@ fn a_run_outside_the_chapters_does_not_open_without_its_adaptive_story() {
 }
 
 #[test]
-fn a_chapter_reads_the_same_without_the_adaptive_story() {
+fn a_chapter_reads_the_same_with_its_chunks_alone() {
     let catalog = catalog();
     let read = |link: &Link| {
         let session = Session::open(&catalog, link.clone()).unwrap();
@@ -76,11 +76,27 @@ fn a_chapter_reads_the_same_without_the_adaptive_story() {
         for (number, chapter) in (1..).zip(lesson.storyboard().unwrap().chapters) {
             let lossy = chapter.link(name).with_param("loss", Some("10"));
             for link in [chapter.link(name), lossy.with_origin(Some(format!("chapter.{number}")))] {
-                assert_eq!(Session::story_chunks_for(&catalog, &link), [""; 0], "{link}");
-                assert_eq!(with_only(vec![name.to_string()], || read(&link)), read(&link));
+                let own = vec![name.to_string()];
+                let more = with_only(own.clone(), || Session::story_chunks_for(&catalog, &link));
+                assert_eq!(more.is_empty(), link == chapter.link(name), "{link}");
+                assert_eq!(with_only([own, more].concat(), || read(&link)), read(&link));
             }
         }
     }
+}
+
+#[test]
+fn a_change_waits_for_the_outcomes_only_if_the_chapter_has_no_words_for_it() {
+    let catalog = catalog();
+    let missing_after = |action: Action| {
+        with_only([vec!["quorum".to_string()], action.chunks()].concat(), || {
+            let chapter = Session::open(&catalog, Link::parse("quorum?at=10")).unwrap();
+            chapter.update(&catalog, action).missing_chunks()
+        })
+    };
+    assert_eq!(missing_after(Action::SetParam("r", Some("2".into()))), [""; 0]);
+    assert_eq!(missing_after(Action::SetParam("loss", Some("10".into()))), ["quorum-adaptive"]);
+    assert_eq!(missing_after(Action::AddAct("crash.B".into())), ["quorum-adaptive"]);
 }
 
 #[test]

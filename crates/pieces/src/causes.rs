@@ -121,8 +121,18 @@ pub fn clause<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> String
             format!("{} {is} cut off from {}", noun(run, from), noun(run, to))
         }
         Obstacle::Lost(from, to) => format!("{} was lost", message(from, to)),
+        Obstacle::Late(from, to) if has_held_message(run.trace, from, to, event) => {
+            format!("{} was held back", message(from, to))
+        }
         Obstacle::Late(from, to) => format!("{} was delayed", message(from, to)),
     }
+}
+
+/// Whether a message on this connection has been held back by `event`.
+fn has_held_message(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
+    let now = trace.record(event).time;
+    let mut sent = trace.letters.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
+    sent.any(|message| message.held.is_some_and(|since| since <= now))
 }
 
 /// Returns ", because" with the [`clause`], or nothing without an obstacle.

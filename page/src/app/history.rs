@@ -4,7 +4,7 @@
 use super::address::{self, Arrival, Origin};
 use super::{App, Msg};
 use crate::browser::{read_in_tab, write_in_tab};
-use crate::chunks::{LATER, is_loaded};
+use crate::chunks::{LATER, are_loaded, is_loaded};
 use crate::owner::tab;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
@@ -102,6 +102,10 @@ impl App {
         let Some(before) = self.session() else { return false };
         let update = UPDATE.get().unwrap_or(Session::update);
         let mut next = update(&before, &self.catalog, action.clone());
+        if !are_loaded(&next.missing_chunks()) {
+            self.postpone(next.missing_chunks(), action);
+            return true;
+        }
         self.is_clock_stale |= matches!(action, Action::Open(_)) && next != *before;
         if self.arrival.is_some() {
             match action {

@@ -103,8 +103,7 @@ impl App {
     }
 
     /// Sends `action` again once its code has loaded, unless the user has moved on by then.
-    fn postpone(&mut self, action: Action) {
-        let needed = chunks::of_action(&self.catalog, &action);
+    fn postpone(&mut self, needed: Vec<String>, action: Action) {
         let wait = Wait::new(needed, self.send.reform(move |()| action.clone()));
         self.postponed.push((self.moment(), wait));
     }
@@ -153,7 +152,7 @@ impl Component for App {
             // Free play's clock waits while a changed run is computed.
             Msg::Do(Action::Advance(_)) if self.pending.is_some() || self.is_clock_stale => false,
             Msg::Do(action) if !chunks::are_loaded(&chunks::of_action(&self.catalog, &action)) => {
-                self.postpone(action);
+                self.postpone(chunks::of_action(&self.catalog, &action), action);
                 false
             }
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),

@@ -102,8 +102,10 @@ fn the_blocked_bank_recovers_after_a_repair() {
 
 #[test]
 fn a_fault_that_the_script_ends_is_marked_so() {
-    let card = with(&at("quorum"), "crash.E").what_if().unwrap();
-    assert_eq!(card.headings[0].repaired.unwrap().label, "Repaired by the chapter");
+    let crashed = with(&at("quorum"), "crash.E");
+    let repaired = crashed.what_if().unwrap().headings[0].repaired.unwrap();
+    assert_eq!(repaired.label, "Repaired by the chapter");
+    assert!(crashed.trace.beats.iter().any(|part| part.at == Some(repaired.event)));
 }
 
 #[test]

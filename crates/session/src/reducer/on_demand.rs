@@ -35,8 +35,8 @@ impl Session {
         chunks
     }
 
-    /// Returns the further chunks that a session of `link` needs to tell its story, and that of any
-    /// run to which an edit leads. Only the pattern knows its chapters, so it must have loaded.
+    /// Returns the further chunks that a session of `link` needs to tell its story. Only the
+    /// pattern knows its chapters, so it must have loaded.
     #[doc(hidden)]
     pub fn story_chunks_for(catalog: &Catalog, link: &Link) -> Vec<String> {
         let Some(lesson) = catalog.get(&link.pattern) else { return Vec::new() };
@@ -52,7 +52,23 @@ impl Session {
         if may_leave || !is_chapter(link) || !is_chapter(&Link::of(&link.pattern)) {
             return vec![adaptive];
         }
-        Vec::new()
+        let is_changed = Origin::of(lesson, link).is_some_and(|it| it.is_changed_in(lesson, link));
+        if !is_changed || lesson.has_loaded_adaptive_story() {
+            return Vec::new();
+        }
+        Session::open(catalog, link.clone()).map(|it| it.missing_chunks()).unwrap_or_default()
+    }
+
+    /// Returns the chunks without which this session's story is incomplete. The page does not show
+    /// such a session, but repeats the action that led to it once they have loaded.
+    #[doc(hidden)]
+    pub fn missing_chunks(&self) -> Vec<String> {
+        match self.chapter() {
+            Some((_, told)) if told.lacks_outcomes => {
+                vec![Session::adaptive_chunk(&self.link.pattern)]
+            }
+            _ => Vec::new(),
+        }
     }
 
     /// Returns the name of the chunk with the adaptive story of `pattern`.

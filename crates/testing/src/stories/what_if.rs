@@ -2,6 +2,7 @@
 
 use super::checks::{broken_only_in, shown_parts};
 use super::{Subject, assert_none};
+use crate::lesson::algorithm::Rule;
 use crate::lesson::telling::{ADDED_FAULTS, Row};
 use crate::link::Link;
 use crate::run::trace::Source;
@@ -11,6 +12,9 @@ use session::{Action, Session};
 const CELL_MAX: usize = 20;
 /// The most characters in a row's subject.
 const SUBJECT_MAX: usize = 26;
+/// The most characters in the title about a switched-off rule, and the most words in its text.
+const RULE_TITLE_MAX: usize = 45;
+const RULE_WORDS_MAX: usize = 45;
 
 impl Subject {
     pub fn assert_faults_answered(&self) {
@@ -38,6 +42,7 @@ impl Subject {
         let mut faults = Vec::new();
         for start in self.prepared_runs().iter().filter(|it| !it.is_further_run()) {
             let algorithm = &start.trace.algorithm;
+            faults.extend(algorithm.lines().filter_map(|line| self.rule_text_fault(line.rule?)));
             let rules =
                 algorithm.lines().filter(|it| !algorithm.is_off(it)).filter_map(|it| it.rule);
             // Switching off an optional rule only restores the default of its setting.
@@ -51,6 +56,15 @@ impl Subject {
             }
         }
         assert_none(faults);
+    }
+
+    fn rule_text_fault(&self, rule: &Rule) -> Option<String> {
+        let Some(own) = self.lesson().story()?.rule_off(rule.line) else {
+            return Some(format!("the story's rules_off lacks {}", rule.line));
+        };
+        let fits = own.title.chars().count() <= RULE_TITLE_MAX
+            && own.text.split(' ').count() <= RULE_WORDS_MAX;
+        (!fits).then(|| format!("the texts about {} are too long", rule.line))
     }
 
     /// Returns what is wrong with the card of `changed`, which adds faults to `start`.

@@ -4,6 +4,7 @@ use super::Run;
 use crate::lesson::Lesson;
 use crate::run::trace::{Ending, Message, StretchKind};
 use crate::sim::NodeId;
+use crate::sim::fault::MessageFault;
 use crate::sim::simulation::Loss;
 
 /// A fault or a repair of the reader, whose [meaning](super::Story::meaning) a pattern may tell.
@@ -17,6 +18,20 @@ pub enum Disturbance {
     Split(Vec<NodeId>),
     /// One of the pattern's commands that are faults, with its verb.
     Command(NodeId, &'static str),
+    /// A fault of the message with this index in the trace. Its meaning follows a general sentence
+    /// that names the message, and says how the protocol deals with such a fault.
+    Message(usize, MessageFault),
+}
+
+/// The behavior of a pattern without one of its rules, in plain words.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct RuleOff {
+    /// The id of the rule's line.
+    pub line: &'static str,
+    /// The heading of its card and its part, such as "A read repairs no old chart".
+    pub title: &'static str,
+    /// Says what the nodes do instead, and in which case that does harm. It predicts nothing.
+    pub text: &'static str,
 }
 
 /// The reason why a message is not received. A connection is given as (sender, receiver).

@@ -14,6 +14,7 @@
 //! 7. Keep amounts and durations out of titles, questions, options and focus. See `label`.
 //! 8. Predict nothing. A part stays when the reader adds a fault after it.
 
+mod deferred;
 mod faults;
 mod further;
 mod label;
@@ -22,9 +23,11 @@ mod part;
 mod run;
 mod story;
 
-pub use faults::Disturbance;
+#[doc(hidden)]
+pub use deferred::Deferred;
 #[doc(hidden)]
 pub use faults::Obstacle;
+pub use faults::{Disturbance, RuleOff};
 pub use further::Further;
 pub use label::{label, labels};
 pub use outcome::Outcome;
@@ -71,6 +74,9 @@ pub struct Telling {
     /// Whether the reader has added a fault or a request, or switched off a rule.
     #[doc(hidden)]
     pub has_what_if: bool,
+    /// Whether it needs the story's outcomes, and their chunk has not loaded. It must not be shown.
+    #[doc(hidden)]
+    pub lacks_outcomes: bool,
 }
 
 impl From<&Chapter> for Telling {
@@ -87,6 +93,7 @@ impl From<&Chapter> for Telling {
             offered: Vec::new(),
             fits: true,
             has_what_if: false,
+            lacks_outcomes: false,
         }
     }
 }

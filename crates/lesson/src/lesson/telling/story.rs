@@ -1,6 +1,6 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
-use super::{Disturbance, Further, Outcome, Run, Telling, ToldPart};
+use super::{Disturbance, Further, Outcome, RuleOff, Run, Telling, ToldPart};
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
 use crate::lesson::{Lesson, Values};
@@ -21,7 +21,7 @@ pub type Tell<L> = fn(&Run<'_, L>, &mut Telling) -> Option<()>;
 /// if its own do.
 pub type Script<L> = fn(&L) -> Option<String>;
 
-type Meaning<L> = fn(&Run<'_, L>, &Disturbance, u32) -> Option<String>;
+pub(super) type Meaning<L> = fn(&Run<'_, L>, &Disturbance, u32) -> Option<String>;
 type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
 
 /// Events that only repeat what the reader has seen: the id of the part that they lead to, their
@@ -113,6 +113,7 @@ pub struct Story<L: Lesson> {
     plots: &'static [Plot<L>],
     outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
     meaning: Meaning<L>,
+    rules_off: fn() -> &'static [RuleOff],
     requests: Requests<L>,
     nouns: Pairs,
     /// The storyboard without its chapters.
@@ -136,6 +137,7 @@ impl<L: Lesson> Story<L> {
             plots,
             outcomes,
             meaning: |_, _, _| None,
+            rules_off: || &[],
             requests: |_| Vec::new(),
             nouns: &[],
             storyboard,
@@ -149,6 +151,13 @@ impl<L: Lesson> Story<L> {
     /// predicts nothing. For `None`, the session has a general one.
     pub const fn meaning(mut self, meaning: Meaning<L>) -> Self {
         self.meaning = meaning;
+        self
+    }
+
+    /// Sets the function that lists the texts about switched-off rules. For a rule without one, the
+    /// session quotes its pseudocode and its purpose.
+    pub const fn rules_off(mut self, rules_off: fn() -> &'static [RuleOff]) -> Self {
+        self.rules_off = rules_off;
         self
     }
 
@@ -256,6 +265,8 @@ pub trait AnyStory: Sync {
     fn outcomes(&self, trace: &Trace) -> Vec<Outcome>;
     /// Returns the [meaning](Story::meaning) of a fault at `event`.
     fn meaning_of(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String>;
+    /// Returns the [text](Story::rules_off) about the rule of this line.
+    fn rule_off(&self, line: &str) -> Option<&'static RuleOff>;
     /// Returns the [conditional requests](Story::requests) of `trace`.
     fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)>;
     /// Returns the [noun](Story::nouns) for the node with this name, if it needs one.
@@ -283,6 +294,10 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn meaning_of(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String> {
         Run::read(trace, |run| (self.meaning)(run, fault, event))?
+    }
+
+    fn rule_off(&self, line: &str) -> Option<&'static RuleOff> {
+        (self.rules_off)().iter().find(|rule| rule.line == line)
     }
 
     fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)> {

@@ -11,13 +11,15 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::{ANA_COLOR, BEN_COLOR};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Caching> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(&[("Cache", "the cache"), ("Database", "the database")])
-    .settings(&[("ttl", "Lifetime (TTL)"), ("on_write", "On a write"), ("leases", "Leases")])
-    .words(WORDS)
-    .suggested(&["lifetime", "crossed-updates", "cold-start"]);
+pub(crate) static STORY: Story<Caching> =
+    split_story!(Caching, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(&[("Cache", "the cache"), ("Database", "the database")])
+        .settings(&[("ttl", "Lifetime (TTL)"), ("on_write", "On a write"), ("leases", "Leases")])
+        .words(WORDS)
+        .suggested(&["lifetime", "crossed-updates", "cold-start"]);
 
 const WORDS: &[Word] = &[
     Word::node("Ana", ANA_COLOR, "A"),

@@ -4,3 +4,4 @@ pub(crate) mod about;
 pub(crate) mod cards;
 pub(crate) mod failures;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;

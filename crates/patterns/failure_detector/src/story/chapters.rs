@@ -9,46 +9,48 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::{Further, Plot, Story};
 use crate::scene::cue::{CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC};
+use crate::split_story;
 use crate::text::STORY_SETTINGS;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<FailureDetector> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(NOUNS)
-    .requests(|run| swim_script::conditional_faults(run.settings))
-    .settings(STORY_SETTINGS)
-    .value_names(&[
-        ("phi", "Monitor"),
-        ("swim", "SWIM"),
-        ("normal", "φ accrual"),
-        ("logistic", "φ, logistic"),
-        ("exponential", "φ, exponential"),
-        ("timeout", "Fixed timeout"),
-        ("adaptive", "Adaptive timeout"),
-    ])
-    .words(&[
-        Word::node("Service 2", Color::Id(1), "S2"),
-        Word::node("Service 3", Color::Id(2), "S3"),
-        Word::node("monitor", Color::Ink, "M"),
-        Word::node("gateway", Color::Ink, "G"),
-        Word::node("orchestrator", Color::Ink, "O"),
-        Word::node("standby", Color::Answer, "B"),
-        Word::new("heartbeat", Color::Request),
-        Word::new("heartbeats", Color::Request),
-        Word::new("on-call engineer", Color::Id(4)),
-        Word::new("φ", Color::Answer),
-        Word::new("φ = 3", Color::Warn),
-        Word::new("8", Color::Bad),
-        Word::new("dead", Color::Bad),
-        Word::new("crashed", Color::Bad),
-        Word::new("paused", Color::Warn),
-    ])
-    .fast_forwarding(&[
-        ("learn-normal", 12..26, "the heartbeats keep coming"),
-        ("real-crash", 52..72, "the heartbeats keep coming"),
-        ("crash-and-pause", 4..29, "the heartbeats keep coming"),
-    ])
-    .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
-    .layout_cues(&[CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
+pub(crate) static STORY: Story<FailureDetector> =
+    split_story!(FailureDetector, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(NOUNS)
+        .requests(|run| swim_script::conditional_faults(run.settings))
+        .settings(STORY_SETTINGS)
+        .value_names(&[
+            ("phi", "Monitor"),
+            ("swim", "SWIM"),
+            ("normal", "φ accrual"),
+            ("logistic", "φ, logistic"),
+            ("exponential", "φ, exponential"),
+            ("timeout", "Fixed timeout"),
+            ("adaptive", "Adaptive timeout"),
+        ])
+        .words(&[
+            Word::node("Service 2", Color::Id(1), "S2"),
+            Word::node("Service 3", Color::Id(2), "S3"),
+            Word::node("monitor", Color::Ink, "M"),
+            Word::node("gateway", Color::Ink, "G"),
+            Word::node("orchestrator", Color::Ink, "O"),
+            Word::node("standby", Color::Answer, "B"),
+            Word::new("heartbeat", Color::Request),
+            Word::new("heartbeats", Color::Request),
+            Word::new("on-call engineer", Color::Id(4)),
+            Word::new("φ", Color::Answer),
+            Word::new("φ = 3", Color::Warn),
+            Word::new("8", Color::Bad),
+            Word::new("dead", Color::Bad),
+            Word::new("crashed", Color::Bad),
+            Word::new("paused", Color::Warn),
+        ])
+        .fast_forwarding(&[
+            ("learn-normal", 12..26, "the heartbeats keep coming"),
+            ("real-crash", 52..72, "the heartbeats keep coming"),
+            ("crash-and-pause", 4..29, "the heartbeats keep coming"),
+        ])
+        .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
+        .layout_cues(&[CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
 
 const PROBLEM: Plot<FailureDetector> = Plot::new(
     "The problem",

@@ -11,6 +11,7 @@ pub(crate) mod cards;
 mod events;
 mod metrics;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;
 mod settings;
 pub(crate) mod swim;
 

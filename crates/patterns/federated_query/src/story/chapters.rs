@@ -13,20 +13,22 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{CLOSE_UP, FEED, RESULT};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Federation> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(NOUNS)
-    .settings(&[
-        ("centralised", "Central copy"),
-        ("execution", "Sub-queries"),
-        ("freshness", "Freshness bound"),
-    ])
-    .value_names(&[("parallel", "In parallel"), ("sequential", "One by one")])
-    .words(WORDS)
-    .fast_forwarding(&[("behind-again", 33..43, "the replica of Feed B misses more updates")])
-    .suggested(&["fail-over", "changed-unit", "pushdown"])
-    .layout_cues(&[CLOSE_UP, FEED, RESULT]);
+pub(crate) static STORY: Story<Federation> =
+    split_story!(Federation, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(NOUNS)
+        .settings(&[
+            ("centralised", "Central copy"),
+            ("execution", "Sub-queries"),
+            ("freshness", "Freshness bound"),
+        ])
+        .value_names(&[("parallel", "In parallel"), ("sequential", "One by one")])
+        .words(WORDS)
+        .fast_forwarding(&[("behind-again", 33..43, "the replica of Feed B misses more updates")])
+        .suggested(&["fail-over", "changed-unit", "pushdown"])
+        .layout_cues(&[CLOSE_UP, FEED, RESULT]);
 
 const WORDS: &[Word] = &[
     Word::node("manager", Color::Id(3), "M"),

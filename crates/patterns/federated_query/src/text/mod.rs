@@ -13,6 +13,7 @@ mod messages;
 mod metrics;
 pub mod plan;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;
 mod settings;
 
 pub use events::*;

@@ -11,17 +11,19 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::ANA_COLOR;
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Idempotency> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(&[
-        ("Payment service", "the payment service"),
-        ("Warehouse", "the warehouse"),
-        ("Crowd", "the crowd"),
-    ])
-    .settings(&[("keys", "Idempotency keys"), ("attempts", "Attempts"), ("backoff", "Backoff")])
-    .words(WORDS)
-    .suggested(&["still-running", "two-writes", "storm"]);
+pub(crate) static STORY: Story<Idempotency> =
+    split_story!(Idempotency, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(&[
+            ("Payment service", "the payment service"),
+            ("Warehouse", "the warehouse"),
+            ("Crowd", "the crowd"),
+        ])
+        .settings(&[("keys", "Idempotency keys"), ("attempts", "Attempts"), ("backoff", "Backoff")])
+        .words(WORDS)
+        .suggested(&["still-running", "two-writes", "storm"]);
 
 const WORDS: &[Word] = &[
     Word::node("Ana", ANA_COLOR, "Ana"),

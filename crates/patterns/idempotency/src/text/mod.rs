@@ -4,3 +4,4 @@ pub(crate) mod about;
 pub(crate) mod cards;
 mod events;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;

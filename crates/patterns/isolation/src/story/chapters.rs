@@ -12,20 +12,22 @@ use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::color_of;
 use crate::settings::Level;
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Isolation> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(&[
-        ("Database", "the database"),
-        ("Ana", "Ana's computer"),
-        ("Ben", "Ben's computer"),
-        ("Cy", "Cy's computer"),
-    ])
-    .settings(&[("level", "Level"), ("for_update", "Lock reads"), ("retry", "Retry")])
-    .value_names(&[
-        ("read-uncommitted", Level::ReadUncommitted.name()),
-        ("read-committed", Level::ReadCommitted.name()),
-        ("snapshot", "snapshot (repeatable read)"),
-    ])
-    .words(&[Word::node("Ana", color_of(ANA), "A"), Word::node("Ben", color_of(BEN), "B")])
-    .suggested(&["read-skew", "phantom", "deadlock"]);
+pub(crate) static STORY: Story<Isolation> =
+    split_story!(Isolation, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(&[
+            ("Database", "the database"),
+            ("Ana", "Ana's computer"),
+            ("Ben", "Ben's computer"),
+            ("Cy", "Cy's computer"),
+        ])
+        .settings(&[("level", "Level"), ("for_update", "Lock reads"), ("retry", "Retry")])
+        .value_names(&[
+            ("read-uncommitted", Level::ReadUncommitted.name()),
+            ("read-committed", Level::ReadCommitted.name()),
+            ("snapshot", "snapshot (repeatable read)"),
+        ])
+        .words(&[Word::node("Ana", color_of(ANA), "A"), Word::node("Ben", color_of(BEN), "B")])
+        .suggested(&["read-skew", "phantom", "deadlock"]);

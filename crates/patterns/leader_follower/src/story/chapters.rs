@@ -12,22 +12,24 @@ use crate::engine::cast::{ANA, BEN};
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::{ELM, LOSS_AFTER_RELOAD, NO_POSITIONS, OAK, user_color};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<LeaderFollower> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(&[("Failover manager", "the failover manager")])
-    .settings(&[("replication", "Replication"), ("reads", "Reads"), ("lag", "Average lag")])
-    .value_names(&[
-        ("async", "asynchronous"),
-        ("semi", "semi-synchronous"),
-        ("sync", "synchronous"),
-        ("session", "with a session"),
-        ("any", "at any node"),
-        ("leader", "at the leader"),
-    ])
-    .words(WORDS)
-    .suggested(&["wait-for-all", "safe-failover", "stay-available"])
-    .layout_cues(&[LOSS_AFTER_RELOAD, NO_POSITIONS]);
+pub(crate) static STORY: Story<LeaderFollower> =
+    split_story!(LeaderFollower, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(&[("Failover manager", "the failover manager")])
+        .settings(&[("replication", "Replication"), ("reads", "Reads"), ("lag", "Average lag")])
+        .value_names(&[
+            ("async", "asynchronous"),
+            ("semi", "semi-synchronous"),
+            ("sync", "synchronous"),
+            ("session", "with a session"),
+            ("any", "at any node"),
+            ("leader", "at the leader"),
+        ])
+        .words(WORDS)
+        .suggested(&["wait-for-all", "safe-failover", "stay-available"])
+        .layout_cues(&[LOSS_AFTER_RELOAD, NO_POSITIONS]);
 
 const WORDS: &[Word] = &[
     Word::node("Ana", user_color(ANA), "Ana"),

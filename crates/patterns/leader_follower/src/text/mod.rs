@@ -5,6 +5,7 @@ pub(crate) mod about;
 pub(crate) mod cards;
 mod events;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;
 mod settings;
 
 pub(super) use events::*;

@@ -12,21 +12,23 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Lease> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .requests(conditional_lines)
-    .nouns(&[("Coordinator", "the coordinator"), ("Store", "the store")])
-    .settings(&[
-        ("lease", "Lease"),
-        ("deadline", "Holder stops after"),
-        ("skew", "Clock drift of A"),
-        ("fencing", "Fencing"),
-    ])
-    .value_names(&[("on", "On"), ("off", "Off")])
-    .words(WORDS)
-    .suggested(&["two-writers", "paused", "slow-clock"])
-    .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
+pub(crate) static STORY: Story<Lease> =
+    split_story!(Lease, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .requests(conditional_lines)
+        .nouns(&[("Coordinator", "the coordinator"), ("Store", "the store")])
+        .settings(&[
+            ("lease", "Lease"),
+            ("deadline", "Holder stops after"),
+            ("skew", "Clock drift of A"),
+            ("fencing", "Fencing"),
+        ])
+        .value_names(&[("on", "On"), ("off", "Off")])
+        .words(WORDS)
+        .suggested(&["two-writers", "paused", "slow-clock"])
+        .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
 
 const WORDS: &[Word] = &[
     Word::node("Node A", Color::Id(0), "A"),

@@ -12,6 +12,7 @@ mod events;
 mod metrics;
 mod names;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;
 mod settings;
 
 pub(super) use commands::*;

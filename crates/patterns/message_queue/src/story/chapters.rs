@@ -11,15 +11,17 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::{CUSTOMER_COLORS, PACKER_COLORS};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<MessageQueue> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(&[("Shop", "the shop"), ("Broker", "the broker"), ("Dock", "the dock")])
-    .settings(&[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")])
-    .value_names(&[("after", "after work"), ("before", "before work")])
-    .words(WORDS)
-    .fast_forwarding(&[("bad-address", 60..69, "the packers poll and send heartbeats")])
-    .suggested(&["commit-first", "third-packer", "no-keys"]);
+pub(crate) static STORY: Story<MessageQueue> =
+    split_story!(MessageQueue, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(&[("Shop", "the shop"), ("Broker", "the broker"), ("Dock", "the dock")])
+        .settings(&[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")])
+        .value_names(&[("after", "after work"), ("before", "before work")])
+        .words(WORDS)
+        .fast_forwarding(&[("bad-address", 60..69, "the packers poll and send heartbeats")])
+        .suggested(&["commit-first", "third-packer", "no-keys"]);
 
 const WORDS: &[Word] = &[
     Word::new("Ana", CUSTOMER_COLORS[0]),

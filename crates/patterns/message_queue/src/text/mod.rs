@@ -2,5 +2,6 @@
 
 pub(crate) mod about;
 pub(crate) mod cards;
-pub(crate) mod pseudocode;
 pub(crate) mod failures;
+pub(crate) mod pseudocode;
+pub(crate) mod rules_off;

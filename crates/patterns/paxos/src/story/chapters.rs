@@ -12,18 +12,20 @@ use crate::engine::cast::{MIA, TOM};
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::paint::{crew_color, ink};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Paxos> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .settings(&[
-        ("n", "Acceptors (N)"),
-        ("q1", "Promises (Q1)"),
-        ("q2", "Accepts (Q2)"),
-        ("backoff", "Backoff"),
-    ])
-    .fast_forwarding(&[("duel-ends", 38..135, "ballots 4 to 11 fail too")])
-    .words(WORDS)
-    .suggested(&["no-overlap", "proposer-crashes", "majority-holds"]);
+pub(crate) static STORY: Story<Paxos> =
+    split_story!(Paxos, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .settings(&[
+            ("n", "Acceptors (N)"),
+            ("q1", "Promises (Q1)"),
+            ("q2", "Accepts (Q2)"),
+            ("backoff", "Backoff"),
+        ])
+        .fast_forwarding(&[("duel-ends", 38..135, "ballots 4 to 11 fail too")])
+        .words(WORDS)
+        .suggested(&["no-overlap", "proposer-crashes", "majority-holds"]);
 
 const WORDS: &[Word] = &[
     Word::node("Mia", crew_color(MIA), "M"),

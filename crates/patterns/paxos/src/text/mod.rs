@@ -7,3 +7,4 @@ pub(crate) mod cards;
 pub(crate) mod choices;
 pub(crate) mod failures;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;

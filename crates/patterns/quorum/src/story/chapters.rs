@@ -12,23 +12,25 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{NO_OVERLAP, NO_REPAIR, TWO_WRITERS};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Quorum> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .requests(|run| conditional_lines(run.settings))
-    .settings(&[("n", "N"), ("r", "R"), ("w", "W")])
-    .words(&[
-        Word::new("Doctor 1", Color::Id(0)),
-        Word::new("Doctor 2", Color::Id(1)),
-        Word::new("write quorum", Color::Id(0)),
-        Word::new("read quorum", Color::Id(1)),
-        Word::new("both", Color::Answer),
-        Word::new("crashed", Color::Bad),
-        Word::new("“No allergies”", Color::Bad),
-        Word::node("Clinic A", Color::Ink, "A"),
-        Word::node("Clinic B", Color::Ink, "B"),
-        Word::node("Clinic D", Color::Ink, "D"),
-        Word::node("Clinic E", Color::Ink, "E"),
-    ])
-    .suggested(&["add-at-once", "three-down", "new-then-old"])
-    .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);
+pub(crate) static STORY: Story<Quorum> =
+    split_story!(Quorum, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .requests(|run| conditional_lines(run.settings))
+        .settings(&[("n", "N"), ("r", "R"), ("w", "W")])
+        .words(&[
+            Word::new("Doctor 1", Color::Id(0)),
+            Word::new("Doctor 2", Color::Id(1)),
+            Word::new("write quorum", Color::Id(0)),
+            Word::new("read quorum", Color::Id(1)),
+            Word::new("both", Color::Answer),
+            Word::new("crashed", Color::Bad),
+            Word::new("“No allergies”", Color::Bad),
+            Word::node("Clinic A", Color::Ink, "A"),
+            Word::node("Clinic B", Color::Ink, "B"),
+            Word::node("Clinic D", Color::Ink, "D"),
+            Word::node("Clinic E", Color::Ink, "E"),
+        ])
+        .suggested(&["add-at-once", "three-down", "new-then-old"])
+        .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

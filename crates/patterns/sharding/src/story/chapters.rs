@@ -11,19 +11,21 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::{NO_MOVE, SHOW_ANSWER};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Sharding> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(&[("App server", "the app server"), ("Coordinator", "the coordinator")])
-    .settings(&[("placement", "Placement"), ("nodes", "Nodes"), ("vnodes", "Virtual nodes")])
-    .value_names(&[("ring", "Ring"), ("mod", "Mod N"), ("story", "hand-picked")])
-    .words(WORDS)
-    .fast_forwarding(&[
-        ("hot-key", 12..84, "the requests keep coming"),
-        ("another-node", 119..178, "the requests keep coming"),
-    ])
-    .suggested(&["one-point", "crash-in-move", "hot-key"])
-    .layout_cues(&[NO_MOVE, SHOW_ANSWER]);
+pub(crate) static STORY: Story<Sharding> =
+    split_story!(Sharding, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(&[("App server", "the app server"), ("Coordinator", "the coordinator")])
+        .settings(&[("placement", "Placement"), ("nodes", "Nodes"), ("vnodes", "Virtual nodes")])
+        .value_names(&[("ring", "Ring"), ("mod", "Mod N"), ("story", "hand-picked")])
+        .words(WORDS)
+        .fast_forwarding(&[
+            ("hot-key", 12..84, "the requests keep coming"),
+            ("another-node", 119..178, "the requests keep coming"),
+        ])
+        .suggested(&["one-point", "crash-in-move", "hot-key"])
+        .layout_cues(&[NO_MOVE, SHOW_ANSWER]);
 
 const WORDS: &[Word] = &[
     Word::new("Ana", Color::Id(3)),

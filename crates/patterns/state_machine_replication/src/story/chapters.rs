@@ -12,31 +12,37 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::{GUIDED, TIMER};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<Raft> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .requests(conditional_lines)
-    .nouns(&[
-        ("Event stream", "the event stream"),
-        ("Database", "the database"),
-        ("Operator", "the operator’s computer"),
-    ])
-    .settings(&[("replication", "Replication"), ("nodes", "Nodes"), ("election", "Min. timeout")])
-    .value_names(&[("raft", "Raft"), ("none", "None")])
-    .words(WORDS)
-    .fast_forwarding(&[
-        ("through-the-log", 34..46, "more replies and heartbeats"),
-        ("through-the-log", 70..81, "more replies and heartbeats"),
-        ("same-state", 153..164, "more replies and heartbeats"),
-        ("leader-fails", 178..197, "the heartbeats go on"),
-        ("leader-fails", 200..270, "the heartbeats go on, and the read is answered"),
-        ("all-is-well", 0..54, "Node C is elected, as before"),
-        ("two-leaders", 97..108, "Node C's heartbeats reach only Node B"),
-        ("gives-up", 165..207, "both leaders keep sending heartbeats"),
-        ("heals", 211..307, "the split lasts, and only the majority commits"),
-    ])
-    .suggested(&["leader-crashes", "majority", "false-alert"])
-    .layout_cues(&[GUIDED, TIMER]);
+pub(crate) static STORY: Story<Raft> =
+    split_story!(Raft, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .requests(conditional_lines)
+        .nouns(&[
+            ("Event stream", "the event stream"),
+            ("Database", "the database"),
+            ("Operator", "the operator’s computer"),
+        ])
+        .settings(&[
+            ("replication", "Replication"),
+            ("nodes", "Nodes"),
+            ("election", "Min. timeout"),
+        ])
+        .value_names(&[("raft", "Raft"), ("none", "None")])
+        .words(WORDS)
+        .fast_forwarding(&[
+            ("through-the-log", 34..46, "more replies and heartbeats"),
+            ("through-the-log", 70..81, "more replies and heartbeats"),
+            ("same-state", 153..164, "more replies and heartbeats"),
+            ("leader-fails", 178..197, "the heartbeats go on"),
+            ("leader-fails", 200..270, "the heartbeats go on, and the read is answered"),
+            ("all-is-well", 0..54, "Node C is elected, as before"),
+            ("two-leaders", 97..108, "Node C's heartbeats reach only Node B"),
+            ("gives-up", 165..207, "both leaders keep sending heartbeats"),
+            ("heals", 211..307, "the split lasts, and only the majority commits"),
+        ])
+        .suggested(&["leader-crashes", "majority", "false-alert"])
+        .layout_cues(&[GUIDED, TIMER]);
 
 const WORDS: &[Word] = &[
     Word::node("Node A", Color::Ink, "A"),

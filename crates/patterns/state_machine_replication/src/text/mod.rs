@@ -14,6 +14,7 @@ mod metrics;
 pub mod names;
 mod obstacles;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;
 mod settings;
 
 pub use cluster::Cluster;

@@ -10,14 +10,16 @@ use crate::TwoPhaseCommit;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<TwoPhaseCommit> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .nouns(&[("Coordinator", "the coordinator")])
-    .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
-    .value_names(PROTOCOLS)
-    .words(WORDS)
-    .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);
+pub(crate) static STORY: Story<TwoPhaseCommit> =
+    split_story!(TwoPhaseCommit, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .nouns(&[("Coordinator", "the coordinator")])
+        .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
+        .value_names(PROTOCOLS)
+        .words(WORDS)
+        .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);
 
 pub(super) const PROTOCOLS: &[(&str, &str)] = &[
     ("none", "None"),

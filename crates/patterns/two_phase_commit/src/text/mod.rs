@@ -11,6 +11,7 @@ pub(crate) mod events;
 mod metrics;
 pub(crate) mod names;
 pub(crate) mod pseudocode;
+pub(crate) mod rules_off;
 mod settings;
 
 pub(super) use commands::{

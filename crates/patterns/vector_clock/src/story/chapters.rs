@@ -11,19 +11,21 @@ use crate::engine::slot::likes;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::{Further, Plot, Story, Telling};
 use crate::scene::cue::NO_CLOCKS;
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<VectorClocks> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .requests(|run| script::conditional_syncs(run.settings))
-    .settings(&[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")])
-    .value_names(&[
-        ("per-slot-max", "Max of each"),
-        ("set-of-users", "Set of users"),
-        ("last-writer-wins", "Last write wins"),
-        ("add", "Add totals"),
-    ])
-    .words(WORDS)
-    .suggested(&["add", "split", "reply-waits"]);
+pub(crate) static STORY: Story<VectorClocks> =
+    split_story!(VectorClocks, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .requests(|run| script::conditional_syncs(run.settings))
+        .settings(&[("servers", "Servers"), ("users", "Users"), ("merge", "Merge")])
+        .value_names(&[
+            ("per-slot-max", "Max of each"),
+            ("set-of-users", "Set of users"),
+            ("last-writer-wins", "Last write wins"),
+            ("add", "Add totals"),
+        ])
+        .words(WORDS)
+        .suggested(&["add", "split", "reply-waits"]);
 
 const PROBLEM: Plot<VectorClocks> = Plot::new(
     "The problem",

@@ -12,39 +12,41 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED};
+use crate::split_story;
+use crate::text::rules_off::RULES_OFF;
 
-pub(crate) static STORY: Story<VersionVectors> = Story::new(&[PROBLEM, PATTERN, LIMIT], outcomes)
-    .meaning(meaning)
-    .requests(|run| conditional_lines(run.settings))
-    .settings(&[
-        ("warehouses", "Warehouses"),
-        ("scheme", "Versions by"),
-        ("resolve", "On conflict"),
-        ("opening", "Opening stock"),
-        ("clerks", "Clerks"),
-    ])
-    .value_names(&[
-        ("last-writer-wins", "Timestamp"),
-        ("version-vector", "Version vector"),
-        ("dotted", "Dotted vector"),
-        ("merge-movements", "Count movements"),
-        ("priority", "Prefer A, then B"),
-        ("keep-highest", "Keep the highest"),
-        ("keep-siblings", "Ask a person"),
-    ])
-    .words(&[
-        Word::node("Warehouse A", Color::Id(0), "A"),
-        Word::node("Warehouse B", Color::Id(1), "B"),
-        Word::node("Warehouse C", Color::Id(2), "C"),
-        Word::new("Customer 1", Color::Id(4)),
-        Word::new("Customer 2", Color::Id(3)),
-        Word::new("overwritten", Color::Bad),
-        Word::new("network partition", Color::Bad),
-        Word::new("conflict", Color::Warn),
-        Word::new("siblings", Color::Warn),
-        Word::new("newer", Color::Answer),
-        Word::new("90", Color::Answer),
-        Word::new("−1", Color::Bad),
-    ])
-    .suggested(&["clocks-right", "clerks", "last-piece"])
-    .layout_cues(&[ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED]);
+pub(crate) static STORY: Story<VersionVectors> =
+    split_story!(VersionVectors, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
+        .requests(|run| conditional_lines(run.settings))
+        .settings(&[
+            ("warehouses", "Warehouses"),
+            ("scheme", "Versions by"),
+            ("resolve", "On conflict"),
+            ("opening", "Opening stock"),
+            ("clerks", "Clerks"),
+        ])
+        .value_names(&[
+            ("last-writer-wins", "Timestamp"),
+            ("version-vector", "Version vector"),
+            ("dotted", "Dotted vector"),
+            ("merge-movements", "Count movements"),
+            ("priority", "Prefer A, then B"),
+            ("keep-highest", "Keep the highest"),
+            ("keep-siblings", "Ask a person"),
+        ])
+        .words(&[
+            Word::node("Warehouse A", Color::Id(0), "A"),
+            Word::node("Warehouse B", Color::Id(1), "B"),
+            Word::node("Warehouse C", Color::Id(2), "C"),
+            Word::new("Customer 1", Color::Id(4)),
+            Word::new("Customer 2", Color::Id(3)),
+            Word::new("overwritten", Color::Bad),
+            Word::new("network partition", Color::Bad),
+            Word::new("conflict", Color::Warn),
+            Word::new("siblings", Color::Warn),
+            Word::new("newer", Color::Answer),
+            Word::new("90", Color::Answer),
+            Word::new("−1", Color::Bad),
+        ])
+        .suggested(&["clocks-right", "clerks", "last-piece"])
+        .layout_cues(&[ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED]);

@@ -2,6 +2,7 @@
 
 use crate::link::intervention::{Act, Target};
 use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Ending, Message, PlannedIntervention, Stretch, StretchKind};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::{NodeId, TRUE_RATE_PPM};
@@ -52,6 +53,56 @@ impl Addition {
             Act::Command(..) | Act::Message(..) => false,
             _ => stretch.from == self.injected,
         })
+    }
+
+    /// Returns the event that ends a lasting fault.
+    pub fn end(&self, trace: &Trace) -> Option<u32> {
+        let first_after = |is_wanted: &dyn Fn(u32) -> bool| {
+            (self.injected..=trace.last()).find(|it| is_wanted(*it))
+        };
+        if let Act::Message(name, MessageFault::Hold) = self.act {
+            let is_hit = |id: u32| trace.letters[id as usize].name == name;
+            let (Ending::Arrived(end) | Ending::Lost(end, _)) = self.message(trace)?.ending else {
+                return None;
+            };
+            let delivery = first_after(&|event| {
+                trace.fault_kind(event) == Some(FaultKind::Delivery)
+                    && trace.record(event).message.is_some_and(is_hit)
+            });
+            return delivery.filter(|event| *event <= end);
+        }
+        let stretch = self.stretch(trace)?;
+        if !matches!(stretch.kind, StretchKind::Cut(_)) {
+            return stretch.to;
+        }
+        // A further cut adds to this one, and only healing the network ends them.
+        first_after(&|event| {
+            trace.fault_kind(event) == Some(FaultKind::Repair) && trace.record(event).node.is_none()
+        })
+    }
+
+    /// Returns the intervention that would end it, if it is a lasting fault.
+    pub fn repair(&self, trace: &Trace) -> Option<Act> {
+        Some(match &self.act {
+            Act::Message(name, MessageFault::Hold) => Act::Message(*name, MessageFault::Deliver),
+            _ if self.is_repair() || self.stretch(trace).is_none() => return None,
+            Act::Crash(node) | Act::CrashAfter(node, _) => Act::Restart(node.clone()),
+            Act::Pause(node) => Act::Resume(node.clone()),
+            Act::Clock(node, ..) => Act::Clock(node.clone(), 0, TRUE_RATE_PPM),
+            Act::Disk(node, _) => Act::Disk(node.clone(), None),
+            _ => Act::Heal,
+        })
+    }
+
+    /// Returns the repair with which the script or the link ends it.
+    pub fn injected_repair(&self, trace: &Trace) -> Option<Addition> {
+        let event = self.end(trace)?;
+        let kind = trace.fault_kind(event)?;
+        if !matches!(kind, FaultKind::Restart | FaultKind::Resume | FaultKind::Repair) {
+            return None;
+        }
+        let planned = trace.acts.iter().find(|act| act.event == Some(event))?;
+        Some(Addition::new(trace, self.index, self.repair(trace)?, planned))
     }
 
     pub fn is_repair(&self) -> bool {

@@ -24,6 +24,23 @@ impl Comparison {
         let Some(row) = &outcome.row else { return false };
         row_in(&self.usual, &row.key).is_none_or(|usual| usual.value != row.value)
     }
+
+    /// Whether the run has requests, and all of them end as usual before `onset`.
+    pub fn is_late(&self, onset: u32) -> bool {
+        let now = requests(&self.now);
+        self.have_ended(onset)
+            && now.clone().all(|request| !self.is_changed(request))
+            && now.count() == requests(&self.usual).count()
+    }
+
+    /// Whether the run has requests, and all of them end before `event`.
+    pub fn have_ended(&self, event: u32) -> bool {
+        requests(&self.now).map(|request| request.event).max().is_some_and(|last| last < event)
+    }
+}
+
+fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {
+    outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_lasting))
 }
 
 pub(crate) fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {

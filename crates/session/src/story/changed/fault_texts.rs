@@ -44,10 +44,15 @@ impl FaultTexts<'_> {
         }
     }
 
-    pub fn meaning(self, fault: &Addition) -> String {
+    /// Returns the sentences of the fault's part.
+    pub fn meaning(self, fault: &Addition) -> Vec<String> {
         let disturbance = self.disturbance(fault);
         let own = disturbance.and_then(|it| self.story.meaning_of(self.trace, &it, fault.event));
-        own.unwrap_or_else(|| self.general_meaning(fault))
+        match (own, &fault.act) {
+            (Some(own), Act::Message(..)) => vec![self.general_meaning(fault), own],
+            (Some(own), _) => vec![own],
+            (None, _) => vec![self.general_meaning(fault)],
+        }
     }
 
     fn disturbance(self, fault: &Addition) -> Option<Disturbance> {
@@ -58,6 +63,10 @@ impl FaultTexts<'_> {
             Act::Restart(Node(node)) => Disturbance::Restart(node),
             Act::Pause(Node(node)) => Disturbance::Pause(node),
             Act::Command(Node(node), verb, _) => Disturbance::Command(node, verb),
+            Act::Message(name, kind) => {
+                let index = self.trace.letters.iter().position(|it| it.name == name)?;
+                Disturbance::Message(index, kind)
+            }
             _ => Disturbance::Split(fault.smaller_side(self.trace)?),
         })
     }

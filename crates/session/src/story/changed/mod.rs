@@ -5,6 +5,7 @@
 //! and never joins or compares sentences.
 
 pub(crate) mod additions;
+mod change_parts;
 pub(crate) mod comparison;
 pub(crate) mod edits;
 pub(crate) mod fault_texts;
@@ -15,15 +16,13 @@ use super::scripts::Place;
 use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
 use crate::lesson::storyboard::{Chapter, Part};
-use crate::lesson::telling::{ADDED_FAULTS, AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
+use crate::lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
 use crate::link::Link;
 use crate::run::Trace;
 use edits::Edits;
-use fault_texts::FaultTexts;
 
 /// The id of the first part, if the chapter has written none.
 const OWN_RUN: &str = "own-run";
-const WHY_A_RULE: &str = "This run goes without it. Here is why the rule exists:";
 
 struct Teller<'t> {
     story: &'t dyn AnyStory,
@@ -49,6 +48,7 @@ pub(crate) fn tell(
     let edits = Edits::find(lesson, place, link, trace)?;
     telling.has_what_if = edits.has_what_if();
     if !telling.fits || edits.baseline.is_some() {
+        telling.lacks_outcomes = !lesson.has_loaded_adaptive_story();
         let teller = Teller { story, layout_cues: lesson.retellings().layout_cues, trace, edits };
         // A further run's function may give up after it has begun its last part.
         if let Some(part) = further.filter(|_| !telling.fits) {
@@ -130,6 +130,7 @@ impl Teller<'_> {
         }
         self.tell_outcomes(telling);
         self.tell_faults(telling);
+        self.tell_scripted_repairs(telling);
         self.tell_rules(telling);
     }
 
@@ -193,37 +194,6 @@ impl Teller<'_> {
         }
         telling.cut_at(kept);
         telling.fits = false;
-    }
-
-    fn tell_faults(&self, telling: &mut Telling) {
-        let texts = FaultTexts { story: self.story, trace: self.trace };
-        for (number, fault) in self.edits.faults.iter().enumerate() {
-            let id = numbered(ADDED_FAULTS, number);
-            let part = ToldPart::new(id, fault.event, label(texts.title(fault)));
-            self.insert_cause(telling, part).say(texts.meaning(fault));
-        }
-    }
-
-    /// Explains each rule just before the run first needs it.
-    fn tell_rules(&self, telling: &mut Telling) {
-        for (number, rule) in self.edits.rules.iter().enumerate() {
-            let event = first_use(self.trace, rule).unwrap_or(0).saturating_sub(1);
-            let part =
-                ToldPart::new(numbered(ADDED_FAULTS, number), event, "A rule is switched off");
-            let index = telling.parts.partition_point(|other| other.event <= event).max(1);
-            self.insert(telling, index, part).say(WHY_A_RULE).say(rule.why);
-        }
-    }
-
-    /// Inserts a part about a change before those that show its effect, but not as the first.
-    fn insert_cause<'p>(&self, telling: &'p mut Telling, mut part: ToldPart) -> &'p mut ToldPart {
-        part.event = part.event.max(telling.parts[0].event);
-        let is_before = |other: &&ToldPart| {
-            other.event < part.event
-                || (other.event == part.event && other.id.starts_with(ADDED_FAULTS))
-        };
-        let index = telling.parts.iter().skip(1).take_while(is_before).count() + 1;
-        self.insert(telling, index, part)
     }
 
     /// Inserts a part that keeps the layout of the one before it, and is not earlier.

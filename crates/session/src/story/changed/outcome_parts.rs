@@ -63,8 +63,9 @@ impl Teller<'_> {
         outcome.event.max(self.edits.onset()).max(self.trace.opening)
     }
 
-    /// Returns the outcomes that get a part, in order, and normally one for each event. If the
-    /// chapter has stopped early, the unchanged ones after it count too.
+    /// Returns the outcomes that get a part, in order, and normally one for each event. Unchanged
+    /// ones count only after the last written part, if the chapter has stopped early or the card
+    /// has their rows. The scene then shows each result when the card does.
     fn untold<'c>(&self, telling: &Telling, comparison: &'c Comparison) -> Vec<&'c Outcome> {
         let told = telling.parts.last().map_or(0, |part| part.event);
         // A setting such as the number of nodes changes the final state without doing any harm.
@@ -73,8 +74,9 @@ impl Teller<'_> {
         let all = comparison.now.iter().filter(|outcome| tells_state || !is_lasting(outcome));
         let changed =
             all.clone().filter(|it| comparison.is_changed(it) && !self.is_written(telling, it));
-        let remaining =
-            all.filter(|it| !telling.fits && it.event > told && it.event >= self.edits.onset());
+        let onset = self.edits.onset();
+        let goes_on = !telling.fits || (telling.has_what_if && !comparison.is_late(onset));
+        let remaining = all.filter(|it| goes_on && it.event > told && it.event >= onset);
         let mut chosen: Vec<&Outcome> = Vec::new();
         for outcome in changed.chain(remaining) {
             // Lasting harm is told even if a request ends at the same event.

@@ -4,7 +4,6 @@ use crate::Session;
 use crate::link::intervention::Act;
 use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Ending, StretchKind};
 use crate::sim::fault::MessageFault;
 use crate::story::changed::additions::Addition;
 use crate::story::changed::edits::Edits;
@@ -13,7 +12,6 @@ use crate::story::changed::fault_texts::FaultTexts;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heading {
     pub mark: Mark,
-    /// The change. For a rule, this is its line of pseudocode.
     pub text: String,
     pub repaired: Option<Repaired>,
 }
@@ -38,14 +36,14 @@ pub struct Repaired {
 impl Session {
     pub(super) fn headings(&self, edits: &Edits, texts: FaultTexts) -> Vec<Heading> {
         let trace = &self.trace;
-        let ends: Vec<u32> = edits.faults.iter().filter_map(|it| end_of(trace, it)).collect();
+        let ends: Vec<u32> = edits.faults.iter().filter_map(|it| it.end(trace)).collect();
         let mut all = Vec::new();
         for fault in &edits.faults {
             // The repair of the reader's own fault is a mark on that fault's line.
             if is_remedy(fault) && ends.contains(&fault.injected) {
                 continue;
             }
-            let repaired = end_of(trace, fault).and_then(|event| repaired(trace, edits, event));
+            let repaired = fault.end(trace).and_then(|event| repaired(trace, edits, event));
             all.push(match trace.fault_kind(fault.injected) {
                 Some(kind) => {
                     Heading { mark: Mark::Fault(kind), text: texts.title(fault), repaired }
@@ -55,9 +53,13 @@ impl Session {
         }
         all.extend(edits.requests.iter().map(|it| plain(Mark::Request, it.description.clone())));
         for line in edits.rules.iter().filter_map(|rule| trace.algorithm.line(rule.line)) {
+            if let Some(own) = texts.story.rule_off(line.id) {
+                all.push(plain(Mark::Rule, own.title.to_string()));
+                continue;
+            }
             let text = line.text(&self.declared.params, &self.declared.values);
             let code = text.split("//").next().unwrap_or_default();
-            all.push(plain(Mark::Rule, code.trim_end().to_string()));
+            all.push(plain(Mark::Rule, format!("Off: {}", code.trim_end())));
         }
         all
     }
@@ -84,29 +86,4 @@ fn repaired(trace: &Trace, edits: &Edits, event: u32) -> Option<Repaired> {
         "Repaired by the system"
     };
     Some(Repaired { event, label })
-}
-
-/// Returns the event that ends a lasting fault.
-pub(super) fn end_of(trace: &Trace, fault: &Addition) -> Option<u32> {
-    let first_after =
-        |is_wanted: &dyn Fn(u32) -> bool| (fault.injected..=trace.last()).find(|it| is_wanted(*it));
-    if let Act::Message(name, MessageFault::Hold) = fault.act {
-        let is_hit = |id: u32| trace.letters[id as usize].name == name;
-        let (Ending::Arrived(end) | Ending::Lost(end, _)) = fault.message(trace)?.ending else {
-            return None;
-        };
-        let delivery = first_after(&|event| {
-            trace.fault_kind(event) == Some(FaultKind::Delivery)
-                && trace.record(event).message.is_some_and(is_hit)
-        });
-        return delivery.filter(|event| *event <= end);
-    }
-    let stretch = fault.stretch(trace)?;
-    if !matches!(stretch.kind, StretchKind::Cut(_)) {
-        return stretch.to;
-    }
-    // A further cut adds to this one, and only healing the network ends them.
-    first_after(&|event| {
-        trace.fault_kind(event) == Some(FaultKind::Repair) && trace.record(event).node.is_none()
-    })
 }

@@ -2,13 +2,11 @@
 //! chapter's requests, and opens at the part about its change.
 
 use super::WhatIf;
-use super::headings::end_of;
 use crate::lesson::telling::ADDED_FAULTS;
 use crate::link::Link;
 use crate::link::intervention::{Act, split_time};
 use crate::run::trace::RecordKind;
-use crate::sim::fault::MessageFault;
-use crate::sim::time::{TRUE_RATE_PPM, Time};
+use crate::sim::time::Time;
 use crate::story::changed::additions::Addition;
 use crate::story::changed::edits::is_request;
 use crate::story::changed::kept_requests::Requests;
@@ -145,20 +143,9 @@ impl WhatIf {
     fn repairs(&self, session: &Session) -> Vec<Act> {
         let mut all = Vec::new();
         for fault in self.edits.faults.iter().filter(|fault| fault.event <= session.cursor) {
-            let is_over = end_of(&session.trace, fault).is_some_and(|end| end <= session.cursor);
-            let repair = match &fault.act {
-                _ if is_over || fault.is_repair() => continue,
-                Act::Message(name, MessageFault::Hold) => {
-                    Act::Message(*name, MessageFault::Deliver)
-                }
-                _ if fault.stretch(&session.trace).is_none() => continue,
-                Act::Crash(node) | Act::CrashAfter(node, _) => Act::Restart(node.clone()),
-                Act::Pause(node) => Act::Resume(node.clone()),
-                Act::Clock(node, ..) => Act::Clock(node.clone(), 0, TRUE_RATE_PPM),
-                Act::Disk(node, _) => Act::Disk(node.clone(), None),
-                _ => Act::Heal,
-            };
-            if !all.contains(&repair) {
+            let is_over = fault.end(&session.trace).is_some_and(|end| end <= session.cursor);
+            let Some(repair) = fault.repair(&session.trace) else { continue };
+            if !is_over && !all.contains(&repair) {
                 all.push(repair);
             }
         }

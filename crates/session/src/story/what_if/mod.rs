@@ -18,11 +18,11 @@ use super::changed::edits::Edits;
 use super::changed::fault_texts::FaultTexts;
 use super::changed::first_use;
 use super::origin::Origin;
-use crate::Session;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
+use crate::{Session, first_difference};
 
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).
 pub struct WhatIf {
@@ -108,8 +108,10 @@ impl Session {
             "This run breaks the rule’s guarantee even with the rule."
         } else if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
             "The case that this rule guards against never occurs in this run."
-        } else {
+        } else if first_difference(&self.trace, baseline).is_some() {
             "This run is lucky: the missing rule breaks no guarantee in it."
+        } else {
+            "The missing rule breaks no guarantee in this run, but it can in others."
         };
         let example = Link::parse(&format!("{}?{}", self.link.pattern, rule.run));
         Luck { text, counterexample: self.switched_in(example, rule.line, false) }
@@ -119,8 +121,8 @@ impl Session {
 fn is_late(edits: &Edits, comparison: &Comparison) -> bool {
     match &edits.faults[..] {
         _ if !edits.requests.is_empty() => false,
-        [_, .., latest] if !latest.is_repair() => rows::have_ended(comparison, latest.event),
-        _ => rows::is_late(comparison, edits.onset()),
+        [_, .., latest] if !latest.is_repair() => comparison.have_ended(latest.event),
+        _ => comparison.is_late(edits.onset()),
     }
 }
 

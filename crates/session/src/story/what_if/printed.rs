@@ -1,6 +1,6 @@
 //! Prints the **What if** card as text, for `--story`.
 
-use super::{Heading, Mark, WhatIf};
+use super::{Heading, WhatIf};
 
 impl WhatIf {
     pub(crate) fn printed(&self) -> Vec<String> {
@@ -26,8 +26,7 @@ impl WhatIf {
     }
 }
 
-fn printed_heading(Heading { mark, text, repaired }: &Heading) -> String {
-    let off = if *mark == Mark::Rule { "Off: " } else { "" };
+fn printed_heading(Heading { text, repaired, .. }: &Heading) -> String {
     let repaired = repaired.map(|it| format!(" ({})", it.label)).unwrap_or_default();
-    format!("What if: {off}{text}{repaired}")
+    format!("What if: {text}{repaired}")
 }

@@ -2,7 +2,6 @@
 
 use super::WhatIf;
 use crate::Session;
-use crate::lesson::telling::Outcome;
 use crate::story::changed::comparison::{Comparison, row_in};
 
 const ROWS_MAX: usize = 4;
@@ -26,7 +25,7 @@ pub struct Row {
 
 /// Returns the rows for a change that takes effect at `onset`, in a run that ends at `last`.
 pub(super) fn table(comparison: &Comparison, onset: u32, last: u32) -> Vec<Row> {
-    let shows_unchanged = !is_late(comparison, onset);
+    let shows_unchanged = !comparison.is_late(onset);
     let mut rows = Vec::new();
     for outcome in &comparison.now {
         let Some(row) = &outcome.row else { continue };
@@ -67,23 +66,6 @@ fn least_important(comparison: &Comparison, rows: &[Row]) -> usize {
     let is_request = |row: &Row| row_in(&comparison.now, &row.key).is_none_or(|it| !it.is_lasting);
     let unchanged = rows.iter().rposition(|row| !row.is_changed);
     unchanged.or_else(|| rows.iter().rposition(is_request)).unwrap_or(rows.len() - 1)
-}
-
-/// Whether the run has requests, and all of them end as usual before `onset`.
-pub(super) fn is_late(comparison: &Comparison, onset: u32) -> bool {
-    let now = requests(&comparison.now);
-    have_ended(comparison, onset)
-        && now.clone().all(|request| !comparison.is_changed(request))
-        && now.count() == requests(&comparison.usual).count()
-}
-
-/// Whether the run has requests, and all of them end before `event`.
-pub(super) fn have_ended(comparison: &Comparison, event: u32) -> bool {
-    requests(&comparison.now).map(|request| request.event).max().is_some_and(|last| last < event)
-}
-
-fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {
-    outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_lasting))
 }
 
 impl Row {

@@ -1,0 +1,32 @@
+//! Keeps the texts about the reader's changes out of a story's first download.
+
+use super::story::Meaning;
+use super::{Outcome, RuleOff, Run};
+use crate::lesson::Lesson;
+
+/// The parts of a story that only a run which leaves its chapter's course needs.
+pub struct Deferred<L: Lesson> {
+    pub outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
+    pub meaning: Meaning<L>,
+    pub rules_off: &'static [RuleOff],
+}
+
+/// Creates a `Story` whose outcomes, meanings and texts about rules load with the adaptive story.
+/// Until then it has none, and the session says so through `Telling::lacks_outcomes`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! split_story {
+    ($pattern:ty, $plots:expr, $outcomes:path, $meaning:path, $rules_off:path) => {{
+        type Deferred = $crate::lesson::telling::Deferred<$pattern>;
+        const CHUNK: $crate::split::Chunk<Deferred> = $crate::chunk!(
+            concat!(env!("CARGO_CRATE_NAME"), "_adaptive__outcomes"),
+            Deferred,
+            Deferred { outcomes: $outcomes, meaning: $meaning, rules_off: $rules_off }
+        );
+        $crate::lesson::telling::Story::new($plots, |run| {
+            CHUNK.get().map(|loaded| (loaded.outcomes)(run)).unwrap_or_default()
+        })
+        .meaning(|run, fault, event| (CHUNK.get()?.meaning)(run, fault, event))
+        .rules_off(|| CHUNK.get().map_or(&[], |loaded| loaded.rules_off))
+    }};
+}

@@ -2,7 +2,9 @@
 //! of such a fault.
 
 use super::fault_texts::FaultTexts;
+use super::outcome_parts::OUTCOME;
 use super::{Teller, first_use, numbered};
+use crate::first_difference;
 use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
 
 /// The id of a part about the chapter's repair. It begins with [`ADDED_FAULTS`].
@@ -38,8 +40,13 @@ impl Teller<'_> {
 
     /// Explains each rule before the run first needs it, and before a question about its effect.
     pub(super) fn tell_rules(&self, telling: &mut Telling) {
+        let baseline = self.edits.baseline.as_ref().filter(|_| !self.edits.rules.is_empty());
+        let difference = baseline.and_then(|usual| first_difference(self.trace, usual));
+        let outcome = telling.parts.iter().find(|part| part.id == OUTCOME).map(|part| part.event);
+        let effect = difference.into_iter().chain(outcome).min();
         for (number, rule) in self.edits.rules.iter().enumerate() {
-            let mut event = first_use(self.trace, rule).unwrap_or(0).saturating_sub(1);
+            let needed = first_use(self.trace, rule).unwrap_or(0);
+            let mut event = needed.min(effect.unwrap_or(needed)).saturating_sub(1);
             let mut index = telling.parts.partition_point(|other| other.event <= event).max(1);
             while index > 1 && telling.parts[index - 1].quiz.is_some() {
                 index -= 1;

@@ -6,7 +6,7 @@ use super::{Teller, numbered};
 use crate::lesson::telling::{Outcome, Telling, ToldPart, label};
 use crate::sim::sorted::sort_by_key;
 
-const OUTCOME: &str = "other-course";
+pub(super) const OUTCOME: &str = "other-course";
 /// The id in a chapter that has all its parts, and differs only in settings.
 const OTHER_SETTINGS: &str = "other-settings";
 const ORIGINAL_RUN: &str = "Play the original run";

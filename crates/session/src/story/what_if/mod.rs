@@ -104,14 +104,15 @@ impl Session {
 
     fn luck(&self, rule: &Rule, baseline: &Trace) -> Luck {
         let is_broken = broken(&self.trace).any(|verdict| verdict.name == rule.breaks);
-        let text = if is_broken {
-            "This run breaks the rule’s guarantee even with the rule."
-        } else if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
+        let is_same_run = first_difference(&self.trace, baseline).is_none();
+        let text = if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
             "The case that this rule guards against never occurs in this run."
-        } else if first_difference(&self.trace, baseline).is_some() {
-            "This run is lucky: the missing rule breaks no guarantee in it."
-        } else {
+        } else if is_broken {
+            "Every guarantee that this run breaks is also broken with the rule."
+        } else if is_same_run {
             "The missing rule breaks no guarantee in this run, but it can in others."
+        } else {
+            "This run is lucky: the missing rule breaks no guarantee in it."
         };
         let example = Link::parse(&format!("{}?{}", self.link.pattern, rule.run));
         Luck { text, counterexample: self.switched_in(example, rule.line, false) }

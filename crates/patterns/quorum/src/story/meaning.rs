@@ -2,14 +2,25 @@
 
 use super::Run;
 use super::facts::{Clinics, largest_group};
-use super::phrases::{counted, no_quorum, spelled};
+use super::phrases::{counted, no_quorum, replies, spelled};
 use crate::engine::algorithm::Line;
+use crate::engine::message::Message;
 use crate::lesson::telling::Disturbance;
+use crate::sim::MessageFault;
+use crate::{Contact, Handoff, Quorum};
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let is_clinic = |id| Clinics::all(run).has(id);
     let is_durable = run.settings.is_enabled(Line::SaveFirst);
     let mut text = match *fault {
+        Disturbance::Message(index, kind) => {
+            let message = run.end.payloads.get(index)?;
+            return match kind {
+                MessageFault::Deliver => None,
+                MessageFault::Duplicate => second_copy(run.settings, message).map(String::from),
+                _ => missing(run.settings, message),
+            };
+        }
         Disturbance::Crash(id) | Disturbance::Restart(id) if !is_clinic(id) => return None,
         Disturbance::Crash(_) if is_durable => {
             "A crashed clinic answers nothing, but its chart is safe on its disk.".to_string()
@@ -34,4 +45,51 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         text = format!("{text} {harm}");
     }
     Some(text)
+}
+
+fn second_copy(quorum: &Quorum, message: &Message) -> Option<&'static str> {
+    Some(match message {
+        Message::Repair { .. } if quorum.is_enabled(Line::KeepNewest) => {
+            "A clinic stores only a version that is newer than its own, so it ignores the second \
+             copy."
+        }
+        _ if !quorum.is_enabled(Line::CountOnce) => return None,
+        Message::Write { .. } | Message::Read { .. } => {
+            "A running clinic answers both copies, but the coordinator counts each clinic only \
+             once."
+        }
+        Message::Ack { .. } | Message::Has { .. } => {
+            "The coordinator counts each clinic only once, so a second copy fills no place in the \
+             quorum."
+        }
+        _ => return None,
+    })
+}
+
+/// Says how the clinics do without a message that is lost, held or delayed.
+fn missing(quorum: &Quorum, message: &Message) -> Option<String> {
+    let acks = counted(quorum.w, "ACK");
+    Some(match message {
+        Message::Repair { .. } => {
+            "A repair is neither acknowledged nor repeated, so a clinic that misses it depends on \
+             another message to bring the write."
+                .to_string()
+        }
+        _ if quorum.contact != Contact::All => return None,
+        Message::Read { .. } | Message::Has { .. } => format!(
+            "The coordinator does not ask again: it has asked every clinic, and needs {} from \
+             whichever can answer first.",
+            replies(quorum.replies_needed())
+        ),
+        _ if quorum.handoff != Handoff::Off || !quorum.is_enabled(Line::WaitForW) => return None,
+        Message::Write { .. } => format!(
+            "The coordinator does not resend it: it has written to every clinic, and needs {acks} \
+             from whichever can answer first."
+        ),
+        Message::Ack { .. } => format!(
+            "That clinic keeps the write, but the coordinator counts only ACKs that arrive, and \
+             needs {acks} from whichever can answer first."
+        ),
+        _ => return None,
+    })
 }

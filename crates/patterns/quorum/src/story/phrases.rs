@@ -98,15 +98,18 @@ pub(super) fn clauses(all: &[(Clinics, String)]) -> String {
 
 /// Returns a clause about what keeps `clinics` out of `request` up to `event`. It may be empty.
 pub(super) fn why_silent(run: &Run, request: &Request, clinics: Clinics, event: u32) -> String {
-    let Obstacles { down, paused, cut, lost, late, .. } = request.obstacles(run, clinics, event);
+    let Obstacles { down, paused, cut, lost, held, delayed, late, .. } =
+        request.obstacles(run, clinics, event);
     let back = down.among(Clinics::matching(run, &|id| run.stoppage(id, event).is_none()));
     let down = down.without(back);
     clauses(&[
         (down, format!("{} [[crashed]]", subject(down, "has", "have"))),
-        (back, format!("{} restarted too late", named(back))),
+        (back, format!("{} down at the time", subject(back, "was", "were"))),
         (paused, format!("{} paused", subject(paused, "is", "are"))),
         (cut, format!("the cut blocks messages to or from {}", named(cut))),
         (lost, format!("a message to or from {} is lost", named(lost))),
+        (held, format!("a message to or from {} is held back", named(held))),
+        (delayed, format!("a message to or from {} is delayed", named(delayed))),
         (late, format!("{} not reply in time", subject(late, "does", "do"))),
     ])
 }
@@ -115,8 +118,8 @@ pub(super) fn why_silent(run: &Run, request: &Request, clinics: Clinics, event: 
 pub(super) fn why_no_old_quorum(run: &Run, read: &Request) -> Option<String> {
     let needed = read.new_replies().len();
     let unheard = read.at_end(run).old.without(read.quorum());
-    let Obstacles { late, unhindered, .. } = read.obstacles(run, unheard, read.end);
-    let blocked = unheard.without(late).without(unhindered);
+    let Obstacles { delayed, late, unhindered, .. } = read.obstacles(run, unheard, read.end);
+    let blocked = unheard.without(delayed).without(late).without(unhindered);
     let is_decisive = unheard.len() >= needed && unheard.without(blocked).len() < needed;
     (is_decisive && takes_newest(run.settings)).then(|| {
         let why = why_silent(run, read, blocked, read.end);

@@ -26,7 +26,16 @@ const CASES: &[[&str; 4]] = &[
     ["do=0.split.B,C", "Doctor 2’s read", "Sees the allergy", "quorum, because the cut"],
     ["read_repair=off&do=0.split.E", "Up-to-date charts", "4 of 5", "Clinic E was down"],
     ["do=0.dup.D-D.2", "Doctor 2’s read", "Sees the allergy", "no clinic counts twice"],
-    ["off=wait-for-w", "Doctor 1’s write", "Confirmed", "any ACK"],
+    ["off=wait-for-w", "Doctor 1’s write", "Confirmed too early", "any ACK"],
+    ["do=27ms.hold.D-E.1", "Up-to-date charts", "4 of 5", "Clinic E is held back"],
+    ["r=5&do=27ms.delay.D-B.1.1s", "Doctor 2’s read", "No chart", "Clinic B is delayed"],
+    ["r=1&w=1&read_repair=off&seed=2&off=wait-for-w", "Up-to-date charts", "5 of 5", "lucky"],
+    [
+        "n=2&r=1&skip=all&do=0.split.B~6ms.write.A.penicillin~1s.read.B",
+        "Doctor 2’s read",
+        "Misses the allergy",
+        "kept the write from Clinic B",
+    ],
 ];
 
 #[test]

@@ -4,7 +4,7 @@
 mod second_read;
 
 use super::choices::{one_copy, without_waiting};
-use super::facts::{Clinics, Request, is_original, waits_for_quorums};
+use super::facts::{Clinics, Request, is_original, takes_newest, waits_for_quorums};
 use super::phrases::{
     all_clinics, counted, every, focus_on, form, letters, named, replies, setting, spelled, subject,
 };
@@ -193,6 +193,9 @@ fn finds_allergy(run: &Run, story: &mut Telling, read: &Request, crashed: Clinic
         "[[Doctor 2]] opens the chart, and {}. {holders} v2, so she sees the allergy.",
         reply_first(run, read)
     ));
+    if !takes_newest(run.settings) && new != read.quorum() {
+        part.say("By luck, the very first reply has it.");
+    }
     Some(())
 }
 

@@ -3,7 +3,8 @@
 use super::Clinics;
 use crate::engine::message::Message;
 use crate::lesson::telling::Obstacle;
-use crate::run::trace::Ending;
+use crate::run::fault_kinds::FaultKind;
+use crate::run::trace::{self, Ending, Source};
 use crate::sim::NodeId;
 use crate::story::Run;
 
@@ -14,6 +15,10 @@ pub(crate) struct Obstacles {
     pub paused: Clinics,
     pub cut: Clinics,
     pub lost: Clinics,
+    pub held: Clinics,
+    /// The reader has delayed the message on its way.
+    pub delayed: Clinics,
+    /// The message is slow for any other reason.
     pub late: Clinics,
     pub unhindered: Clinics,
 }
@@ -41,18 +46,33 @@ impl Obstacles {
                 }
                 _ => false,
             });
+            let is_held = latest.is_some_and(|(message, _)| message.held.is_some());
+            let is_delayed = latest.is_some_and(|(message, _)| is_slowed(run, message, event));
             match latest.and_then(|(message, _)| run.obstacle_of(message, event)) {
                 Some(Obstacle::Down(id)) => all.down.insert(id),
                 Some(Obstacle::Paused(id)) => all.paused.insert(id),
                 Some(Obstacle::Cut(..)) if is_down => all.down.insert(clinic),
                 Some(Obstacle::Cut(..)) => all.cut.insert(clinic),
                 Some(Obstacle::Lost(..)) => all.lost.insert(clinic),
+                Some(Obstacle::Late(..)) if is_delayed && is_held => all.held.insert(clinic),
+                Some(Obstacle::Late(..)) if is_delayed => all.delayed.insert(clinic),
                 Some(Obstacle::Late(..)) => all.late.insert(clinic),
                 None => all.unhindered.insert(clinic),
             }
         }
         all
     }
+}
+
+/// Whether the link holds or delays `message` in flight by `event`. A chapter's own delays are in
+/// the script, or are planned before their messages exist.
+fn is_slowed(run: &Run, message: &trace::Message, event: u32) -> bool {
+    let is_hit = |id: u32| run.trace.letters[id as usize].name == message.name;
+    let added = run.trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
+    added.filter_map(|act| act.event).filter(|at| *at <= event).any(|at| {
+        run.trace.record(at).message.is_some_and(is_hit)
+            && run.trace.fault_kind(at) == Some(FaultKind::Delay)
+    })
 }
 
 /// Returns the most clinics that a running coordinator can exchange messages with after `event`.

@@ -7,7 +7,9 @@ use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::StretchKind;
 use crate::story::Run;
-use crate::story::facts::{Clinics, Obstacles, Order, Request, Status, largest_group};
+use crate::story::facts::{
+    Clinics, Obstacles, Order, Request, Status, crashed_before, largest_group,
+};
 use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
@@ -41,8 +43,10 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
     } else if !fresh.is_empty() {
         causes.extend(why_unrepaired(run, stale, requests));
         let stopped = Clinics::matching(run, &|id| run.stoppage(id, last).is_some()).among(fresh);
-        if !stopped.is_empty() && stale.is_empty() {
-            causes.push(format!("{} it too, but cannot answer.", subject(stopped, "has", "have")));
+        let has_room = stale.is_empty() || !run.settings.is_enabled(Line::ReadRepair);
+        if !stopped.is_empty() && has_room {
+            causes
+                .push(format!("{} the write, but cannot answer.", subject(stopped, "has", "have")));
         }
     }
     let outcome = Outcome::new(last, result).because(causes.join(" "));
@@ -70,6 +74,17 @@ fn how_spread(run: &Run) -> String {
         }
     }
     if repaired.is_empty() {
+        let mut back = Clinics::default();
+        for (event, sent) in run.end.deliveries() {
+            let is_write = matches!(sent.message, Message::Write { .. });
+            if is_write && crashed_before(run, event).has(sent.to) {
+                back.insert(sent.to);
+            }
+        }
+        if !back.is_empty() && !run.settings.write_back {
+            let back = subject(back, "has", "have");
+            return format!("By lucky timing, {back} already restarted when the write arrives.");
+        }
         return "The write reaches every clinic in the end.".to_string();
     }
     format!("Read repair sends the write to {}.", named(repaired))
@@ -80,13 +95,28 @@ fn why_stale(run: &Run, stale: Clinics, requests: &[Request]) -> String {
     let Some(write) = sent.max_by_key(|request| request.sent.map(|(_, version)| version)) else {
         return "The write is never sent to any clinic.".to_string();
     };
+    why_unwritten(&write_obstacles(run, write, stale, run.trace.last()))
+}
+
+/// Returns what has kept `write` from `clinics` by `event`.
+pub(super) fn write_obstacles(
+    run: &Run,
+    write: &Request,
+    clinics: Clinics,
+    event: u32,
+) -> Obstacles {
     let is_write = |it: &Message| matches!(it, Message::Write { op, .. } if *op == write.op);
-    let Obstacles { down, paused, cut, lost, late, unhindered } =
-        Obstacles::find(run, write.op.at, stale, run.trace.last(), &is_write);
+    Obstacles::find(run, write.op.at, clinics, event, &is_write)
+}
+
+pub(super) fn why_unwritten(obstacles: &Obstacles) -> String {
+    let Obstacles { down, paused, cut, lost, held, delayed, late, unhindered } = *obstacles;
     let why = clauses(&[
         (cut, format!("the cut kept the write from {}", named(cut))),
         (lost, format!("the write to {} was lost", named(lost))),
-        (late, format!("the write to {} is held back", named(late))),
+        (held, format!("the write to {} is held back", named(held))),
+        (delayed, format!("the write to {} is delayed", named(delayed))),
+        (late, format!("the write to {} is still underway", named(late))),
         (paused, format!("{} paused with the write unread", subject(paused, "is", "are"))),
         (unhindered, format!("{} did not keep the write", named(unhindered))),
         (down, format!("{} down when the write arrived", subject(down, "was", "were"))),

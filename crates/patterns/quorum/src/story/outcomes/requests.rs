@@ -1,5 +1,6 @@
 //! The result of one write or read, and its cause.
 
+use super::charts::{why_unwritten, write_obstacles};
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::Copy;
@@ -31,7 +32,7 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], all: &[Request
     };
     let (mut outcome, mut cell) = match order.kind {
         OpKind::Write => write(run, order, &name, all),
-        OpKind::Read => read(run, order, place),
+        OpKind::Read => read(run, order, place, all),
     };
     if order.is_held_up(run) {
         let clinic = run.trace.name(order.clinic);
@@ -53,7 +54,8 @@ fn write(run: &Run, order: &Order, name: &str, all: &[Request]) -> (Outcome, &'s
                 return (loss, "Confirmed, then lost");
             }
             let outcome = Outcome::new(write.end, format!("{name} is confirmed."));
-            return (outcome.because(why_saved(run, write)), CONFIRMED);
+            let cell = if write.replies.is_empty() { "Confirmed too early" } else { CONFIRMED };
+            return (outcome.because(why_saved(run, write)), cell);
         }
         Some(write) if write.sent.is_none() => ("fails before any clinic has stored it", "Fails"),
         Some(write) if keepers(run, write).is_empty() => ("fails", "Fails"),
@@ -74,7 +76,7 @@ fn why_saved(run: &Run, write: &Request) -> String {
     if write.has_stand_in(run) {
         "The ACKs of stand-ins count toward W, but reads do not ask them.".to_string()
     } else if write.replies.is_empty() {
-        "With a rule off, its coordinator does not wait for any ACK.".to_string()
+        "The coordinator does not wait for any ACK, so no clinic has stored it yet.".to_string()
     } else {
         format!(
             "The write needs {}, and gets {} from {}.",
@@ -103,11 +105,16 @@ pub(super) fn lost_write(run: &Run, write: &Request, all: &[Request]) -> Option<
 }
 
 /// Returns the outcome of a read, and its cell. `place` is its ordinal among several reads.
-fn read(run: &Run, order: &Order, place: Option<&str>) -> (Outcome, &'static str) {
+fn read(run: &Run, order: &Order, place: Option<&str>, all: &[Request]) -> (Outcome, &'static str) {
     let when = place.map(|place| format!(" in the {place} read")).unwrap_or_default();
     let Some(read @ Request { status: Status::Answered(copy), .. }) = order.taken else {
         let (event, cause) = failure(run, order);
-        let result = format!("Doctor 2 cannot open the chart{when}.");
+        let mut later = all.iter().filter(|it| Some(it.begin) > order.event);
+        // The scene shows only her latest read.
+        let asks_again =
+            later.any(|it| it.kind == OpKind::Read && (it.begin..it.end).contains(&event));
+        let next = if asks_again { ", and already waits for another" } else { "" };
+        let result = format!("Doctor 2 cannot open the chart{when}{next}.");
         return (Outcome::new(event, result).because(cause), "No chart");
     };
     let is_old = *copy == Copy::default();
@@ -124,7 +131,7 @@ fn read(run: &Run, order: &Order, place: Option<&str>) -> (Outcome, &'static str
     } else {
         (quoted.as_str(), "Sees another entry")
     };
-    let cause = if is_old { why_missed(run, read) } else { why_seen(run, read) };
+    let cause = if is_old { why_missed(run, read, all) } else { why_seen(run, read) };
     (Outcome::new(read.end, format!("Doctor 2 sees {seen}{when}.")).because(cause), cell)
 }
 
@@ -135,13 +142,13 @@ fn why_seen(run: &Run, read: &Request) -> String {
     let source = format!("That answer comes from {}.", named(read.quorum()));
     let new = read.new_replies();
     let unheard = read.at_end(run).old.without(read.quorum());
-    if let Some(why) = why_no_old_quorum(run, read) {
+    if !takes_newest(run.settings) && new != read.quorum() {
+        "Only the first reply is used, and by luck it has the write.".to_string()
+    } else if let Some(why) = why_no_old_quorum(run, read) {
         format!("{source} {why}")
     } else if unheard.len() >= new.len() {
         let why = why_silent(run, read, unheard, read.end);
         format!("{source} That is luck: old charts alone could have answered, but {why}.")
-    } else if !takes_newest(run.settings) && new != read.quorum() {
-        "Only the first reply is used, and by luck it has the write.".to_string()
     } else {
         source + duplicate(run, read)
     }
@@ -158,7 +165,7 @@ fn duplicate(run: &Run, request: &Request) -> &'static str {
     }
 }
 
-fn why_missed(run: &Run, read: &Request) -> String {
+fn why_missed(run: &Run, read: &Request, all: &[Request]) -> String {
     let new = read.new_replies();
     if !new.is_empty() {
         let reply = subject(new, "replies", "reply");
@@ -169,10 +176,27 @@ fn why_missed(run: &Run, read: &Request) -> String {
         return "No clinic has the allergy at that time.".to_string();
     }
     let source = format!("The read waits only for {}, with the old chart.", named(read.quorum()));
+    if let Some(fault) = why_few_holders(run, read, holders, all) {
+        return format!("{fault} Only {} it. {source}", subject(holders, "has", "have"));
+    }
     match why_silent(run, read, holders.without(read.quorum()), read.end).as_str() {
         "" => source,
         why => format!("{source} The allergy is stored elsewhere, but {why}."),
     }
+}
+
+/// Names the faults that have kept a failed write from further clinics, other than past outages.
+fn why_few_holders(run: &Run, read: &Request, holders: Clinics, all: &[Request]) -> Option<String> {
+    let write = all.iter().rfind(|it| it.sent.is_some() && it.begin < read.begin)?;
+    let lacking = Clinics::all(run).without(holders);
+    let found = write_obstacles(run, write, lacking, read.end);
+    let running = Clinics::matching(run, &|id| run.stoppage(id, read.end).is_none());
+    let back = found.down.among(running);
+    let blocked = lacking.without(back).without(found.late).without(found.unhindered);
+    if blocked.is_empty() || write.status == Status::Confirmed {
+        return None;
+    }
+    Some(why_unwritten(&write_obstacles(run, write, blocked, read.end)))
 }
 
 /// Returns the event and the cause of a request that does not succeed.

@@ -5,7 +5,9 @@ use super::{DEPENDS, SceneContext};
 use crate::checks::balances::bank_state;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Track};
-use crate::engine::record::{Changes, Decision, Task, account, money};
+use crate::engine::message::{Note, Why};
+use crate::engine::nodes::{COORDINATOR, Node};
+use crate::engine::record::{Changes, Decision, Task, Tx, account, money};
 use crate::{Variant, live};
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
@@ -43,11 +45,10 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         tx_history.changes.keys().map(|id| bank_state(lesson, world, *id)).collect();
     let done = |decision| banks.iter().filter(|it| it.done.get(&tx) == Some(&decision)).count();
     let is_open = banks.iter().any(|bank| bank.held.contains_key(&tx));
-    let is_blocked = tx_history
-        .changes
-        .keys()
-        .zip(&banks)
-        .any(|(id, bank)| bank.lock.is_some_and(|holder| ctx.has_asked(*id, holder)));
+    let is_blocked =
+        tx_history.changes.keys().zip(&banks).any(|(id, bank)| {
+            bank.lock.is_some_and(|it| ctx.has_asked(*id, it) || !world.is_up(*id))
+        });
     let mut changes = tx_history.changes.values().zip(&banks);
     let is_payer_locked = changes.any(|(change, bank)| *change < 0 && bank.lock.is_some());
     // In free play, the feed calls a saga done only once its coordinator has logged that.
@@ -60,9 +61,15 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
     } else {
         done(Decision::Abort) > 0 || (lesson.has_voting_phase() && tx_history.is_aborted())
     };
+    let is_untouched = done(Decision::Commit) == 0;
+    let is_over = is_untouched && is_canceled && (!is_open || is_abort_announced(ctx, tx));
     Some(match ctx.missing_money() {
         missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
         ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),
+        _ if is_over && is_blocked && is_payer_locked => {
+            ("Canceled, but my\nmoney is locked.".to_string(), Mood::Sad, Color::Warn)
+        }
+        _ if is_over => ("Canceled. I still\nhave my money.".to_string(), Mood::Plain, Color::Ink),
         _ if is_blocked && !is_payer_locked => {
             ("Why is this\ntaking so long?".to_string(), Mood::Sad, Color::Warn)
         }
@@ -70,11 +77,28 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         _ if done(Decision::Commit) == banks.len() && !may_be_undone => {
             ("The money\nhas arrived.".to_string(), Mood::Glad, Color::Answer)
         }
-        _ if done(Decision::Commit) == 0 && is_canceled && !is_open => {
-            ("Canceled. I still\nhave my money.".to_string(), Mood::Plain, Color::Ink)
+        _ if is_untouched && !is_open && is_abandoned(ctx, tx) => {
+            ("I get no answer.".to_string(), Mood::Sad, Color::Warn)
         }
         _ => (transfer_request(&tx_history.changes), Mood::Plain, Color::Ink),
     })
+}
+
+/// Whether the coordinator has decided to abort `tx`, or a node has been told to.
+fn is_abort_announced(ctx: &SceneContext<'_>, tx: Tx) -> bool {
+    ctx.shot.notes().iter().any(|(.., note)| match *note {
+        Note::Verdict { decision, .. } | Note::Applied { decision, why: Why::Told(_), .. } => {
+            decision == Decision::Abort && note.tx() == Some(tx)
+        }
+        _ => false,
+    })
+}
+
+/// Whether the coordinator has stopped, or no longer knows `tx`.
+fn is_abandoned(ctx: &SceneContext<'_>, tx: Tx) -> bool {
+    let world = ctx.shot.world;
+    let is_known = matches!(world.node(COORDINATOR), Node::Desk(it) if it.deals.contains_key(&tx));
+    !is_known || !world.is_up(COORDINATOR)
 }
 
 fn transfer_request(changes: &Changes) -> String {

@@ -1,11 +1,14 @@
 //! The meaning of the reader's faults for the bank, under each protocol.
 
 use super::facts::Run;
-use crate::Variant;
+use crate::engine::algorithm::Line;
+use crate::engine::message::Message;
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::account;
 use crate::lesson::telling::Disturbance;
-use crate::sim::NodeId;
+use crate::live::duration;
+use crate::sim::{MessageFault, NodeId};
+use crate::{TwoPhaseCommit, Variant};
 
 /// Returns the effect of a crash or a pause of the node `id`. Free play tells it too.
 pub(crate) fn outage(id: NodeId, node: &Node) -> String {
@@ -32,6 +35,73 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
         Disturbance::Split(_) => "Every message across the cut is lost. To the coordinator, a \
                                   node on the other side looks as if it had crashed."
             .to_string(),
+        Disturbance::Message(index, kind) => {
+            let message = run.end.payloads.get(index)?;
+            match kind {
+                MessageFault::Deliver => return None,
+                MessageFault::Duplicate => second_copy(run.settings, message)?.to_string(),
+                _ => missing(run.settings, message)?,
+            }
+        }
+        _ => return None,
+    })
+}
+
+fn second_copy(lesson: &TwoPhaseCommit, message: &Message) -> Option<&'static str> {
+    Some(match message {
+        Message::Prepare { .. } => {
+            "A node prepares each transfer only once, so a second copy at most makes it repeat its \
+             vote."
+        }
+        Message::Yes { .. }
+        | Message::No { .. }
+        | Message::Ack { .. }
+        | Message::Moved { .. }
+        | Message::Refused { .. } => {
+            "A running coordinator notes which nodes have replied, so it never counts the same \
+             node twice."
+        }
+        Message::Move { .. } => {
+            "A node handles each request only once, so a second copy at most makes it repeat its \
+             reply."
+        }
+        _ if !lesson.is_enabled(Line::OnlyOnce) => return None,
+        Message::Commit { .. } | Message::Abort { .. } => {
+            "A node recognizes a decision that is already in its log, and does not apply it again."
+        }
+        Message::Ask { .. } => {
+            "Asking twice can bring the decision twice, if the receiver is running, but a node \
+             applies it only once."
+        }
+        _ => return None,
+    })
+}
+
+/// Says how the nodes do without a message that is lost, held or delayed.
+fn missing(lesson: &TwoPhaseCommit, message: &Message) -> Option<String> {
+    let retry = duration(lesson.retry);
+    let needs_all = lesson.is_enabled(Line::AllVotes) && lesson.is_enabled(Line::VoteTimeout);
+    let keeps_asking = lesson.is_enabled(Line::NeverGuess) && lesson.variant != Variant::ThreePhase;
+    Some(match message {
+        Message::Prepare { .. } | Message::Yes { .. } | Message::No { .. } if needs_all => format!(
+            "The coordinator never asks twice: unless it crashes first, it waits up to {} for \
+             every vote, and aborts if one is missing.",
+            duration(lesson.vote_timeout)
+        ),
+        Message::Commit { .. } | Message::Abort { .. } | Message::Ask { .. } if keeps_asking => {
+            format!(
+                "A node in doubt may not decide alone, so it keeps asking every {retry} until a \
+                 decision reaches it."
+            )
+        }
+        Message::Ack { .. } if lesson.is_enabled(Line::SendAgain) => format!(
+            "The node has already applied the decision, and a coordinator that still waits for \
+             this ACK resends the decision every {retry}."
+        ),
+        Message::Move { .. } | Message::Moved { .. } | Message::Refused { .. } => format!(
+            "Unless it crashes first, the coordinator repeats an unanswered request after {retry}, \
+             and a node handles each request only once."
+        ),
         _ => return None,
     })
 }

@@ -35,6 +35,11 @@ pub(super) fn how_released(transfer: &Transfer, release: &Release) -> String {
         Source::Log => {
             format!("The [[coordinator]] restarts, finds [[{decision}]] on its disk and sends it.")
         }
+        Source::EmptyLog if !transfer.settings.reads_log() => {
+            "The [[coordinator]] restarts, ignores its log and answers [[ABORT]]. By luck, the log \
+             held no COMMIT."
+                .to_string()
+        }
         Source::EmptyLog => {
             "The [[coordinator]] restarts, finds no decision in its log and answers [[ABORT]]."
                 .to_string()
@@ -50,8 +55,8 @@ pub(super) fn how_released(transfer: &Transfer, release: &Release) -> String {
             "The waiting nodes ask the backups, which agree on [[{decision}]]. {} announces it.",
             marked(node)
         ),
-        Source::Guess => "With the rule “never-guess” switched off, a waiting node gives up and \
-                          aborts. By luck, the [[coordinator]] had not decided to commit."
+        Source::Guess => "With a rule switched off, a waiting node gives up and aborts. By luck, \
+                          the [[coordinator]] had not decided to commit."
             .to_string(),
     }
 }

@@ -2,8 +2,9 @@
 
 mod rows;
 
-use lesson::lesson::Lesson;
+use lesson::draw::Room;
 use lesson::lesson::telling::{AnyStory, Telling};
+use lesson::lesson::{Direction, Lesson};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::StretchKind;
@@ -32,6 +33,13 @@ const SUBJECT: Subject = Subject {
         "do=29.544ms.crash.C&note=chapter.2",
         "off=lock&note=chapter.2",
         "do=5ms.dup.C-N2.1&note=chapter.2",
+        "do=0.dup.N1-C.1~0.dup.C-N1.2&note=chapter.2",
+        "do=0.drop.C-N2.2~0.dup.N2-C.2&note=chapter.2",
+        "do=0.drop.N1-C.2&note=chapter.2",
+        "do=0.delay.N1-C.1.1s&note=chapter.2",
+        "protocol=none&do=0.dup.C-N1.1~0.drop.C-N2.1&note=chapter.2",
+        "off=presume-abort&latency=constant&do=30ms.crash.C~400ms.restart.C&note=chapter.3",
+        "off=read-log&latency=constant&do=30ms.crash.C~400ms.restart.C&note=chapter.3",
         "protocol=three-phase&do=29.544ms.split.N2&note=chapter.2",
         "off=commit-point&note=chapter.2",
         "off=all-votes&note=chapter.2",
@@ -204,4 +212,26 @@ fn a_node_that_aborts_alone_is_not_said_to_hear_abort() {
 fn a_no_vote_leaves_only_the_other_accounts_locked() {
     let text = text_of(&told(3, &format!("amount=3000&{LIMIT}")), "abort");
     assert!(text.contains("account B was locked for 430\u{a0}ms"), "{text}");
+}
+
+#[test]
+fn the_customer_tells_how_the_transfer_ends() {
+    for (query, words) in [
+        ("do=20ms.split.N2", "Canceled. I still have my money."),
+        ("do=20ms.split.N1", "Canceled, but my money is locked."),
+        ("do=30ms.crash.N1", "Why is my account locked?"),
+        ("protocol=none&do=0.split.C~20ms.crash.C~1s.restart.C", "I get no answer."),
+    ] {
+        let trace = guide::lesson().run(&Link::parse(&format!("two-phase-commit?{query}")));
+        for room in Room::ALL {
+            let scene = trace.stage().scene(&trace, trace.last(), room, &Direction::default());
+            let scene = scene.expect("a scene");
+            let texts = scene.item("speech").expect("a bubble").texts();
+            let lines: Vec<_> = texts.iter().map(|text| text.content.as_str()).collect();
+            assert_eq!(lines.join(" "), words, "{query}");
+            let mut problems = scene.layout_problems();
+            problems.retain(|it| it.contains("speech"));
+            assert_eq!(problems, [""; 0], "{query} {room:?}");
+        }
+    }
 }

@@ -13,7 +13,8 @@ const CASES: &[[&str; 4]] = &[
     ["do=48ms.split.C~1s.heal", "The transfer", "Goes through late", "later try"],
     ["do=48ms.crash.N2", "The accounts", "B stays locked", "Node 2 stays down"],
     ["do=29.544ms.crash.C", "The transfer", "Never ends", "decision that never comes"],
-    ["do=0.split.C", "The accounts", "Never locked", "no node gets that far"],
+    ["do=0.split.C", "The accounts", "2 of 2 unavailable", "cut separates"],
+    ["do=0.crash.C", "The accounts", "Never locked", "no node gets that far"],
     ["do=0.crash.N2", "The accounts", "1 of 2 unavailable", "Node 2 stays down"],
     ["do=0.pause.N1", "The accounts", "1 of 2 unavailable", "Account B was locked"],
     ["off=lock-again", "The accounts", "Locked briefly", "for long"],
@@ -24,6 +25,20 @@ const CASES: &[[&str; 4]] = &[
     ["protocol=saga&do=30ms.crash.C", "The accounts", "$1,000 stuck", "half done"],
     ["protocol=saga&do=30ms.crash.N2", "The transfer", "Canceled", "Node 2 is down"],
     ["protocol=three-phase&do=50ms.split.N1", "The transfer", "Half done", "no PRECOMMIT"],
+    ["do=0.hold.N1-C.1", "The transfer", "Canceled", "YES from Node 1 is held back"],
+    ["off=check-money&amount=3000", "The accounts", "A is overdrawn", "does not check the balance"],
+    [
+        "off=presume-abort&latency=constant&do=30ms.crash.C~400ms.restart.C",
+        "The transfer",
+        "Never ends",
+        "stays silent",
+    ],
+    [
+        "latency=constant&do=30ms.crash.C~400ms.restart.C~0.drop.C-N2.2",
+        "The accounts",
+        "Free after 530\u{a0}ms",
+        "to Node 2 was lost",
+    ],
 ];
 
 #[test]

@@ -79,7 +79,7 @@ fn commit_point(story: &mut Telling, lesson: &TwoPhaseCommit, at: u32) {
         part.cues(&[COMMIT_POINT]).lasting();
         "so no crash can undo the transfer"
     } else {
-        "but with a rule switched off, a failure could still undo the transfer"
+        "but with a rule switched off, a failure could still leave one account unchanged"
     };
     part.say(format!(
         "[[COMMIT]] is now on {place}, {effect}. This moment is the commit point. Only now does \

@@ -62,7 +62,7 @@ fn check_and_lock(story: &mut Telling, transfer: &Transfer, votes: &Votes) {
     if votes.is_short {
         part.cues(&[TOO_LITTLE]).say(format!("[[Node 1]] finds that {}.", shortage(lesson)));
     } else if !lesson.is_enabled(Line::CheckMoney) {
-        part.say("With the rule “check-money” switched off, A’s balance is not checked.");
+        part.say("With a rule switched off, A’s balance is not checked.");
     } else if votes.locking.contains(&PAYER) {
         part.cues(&[CHECK]).say("[[Node 1]] checks that A has enough money.");
     }

@@ -6,14 +6,16 @@ use super::{Transaction, sentences};
 use crate::checks::balances::{Banks, initial_total, total_money};
 use crate::checks::lock_time::LockTime;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Note, Why};
+use crate::engine::message::{Message, Note, Why};
+use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Task, account, money, node};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
 use crate::live::duration;
 use crate::sim::NodeId;
-use crate::story::facts::Run;
+use crate::story::facts::{Outage, Run};
 use crate::story::phrases::{accounts, by_count};
+use pieces::causes;
 
 pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome {
     wrong_total(run)
@@ -83,10 +85,13 @@ fn pending(run: &Run, banks: &Banks) -> Option<Outcome> {
     Some(row(run, "Credit stays pending", &result, &cause))
 }
 
-/// Tells accounts that have no lock but are not free either, because their nodes have stopped.
+/// Tells accounts that have no lock but are not free either: their nodes are stopped or cut off.
 fn unavailable(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
+    let last = run.trace.last();
+    let is_out =
+        |id: &NodeId| run.stoppage(*id, last).is_some() || run.is_cut_off(COORDINATOR, *id, last);
     let ids = banks.iter().map(|(id, _)| *id);
-    let stopped: Vec<_> = ids.filter(|id| run.stoppage(*id, run.trace.last()).is_some()).collect();
+    let stopped: Vec<_> = ids.filter(is_out).collect();
     if stopped.is_empty() || !run.settings.has_voting_phase() {
         return None;
     }
@@ -117,9 +122,32 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
         release +=
             &format!(" Until then, a running node asks every {}.", duration(run.settings.retry));
     }
-    let outcome = row(run, &format!("Free after {}", duration(longest)), &result, &release);
+    let cause = sentences(&setback(transaction).unwrap_or_default(), &release);
+    let outcome = row(run, &format!("Free after {}", duration(longest)), &result, &cause);
     // Only a further round of requests counts as a longer wait.
     Some(outcome.compared_as(&(longest.0 / run.settings.retry.0.max(1)).to_string()))
+}
+
+/// Names the first fault that holds up the decision. After a crash of the coordinator, only the
+/// messages since its restart matter.
+fn setback(transaction: &Transaction) -> Option<String> {
+    use Message::{Abort, Ask, Commit, No, Prepare, Yes};
+    let run = transaction.run;
+    let since = Outage::find(run, transaction.begun).map_or(Some(0), |outage| outage.restart)?;
+    let end = transaction.last_change();
+    let all = causes::setbacks(run, end, run.settings.delay.times(4), &|message, content| {
+        let (Prepare { tx, .. }
+        | Yes { tx, .. }
+        | No { tx }
+        | Ask { tx }
+        | Commit { tx }
+        | Abort { tx }) = content
+        else {
+            return false;
+        };
+        *tx == transaction.tx && message.sent_by >= since
+    });
+    Some(format!("{}.", capitalize(&causes::clause(run, *all.first()?, end))))
 }
 
 fn unharmed(run: &Run, all: &[&Transaction]) -> Outcome {

@@ -81,7 +81,11 @@ impl Transaction<'_> {
             _ if self.run.settings.reads_log() => {
                 return "The coordinator restarts and finds no COMMIT in its log.".to_string();
             }
-            _ => return "The coordinator restarts without reading its log.".to_string(),
+            _ => {
+                return "The coordinator restarts, ignores its log and so answers \
+                         ABORT."
+                    .to_string();
+            }
         };
         let is_queued = self.notes().any(|(.., note)| matches!(note, Note::Queued { .. }));
         let obstacle = match self.silence(event) {

@@ -129,7 +129,7 @@ fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
     };
     let initial = initial_total(run.settings);
     let (finding, cause) = if sum == initial {
-        ("the right total".to_string(), "It sees no transfer half done.")
+        ("the right total".to_string(), "No money has left one account without reaching another.")
     } else {
         let finding = format!("{} instead of {}", money(sum), money(initial));
         (finding, "It sees debits and credits that do not match.")

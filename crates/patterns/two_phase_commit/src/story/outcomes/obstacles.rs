@@ -14,6 +14,7 @@ use crate::sim::NodeId;
 use crate::story::facts::steps::saves_plan;
 use crate::story::facts::{Outage, Run, loss};
 use crate::text::names::nodes;
+use crate::text::rules_off::RULES_OFF;
 
 impl<'r> Transaction<'r> {
     /// Returns the nodes that still wait for its decision when the run ends.
@@ -70,6 +71,9 @@ impl<'r> Transaction<'r> {
             Obstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
             Obstacle::Cut(..) => format!("{title} does not reach {to} across the cut."),
             Obstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
+            Obstacle::Late(..) if message.held.is_some() => {
+                format!("{title} is held back on its way to {to}.")
+            }
             Obstacle::Late(..) => format!("{title} does not reach {to} in time."),
         })
     }
@@ -217,7 +221,13 @@ impl<'r> Transaction<'r> {
             let backups = run.settings.participants + 1..run.trace.cast.len() as u16;
             needed.extend(backups.map(NodeId));
         }
-        let fault = standstill(run, &needed).or_else(|| self.silence(run.trace.last()));
+        let fault = standstill(run, &needed);
+        if fault.is_none() && skipped_line(run) == Some(Line::PresumeAbort) {
+            return "The coordinator has forgotten the transfer, and now stays silent instead of \
+                    answering ABORT."
+                .to_string();
+        }
+        let fault = fault.or_else(|| self.silence(run.trace.last()));
         sentences(&fault.unwrap_or_default(), &skipped_rule(run))
     }
 
@@ -255,10 +265,14 @@ pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
     (!all.is_empty()).then(|| capitalize(&format!("{}.", listed(&all))))
 }
 
+fn skipped_line(run: &Run) -> Option<Line> {
+    run.trace.records.iter().find_map(|record| first_skipped_line(run.settings, record.lines))
+}
+
 /// Names a rule that is off although the run reaches its line, or returns an empty text.
 pub(super) fn skipped_rule(run: &Run) -> String {
-    let mut records = run.trace.records.iter();
-    let line = records.find_map(|record| first_skipped_line(run.settings, record.lines));
+    let line = skipped_line(run);
     let named = Line::ALL.iter().find(|(own, _)| Some(*own) == line);
-    named.map(|(_, id)| format!("The rule “{id}” is switched off.")).unwrap_or_default()
+    let rule = named.and_then(|(_, id)| RULES_OFF.iter().find(|rule| rule.line == *id));
+    rule.map(|rule| format!("{}, because a rule is off.", rule.title)).unwrap_or_default()
 }

@@ -106,9 +106,12 @@ impl Row<'_> {
                 format!("promised {promised}"),
                 format!("≥ {promised}"),
             ];
-            let words = first_fitting(&wordings, MIN_SIZE, width - 9.0);
+            let (words, color) = match (self.hidden_vote(), outage) {
+                (Some(_), Some((word, ..))) => (word, color),
+                _ => (first_fitting(&wordings, MIN_SIZE, width - 9.0), Color::Soft),
+            };
             let line = Shape::text(self.frame.at(7.0, middle + 23.0), words, MIN_SIZE);
-            items.push(Item::of_text("promised", line.fill(Color::Soft)));
+            items.push(Item::of_text("promised", line.fill(color)));
         }
         items
     }

@@ -41,6 +41,9 @@ fn speech(view: &View<'_>, robot: NodeId) -> Option<Speech> {
     if view.shot.status(robot) == Status::Down {
         return Some(("My robot\nhas crashed.".into(), Color::Bad));
     }
+    if view.shot.status(robot) == Status::Paused {
+        return Some(("My robot\nis paused.".into(), Color::Bad));
+    }
     if view.history.proposed.is_empty() {
         let words = if robot == MIA {
             "Our halves\nmust match."

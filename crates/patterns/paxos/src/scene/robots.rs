@@ -160,7 +160,10 @@ fn tally(view: &View<'_>, round: &Round) -> Item {
     };
     let long = format!("heard {heard}, needs {symbol} = {needed}");
     let short = format!("heard {heard}, needs {needed}");
-    let wordings: &[&str] = if round.was_last_try {
+    let outage = things::outage(view.shot.status(robot)).map(|(word, ..)| word);
+    let wordings: &[&str] = if outage.is_some() {
+        outage.as_slice()
+    } else if round.was_last_try {
         &["gave up"]
     } else if round.abandoned.is_some() {
         &["backing off"]

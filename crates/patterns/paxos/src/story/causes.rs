@@ -31,7 +31,7 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
         failed.map(|_| "The other robot's higher ballot closes an earlier try.".to_string());
     let origin = origin(run, request, round, color);
     let is_unchecked = !run.settings.0.is_on(Line::CheckAccept);
-    let rule = is_unchecked.then(|| "Without “check-accept”, no Accept is rejected.".to_string());
+    let rule = is_unchecked.then(|| "No acceptor rejects an Accept anymore.".to_string());
     match (delay, rival.or(rejection).or(rule)) {
         (Some(delay), _) => format!("{delay} Then {origin}"),
         (None, Some(reason)) => format!("{reason} {origin}"),
@@ -94,7 +94,7 @@ fn origin(run: &Run, request: &Request, round: &Round, color: Paint) -> String {
         let rank = if settings.is_on(Line::Highest) { "highest" } else { "lowest" };
         format!("whose {rank} ballot has {color}")
     } else {
-        "but ignores the reported color, because the rule “adopt” is off".to_string()
+        "but ignores the reported color instead of adopting it".to_string()
     };
     let votes = if voters == heard { String::new() } else { format!(" Phase 2 uses {voters}.") };
     format!("{name} gets promises from {heard}, {finding}.{votes}")
@@ -183,7 +183,7 @@ fn clause(obstacles: &[(NodeId, Obstacle)]) -> Option<String> {
             Obstacle::Paused(_) => format!("{who} {are} paused"),
             Obstacle::Cut(..) => format!("{who} {are} across the cut"),
             Obstacle::Lost(..) => format!("{messages} {way} {who} {are} lost"),
-            Obstacle::Late(..) => format!("{messages} {way} {who} {are} delayed"),
+            Obstacle::Late(..) => format!("{messages} {way} {who} {are} held up"),
         };
         if !clauses.contains(&clause) {
             clauses.push(clause);

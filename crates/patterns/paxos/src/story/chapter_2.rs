@@ -130,7 +130,7 @@ fn late_accept(settings: &Settings, story: &mut Telling, mia: &Round, tom: &Roun
         ));
     } else {
         part.say(format!(
-            "With the rule “check-accept” switched off, {} [[Mia]]'s delayed Accept despite the \
+            "With the check switched off, {} [[Mia]]'s delayed Accept despite the \
              promise.",
             with_verb(&late, "take")
         ));
@@ -164,7 +164,7 @@ fn tom_adopts(settings: &Settings, story: &mut Telling, tom: &Round, asked: u32)
              ballot wins because it has adopted any color chosen before it.",
         );
     } else {
-        part.say("He adopts it. With one reported ballot, “highest” makes no difference.");
+        part.say("He adopts it. With one reported ballot, the lowest is also the highest.");
     }
     if settings.is_safe() {
         let empty: SortedSet<NodeId> = heard.difference(&witnesses).copied().collect();
@@ -215,7 +215,7 @@ fn tom_misses(settings: &Settings, story: &mut Telling, asked: u32) {
 
 fn tom_ignores(story: &mut Telling, tom: &Round, asked: u32) {
     story.part("tom-reads", asked, "Tom reads the promises").focus(&["robot-Tom"]).say(format!(
-        "{} [[gold]]. But with the rule “adopt” switched off, [[Tom]] keeps [[purple]].",
+        "{} [[gold]]. But with adoption switched off, [[Tom]] keeps [[purple]].",
         with_verb(&tom.witnesses(), "report")
     ));
 }

@@ -101,7 +101,7 @@ pub(super) fn mia_gives_up(run: &Run, story: &mut Telling, id: &'static str) -> 
     if run.settings.0.is_safe() {
         part.say("Paxos guarantees agreement, but not progress.");
     } else {
-        part.say("Paxos never guarantees progress, and with your settings not even agreement.");
+        part.say("Paxos never guarantees progress, and after your change not even agreement.");
     }
     part.detail(
         "No deterministic protocol can guarantee both if messages may take any time and one node \
@@ -119,7 +119,7 @@ pub(super) fn mia_waits(run: &Run, story: &mut Telling, id: &'static str) -> Opt
             " and she adopts [[purple]]. Real systems also elect one proposer as leader"
         }
         Paint::Gold if !run.settings.0.is_on(Line::Adopt) => {
-            ". But with the rule “adopt” switched off, she keeps [[gold]] and ruins the car"
+            ". But with adoption switched off, she keeps [[gold]] and ruins the car"
         }
         Paint::Gold => return None,
     };
@@ -135,7 +135,7 @@ fn nothing_is_rejected(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     story.part(ENDING, mia.max(tom), "Both ballots").focus(&["car"]).say(
-        "With the rule “check-accept” switched off, [[Tom]]'s promises do not stop [[Mia]]'s \
+        "No Accept is rejected anymore, so [[Tom]]'s promises do not stop [[Mia]]'s \
          Accept. There is no duel, but both colors are chosen, so the car is ruined.",
     );
     Some(())

@@ -95,7 +95,7 @@ fn compare_reports(run: &Run, story: &mut Telling, retry: &Round) -> Option<Pain
     let at = retry.asked.filter(|_| settings.is_on(Line::Adopt))?;
     let part = story.part("highest-ballot", at, "Mia compares the reports").focus(&["robot-Mia"]);
     if retry.color() == Paint::Gold {
-        part.say("With the rule “highest” switched off, [[Mia]] takes the lowest reported ballot.");
+        part.say("With a rule switched off, [[Mia]] takes the lowest reported ballot.");
         return Some(Paint::Gold);
     }
     part.say("[[Mia]] adopts the color of the highest reported ballot, [[purple]].");

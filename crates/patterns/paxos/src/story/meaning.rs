@@ -3,7 +3,12 @@
 use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::is_robot;
+use crate::engine::message::Message;
+use crate::engine::proposer::TIMEOUT;
 use crate::lesson::telling::Disturbance;
+use crate::live::duration;
+use crate::settings::Settings;
+use crate::sim::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
     let settings = &run.settings.0;
@@ -23,6 +28,48 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
         Disturbance::Split(_) => {
             format!("Only the acceptors on a robot's own side can reply to it. {quorum}")
         }
+        Disturbance::Message(index, kind) => {
+            let message = *run.end.payloads.get(index)?;
+            match kind {
+                MessageFault::Deliver => return None,
+                MessageFault::Duplicate => second_copy(settings, message)?.into(),
+                _ => missing(settings, message),
+            }
+        }
         _ => return None,
     })
+}
+
+fn second_copy(settings: &Settings, message: Message) -> Option<&'static str> {
+    Some(match message {
+        Message::Reject(..) => "A ballot can end only once, so the robot ignores the second copy.",
+        _ if !settings.is_on(Line::CountOnce) => return None,
+        Message::Prepare(_) | Message::Accept(_) => {
+            "An acceptor answers each copy that it gets, but a robot counts each acceptor only \
+             once."
+        }
+        Message::Promise(..) | Message::Accepted(_) => {
+            "A robot counts each acceptor only once, so a second copy adds nothing to its quorum."
+        }
+    })
+}
+
+/// Says how a robot does without a message that is lost, held or delayed.
+fn missing(settings: &Settings, message: Message) -> String {
+    let (replies, needed) = match message {
+        Message::Prepare(_) | Message::Promise(..) => ("a promise", settings.q1),
+        Message::Accept(_) | Message::Accepted(_) => ("an Accepted", settings.q2),
+        Message::Reject(..) => {
+            return "A Reject only saves time: if the robot is still waiting, another acceptor's \
+                    Reject or a timeout can end its ballot too."
+                .into();
+        }
+    };
+    let rejection = if settings.is_paxos() { "a Reject or " } else { "" };
+    format!(
+        "The robot needs {replies} from any {needed} of {} acceptors, and otherwise ends this try \
+         after {rejection}{}.",
+        settings.n,
+        duration(TIMEOUT)
+    )
 }

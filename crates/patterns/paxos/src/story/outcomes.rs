@@ -4,15 +4,18 @@ use super::Run;
 use super::causes::{usable_acceptors, why_given_up, why_painted};
 use super::facts::requests::{Fate, Request, requests};
 use super::facts::round::Round;
+use crate::engine::algorithm::Line;
 use crate::engine::ballot::{Car, FIRST_CAR, for_car};
 use crate::engine::cast::{ROBOTS, person};
 use crate::engine::message::Note;
 use crate::engine::proposer::TIMEOUT;
 use crate::kit::words::capitalize;
+use crate::lesson::algorithm::Named;
 use crate::lesson::telling::Outcome;
 use crate::lesson::{Choice, pluralize};
 use crate::run::trace::PlannedIntervention;
 use crate::sim::{NodeId, Status};
+use crate::text::rules_off::RULES_OFF;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let requests = requests(run.end);
@@ -127,7 +130,12 @@ fn why_ruined(run: &Run) -> String {
     let reason = if !settings.is_paxos() {
         format!("each acceptor keeps the {} color it receives", settings.protocol.word())
     } else if settings.quorums_overlap() {
-        "a rule of Paxos is switched off".to_string()
+        let off = Line::ALL.iter().filter(|(line, _)| !settings.is_on(*line));
+        let rules = off.filter_map(|(_, id)| RULES_OFF.iter().find(|rule| rule.line == *id));
+        if let [rule] = rules.collect::<Vec<_>>()[..] {
+            return format!("{}, so both colors get a quorum.", rule.title);
+        }
+        "several rules are switched off".to_string()
     } else {
         "quorums need not overlap when Q1 + Q2 ≤ N".to_string()
     };
@@ -158,6 +166,8 @@ fn next_car(run: &Run) -> Outcome {
         ("Cannot be finished", "The robots could not finish another car.")
     } else if count == needed && count < run.settings.0.n {
         ("No acceptor to spare", "Another car could be painted, with no acceptor to spare.")
+    } else if !run.settings.0.is_safe() {
+        ("Can be painted", "Another car could be painted, but its halves might not match.")
     } else {
         ("Can be painted", "The robots could still paint another car.")
     };

@@ -63,6 +63,10 @@ const OTHER_RUNS: &[&str] = &[
     "do=200ms.crash.B~1s.restart.B&note=chapter.2",
     "do=0.crash.A~0.pause.B&note=chapter.2",
     "do=110ms.split.C&note=chapter.2",
+    changed!("3", "130ms", "off=highest", ""),
+    "do=0.dup.M-A.1~0.dup.B-M.1~0.dup.C-M.2&note=chapter.2",
+    "do=0.drop.C-M.2&note=chapter.2",
+    "off=adopt,highest&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {

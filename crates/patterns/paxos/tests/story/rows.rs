@@ -11,11 +11,12 @@ const CASES: &[[&str; 4]] = &[
     ["do=0.crash.T", "The car", "Half gold", "Tom never paints"],
     ["do=1s.crash.A", "The next car", "No acceptor to spare", "A is down"],
     ["do=1s.split.M", "The next car", "Cannot be finished", "Mia reaches 0"],
-    ["off=adopt", "Tom's half", "Purple", "“adopt”"],
+    ["off=adopt", "Tom's half", "Purple", "instead of adopting"],
     ["do=310ms.crash.C", "Tom's half", "Gold", "Phase 2 uses A and B"],
-    ["do=110ms.split.B", "Mia's half", "Gold on try 2", "a message to C is delayed"],
+    ["do=110ms.split.B", "Mia's half", "Gold on try 2", "a message to C is held up"],
     ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "until Mia gives up"],
     ["do=180ms.pause.M", "The next car", "Cannot be finished", "stays paused"],
+    ["off=adopt", "The car", "Ruined", "ignores reported colors"],
 ];
 
 #[test]

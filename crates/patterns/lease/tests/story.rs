@@ -77,6 +77,18 @@ const OTHER_RUNS: &[&str] = &[
     paused!("", "~6.54s.crash.S"),
     "do=9.056739s.split.T2&note=chapter.2",
     "do=0.split.S&note=chapter.2",
+    "do=1.5s.cut.A-L~1.6s.clock.L.0,400%&note=chapter.2",
+    // Message faults
+    "do=0.drop.A-S.1&note=chapter.2",
+    "do=0.drop.L-B.3&note=chapter.2",
+    "do=0.drop.A-L.2&note=chapter.2",
+    "do=0.drop.L-A.2&note=chapter.2",
+    "do=0.dup.T1-A.1&note=chapter.2",
+    "do=0.dup.A-S.1&note=chapter.2",
+    "do=0.dup.A-S.2&note=chapter.2",
+    "do=0.dup.A-L.1&note=chapter.2",
+    "do=0.dup.L-B.3&note=chapter.2",
+    "coordinator=replicated&do=0.drop.A-L1.1&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -105,12 +117,14 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 
 fn is_true_of_takeover(asked: &Asked, option: &str) -> bool {
     let held = next(asked, "B", "holds").expect("a takeover").time;
-    let wait_ms = held.since(asked.trace.record(asked.event).time).as_ms();
+    let mut earlier = asked.trace.records[..=asked.event as usize].iter();
+    let crash = earlier.rfind(|it| it.text.starts_with("Node A crashes")).expect("a crash");
+    let wait_ms = held.since(crash.time).as_ms();
     let later = asked.trace.records[asked.event as usize..].iter();
     let mut meanwhile = later.take_while(|it| it.time <= held);
     match option {
-        "At once" => wait_ms < 100.0,
-        "In about 4\u{a0}s" => (3_500.0..4_500.0).contains(&wait_ms),
+        "Right after the crash" => wait_ms < 100.0,
+        "About 4\u{a0}s after the crash" => (3_500.0..4_500.0).contains(&wait_ms),
         "When the old lease expires" => meanwhile.any(|it| has_fact(it, "expired")),
         "Only after Node A restarts" => meanwhile.any(|it| it.text.starts_with("Node A restarts")),
         _ => panic!("no oracle for {option}"),
@@ -186,6 +200,9 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         (unleased!("do=0.split.B"), "trading", "At 1 of 2 nodes", "from both traders"),
         ("do=9.602688s.crash.T1", "trading", "Only for Trader 2", "computer is down."),
         (paused!("", "~0.drop.A-L.1"), "holder", "Node B", "was lost"),
+        (paused!("off=step-down"), "overlap", "Two", "ignores its deadline"),
+        ("off=one-at-a-time", "Node A: set the price to $95 1", "Store rejects it", "Every node"),
+        (unleased!("do=1.54s.crash.S"), "saving", "Cannot be saved", "the store is down"),
         ("do=1.5s.split.A", "holder", "Node B", "Node A is cut off"),
         ("do=0.split.S", "trading", "Not possible", "from the store"),
         ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),

@@ -69,10 +69,13 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     let has_accepted = shot.world.history().writes.accepted > 0;
     let has_gate = lease.is_leased() && (has_accepted || !shot.has_cue(cue::GRADUAL));
     let layout = Layout { has_gate, ..Layout::new(lease, room) };
+    // The large timeline leaves no room for the bubbles that show a trader's trouble.
+    let is_well = |id| shot.world.is_up(id) && !trader::has_given_up(shot, id);
+    let is_large = shot.has_cue(cue::TIMELINE) && (1..=2).all(|it| is_well(lease.trader_id(it)));
     let ctx = SceneContext {
         lease,
         shot,
-        layout: if shot.has_cue(cue::TIMELINE) { layout.with_large_timeline() } else { layout },
+        layout: if is_large { layout.with_large_timeline() } else { layout },
         holders: lease.clients().filter(holds).collect(),
         trades: [1, 2].map(|number| Trade::last(shot, lease.trader_id(number))),
         late_write: harmful_write(lease, shot.world),

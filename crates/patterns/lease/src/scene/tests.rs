@@ -265,3 +265,13 @@ fn the_poster_takes_its_prices_from_the_run() {
     let poster = stage::poster(crate::tests::lesson());
     assert_eq!(text_of(&poster).trim(), "Why do I pay $100? Others pay $95.");
 }
+
+#[test]
+fn the_large_timeline_does_not_hide_a_trader_in_trouble() {
+    let direction = Direction { cues: vec![super::cue::TIMELINE], ..Direction::default() };
+    for (query, word) in [("do=9s.crash.T1", "crashed"), ("do=9s.split.T1", "no answer")] {
+        let trace = run::<Lease>(query);
+        let scene = stage::scene(&trace, trace.last(), Room::Wide, &direction).expect("a scene");
+        assert!(item_text(&scene, "bubble-1").contains(word), "{query}");
+    }
+}

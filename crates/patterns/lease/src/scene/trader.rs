@@ -4,21 +4,40 @@
 use super::SceneContext;
 use super::labels::{Remark, amount};
 use super::layout::TraderLayout;
+use crate::Lease;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign};
 use crate::engine::message::Note;
+use crate::lesson::Shot;
+use crate::sim::NodeId;
 use crate::text::role;
 
 pub(super) fn appearance(number: u16) -> (Color, Outfit) {
     (Color::Id(number + 2), Outfit::Casual)
 }
 
+/// Whether the trader's last finished request got no answer.
+pub(super) fn has_given_up(shot: &Shot<'_, Lease>, id: NodeId) -> bool {
+    let last = shot.latest_note(|by, note| match note {
+        Note::Unanswered { .. } if by == id => Some(true),
+        Note::Traded { .. } if by == id => Some(false),
+        _ => None,
+    });
+    last == Some(true)
+}
+
 /// Returns the items of Trader 1 or 2.
 pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
     let (id, index) = (ctx.lease.trader_id(number), usize::from(number - 1));
     let (layout, trade) = (ctx.layout.traders[index], ctx.trades[index]);
+    let is_unanswered = if ctx.is_live() {
+        ctx.current_notes().any(|(_, by, it)| *by == id && matches!(it, Note::Unanswered { .. }))
+    } else {
+        has_given_up(ctx.shot, id)
+    };
     let mood = match trade {
+        _ if is_unanswered => Mood::Sad,
         Some(trade) if trade.is_stale() => Mood::Sad,
         Some(_) => Mood::Glad,
         None => Mood::Plain,
@@ -28,9 +47,6 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
     if ctx.layout.has_large_timeline {
         return vec![person.node(id)];
     }
-    let mut notes = ctx.current_notes();
-    let is_unanswered =
-        notes.any(|(_, by, note)| *by == id && matches!(note, Note::Unanswered { .. }));
     let speech = match (things::outage(ctx.shot.status(id)), trade) {
         (Some((word, color, _)), _) => Some(("has", word.to_string(), color)),
         _ if is_unanswered => Some(("no", "answer".to_string(), Color::Warn)),

@@ -75,9 +75,7 @@ fn gets_key(lease: &Lease, story: &mut Telling, grant: Grant) {
     if lease.is_enabled(Line::GrowingToken) {
         part.cues(&[cue::TOKEN]).say("Each new lease gets a higher number, called its [[token]].");
     } else {
-        part.say(
-            "With the rule “growing-token” off, every lease has the same number, or [[token]].",
-        );
+        part.say("In this run, every lease has the same number, or [[token]].");
     }
     if lease.is_enabled(Line::ShowNewToken) {
         part.say(format!("With token {},", grant.token));
@@ -141,7 +139,7 @@ fn margin_text(lease: &Lease) -> String {
             let setting = if lease.is_enabled(Line::Margin) {
                 format!("“Holder stops after” at {term}")
             } else {
-                "the rule “margin” off".to_string()
+                "no early stop".to_string()
             };
             format!(
                 "With {setting}, [[Node A]] uses all of it. Without a [[margin]], even a slightly \
@@ -150,14 +148,14 @@ fn margin_text(lease: &Lease) -> String {
         }
         Margin::Zero => drifting("That takes the whole lease, so no [[margin]] is left."),
         Margin::Exceeded => drifting(&format!("Without a renewal, it would stop {gap} too late.")),
-        Margin::NeverStops => "With the rule “step-down” off, [[Node A]] would go on using the \
+        Margin::NeverStops => "Ignoring its deadline, [[Node A]] would go on using the \
                                lease even after it has expired."
             .to_string(),
-        Margin::WallClock => "With the rule “own-clock” off, [[Node A]] stops at a time of day. \
+        Margin::WallClock => "Instead of counting down, [[Node A]] stops at a time of day. \
                               That is too late if its clock is behind."
             .to_string(),
         Margin::StartsLate => format!(
-            "With the rule “count-from-request” off, [[Node A]] counts {term} from the grant's \
+            "In this run, [[Node A]] counts {term} from the grant's \
              arrival. A delayed grant could make it stop too late."
         ),
     }

@@ -86,7 +86,7 @@ fn worst_pause(lease: &Lease, story: &mut Telling, pause: &Stretch) {
     let checks = if lease.is_enabled(Line::CheckFirst) {
         "checks that its lease is valid"
     } else {
-        "skips the lease check, as “check-first” is off,"
+        "skips the lease check"
     };
     story.part("worst-pause", pause.from, "A pause at the worst moment").focus(NODE_A).say(
         format!(
@@ -112,7 +112,7 @@ fn others_move_on(run: &Run, story: &mut Telling, pause: &Stretch, newer: Update
     ));
     match (Margin::of(run.settings), overlap(run, at)) {
         (Margin::NeverStops, _) => {
-            part.say("With the rule “step-down” off, the paused [[Node A]] keeps its lease too.")
+            part.say("The paused [[Node A]] ignores its deadline, so it keeps its lease too.")
         }
         (Margin::Exceeded, Some(_)) => {
             part.say("The slow clock of the paused [[Node A]] makes the two leases overlap.")

@@ -2,12 +2,19 @@
 
 use super::Run;
 use super::facts::leases::time_left;
+use super::message_faults::{duplicated, missing};
 use crate::lesson::telling::Disturbance;
 use crate::sim::NodeId;
+use crate::sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let lease = run.settings;
     let text = match *fault {
+        Disturbance::Message(_, MessageFault::Deliver) => return None,
+        Disturbance::Message(index, MessageFault::Duplicate) => {
+            duplicated(run.end.payloads.get(index)?)?
+        }
+        Disturbance::Message(index, _) => return missing(lease, run.end.payloads.get(index)?),
         Disturbance::Crash(id) => crash(run, id, event),
         Disturbance::Pause(id) if time_left(run, id, event).is_some() => {
             "A paused holder neither answers traders nor renews its lease, but the lease’s time \

@@ -9,6 +9,7 @@ mod chapter_scripts;
 pub(crate) mod chapters;
 mod facts;
 mod meaning;
+mod message_faults;
 mod outcomes;
 pub(crate) mod script;
 mod takeover;

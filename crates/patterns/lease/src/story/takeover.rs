@@ -19,7 +19,11 @@ use crate::text::node;
 
 const WAIT: Question = Question {
     text: "Node A has crashed. When does Node B get the lease?",
-    options: &["At once", "In about 4\u{a0}s", "Only after Node A restarts"],
+    options: &[
+        "Right after the crash",
+        "About 4\u{a0}s after the crash",
+        "Only after Node A restarts",
+    ],
 };
 const OTHER_WAIT: Question =
     Question { options: &[WAIT.options[0], "When the old lease expires", WAIT.options[2]], ..WAIT };
@@ -79,6 +83,8 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
     let at = first_event(run, crash, &|_, note| *note == granted)?;
     let has_expired = expires(run, crash, at);
     let cause = if has_clock_fault(run, at) {
+        // A fast clock may have let the successor take over before the crash.
+        time_left(run, grant.to, crash).is_none().then_some(())?;
         "The old lease is over by the coordinator's clock.".to_string()
     } else if has_expired {
         format!("[[Node A]] has not renewed for {}, so its lease has expired.", lease.lease)

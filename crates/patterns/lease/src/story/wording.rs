@@ -57,8 +57,8 @@ pub(super) fn without_fencing(lease: &Lease) -> Option<&'static str> {
     match lease.token_policy() {
         TokenPolicy::RejectsLower => None,
         TokenPolicy::Ignores => Some("With “Fencing” off"),
-        TokenPolicy::AcceptsAll => Some("With the rule “reject-lower” off"),
-        TokenPolicy::SameToken => Some("With the rule “growing-token” off"),
+        TokenPolicy::AcceptsAll => Some("Without its token check"),
+        TokenPolicy::SameToken => Some("With all tokens equal"),
     }
 }
 

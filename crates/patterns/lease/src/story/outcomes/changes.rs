@@ -1,7 +1,8 @@
-//! The result of one change of the price, and its cause.
+//! The result of one change of the price and its cause, and whether another could be saved.
 
 use super::holders::{how_obtained, why_no_lease};
 use super::{ordered_price, overwritten, setback, why_not_begun};
+use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::Ending;
@@ -10,7 +11,7 @@ use crate::story::facts::leases::time_left;
 use crate::story::facts::requests::{Fate, Update};
 use crate::story::wording::without_fencing;
 use crate::text::{node, price};
-use pieces::causes::{Order, because, outage};
+use pieces::causes::{Order, barrier, because, outage};
 
 /// Returns the outcome of `order`, if it sets the price.
 pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Outcome> {
@@ -43,7 +44,11 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
         },
         Fate::Fenced(highest) => {
             let cause = match token {
-                0 => format!("With a rule off, {writer} writes without a lease or a token."),
+                0 => format!("{writer} skips the lease check, and writes without a token."),
+                _ if !run.settings.is_enabled(Line::OneAtATime) => format!(
+                    "Every node that asks gets a lease, so token {highest} has already replaced \
+                     this write’s token {token}."
+                ),
                 _ => {
                     format!("The write has token {token}, but the store has seen token {highest}.")
                 }
@@ -96,4 +101,23 @@ fn why_accepted(run: &Run, update: &Update) -> String {
         Some(setting) => format!("{setting}, the store accepts a write without a valid lease."),
         None => format!("{writer} has no lease by then, but the store has seen no higher token."),
     }
+}
+
+/// Tells which nodes could still save a price, in a run without leases.
+pub(super) fn further_changes(run: &Run) -> Outcome {
+    let lease = run.settings;
+    let last = run.trace.last();
+    let obstacles: Vec<_> =
+        lease.clients().filter_map(|id| barrier(run, id, lease.store(), last)).collect();
+    let able = usize::from(lease.nodes) - obstacles.len();
+    let nodes = format!("{able} of {} nodes", lease.nodes);
+    let cell = if able == 0 { "Cannot be saved".to_string() } else { format!("At {nodes}") };
+    let cause = match obstacles.first() {
+        None => "Every node reaches the store.".to_string(),
+        first => format!("A write would not get through{}.", because(run, first.copied(), last)),
+    };
+    Outcome::new(last, format!("In the end, {nodes} can save a new price."))
+        .because(cause)
+        .row("saving", "Further changes", &cell)
+        .lasting()
 }

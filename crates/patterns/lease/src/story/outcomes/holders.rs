@@ -46,7 +46,7 @@ pub(super) fn how_obtained(run: &Run, holder: NodeId, event: u32) -> String {
     let name = node(holder);
     if !run.settings.is_enabled(Line::OneAtATime) {
         return format!(
-            "With a rule off, {name} gets a lease whether or not another node has one."
+            "The coordinator grants {name} a lease whether or not another node has one."
         );
     }
     let is_rival = |id: &NodeId| *id != holder && (*id == A || holder == A);
@@ -138,6 +138,8 @@ pub(super) fn overlap(run: &Run) -> Outcome {
     let holder = run.trace.bars[old as usize].node;
     let cause = if !lease.is_enabled(Line::OneAtATime) {
         "The coordinator grants a lease that is already taken.".to_string()
+    } else if !lease.is_enabled(Line::StepDown) {
+        format!("{} ignores its deadline, so it keeps a lease that has expired.", node(holder))
     } else if holder == A && Margin::of(lease) == Margin::Exceeded {
         format!("The clock of Node A runs {}.", drift(lease))
     } else {

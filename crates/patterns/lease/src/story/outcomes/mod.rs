@@ -28,7 +28,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     if lease.is_leased() {
         all.extend([holders::last_holder(run), trades::further_trades(run), holders::overlap(run)]);
     } else {
-        all.push(trades::further_trades(run));
+        all.extend([trades::further_trades(run), changes::further_changes(run)]);
     }
     all
 }

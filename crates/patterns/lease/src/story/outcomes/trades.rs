@@ -1,6 +1,7 @@
 //! The result of one trade and its cause, and the nodes at which traders can still buy in the end.
 
 use super::{ordered_price, overwritten, setback, stored_before, why_not_begun};
+use crate::engine::algorithm::Line;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Outcome;
 use crate::sim::NodeId;
@@ -65,6 +66,13 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
         if trade.is_from_copy(run) { "answers from its own copy" } else { "asks the store" };
     let source = format!("{} {source}.", node(trade.node));
     if trade.missed_price(run).is_some() {
+        let is_replaced =
+            |it: &Update| it.op.at != trade.node && overwritten(updates, it).is_none();
+        if !run.settings.is_enabled(Line::StepDown)
+            && stored_before(updates, trade.ended).is_some_and(is_replaced)
+        {
+            return format!("{source} It ignores its deadline, so it still trusts that copy.");
+        }
         return format!("{source} It is not told when another node changes the price.");
     }
     if updates.iter().all(|it| it.began > trade.ended) {
@@ -76,10 +84,14 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
     let Some(stored) = stored_before(updates, trade.ended) else {
         return format!("{source} No change has been saved by then.");
     };
+    let writer = node(stored.op.at);
+    if let Some(newer) = overwritten(updates, stored).map(price) {
+        return format!("{source} The store has let a late write of {writer} overwrite {newer}.");
+    }
     let later = orders.iter().filter(|it| (stored.began + 1..trade.began).contains(&it.due));
     match later.filter_map(ordered_price).next_back() {
-        Some(other) => format!("{source} The change to {other} has not taken effect."),
-        None => format!("{source} The last saved change is from {}.", node(stored.op.at)),
+        Some(other) => format!("{source} {writer} set this price, and {other} has not been saved."),
+        None => format!("{source} The last saved change is from {writer}."),
     }
 }
 

@@ -2,6 +2,7 @@
 //! late or failed. `entry_box.rs` draws it.
 
 use super::View;
+use super::order::has_left;
 use super::sql::{self, Sql};
 use super::transcript::{Answer, Exchange, Turn};
 use crate::checks::dependencies::{Dependency, Reason};
@@ -161,7 +162,9 @@ fn wait(view: &View<'_>, exchange: &Exchange) -> Option<String> {
     let last_holder = exchange.blocker?;
     let is_pending = exchange.answer.is_none() && view.shot.status(DATABASE) != Status::Down;
     Some(match database(view.shot.world).locks.blocker(exchange.id.tx) {
-        Some(holder) if is_pending => format!("waits for {holder}"),
+        Some(holder) if is_pending && !has_left(view, exchange.id.tx) => {
+            format!("waits for {holder}")
+        }
         _ => format!("waited for {last_holder}"),
     })
 }

@@ -131,7 +131,7 @@ impl Ring<'_> {
         let key = format!("arrow-{}-{}: {arrow}", self.index(from), self.index(to));
         let line = curve.trail(0.95, color).dash(dash);
         let mut item = Item::new(key, self.area).shapes([line, tip.solid(color)]).backdrop();
-        if self.order.members.len() == 2 && self.scale > 0.8 {
+        if self.order.members.len() == 2 && self.scale > 0.8 && !self.order.is_past {
             item.shapes.extend(badge(arrow.reason, curve.at(0.47), color, curve.length()));
         }
         item

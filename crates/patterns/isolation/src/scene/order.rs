@@ -9,10 +9,10 @@ use crate::draw::Color;
 use crate::engine::locks::Locks;
 use crate::engine::message::TxId;
 use crate::engine::note::{Cause, End, Note, Step};
-use crate::engine::protocol::{database, name};
+use crate::engine::protocol::{clerk, database, name};
 use crate::live::duration;
-use crate::sim::Time;
 use crate::sim::sorted::sort_by_key;
+use crate::sim::{Status, Time};
 use std::fmt::{self, Display};
 
 pub struct Order {
@@ -21,6 +21,8 @@ pub struct Order {
     pub anomaly: Option<&'static str>,
     /// Whether the only arrow is the reason for an abort, and not part of an order.
     pub explains_abort: bool,
+    /// Whether the arrows are waits that their clerks have abandoned.
+    pub is_past: bool,
     /// The transactions, clockwise from the left.
     pub members: Vec<TxId>,
     /// The members that are rolled back or aborted.
@@ -41,6 +43,7 @@ impl Order {
             title: "If they took turns".into(),
             anomaly: None,
             explains_abort: false,
+            is_past: false,
             members,
             undone: Vec::new(),
             arrows,
@@ -71,6 +74,7 @@ impl Order {
             Some(Dependency { first, then: waiter.tx, row: waiter.row, reason: Reason::Locked })
         });
         let verdict = match locks.waiters.as_slice() {
+            [only] if has_left(view, only.tx) => (format!("{} waited", only.tx), Color::Warn),
             [only] => (format!("{} waits", only.tx), Color::Warn),
             all if all.iter().any(|it| locks.waits_for(it.tx, it.tx)) => {
                 ("Deadlock".into(), Color::Bad)
@@ -78,7 +82,9 @@ impl Order {
             all => (format!("{} clerks wait", all.len()), Color::Warn),
         };
         let order = Order::new(latest_ids(view), arrows.collect(), verdict);
-        Order { title: "Who waits?".into(), ..order }
+        let is_past = locks.waiters.iter().all(|it| has_left(view, it.tx));
+        let title = if is_past { "Who waited?" } else { "Who waits?" };
+        Order { title: title.into(), is_past, ..order }
     }
 
     fn of_cycle(cycle: &[Dependency], verdict: String) -> Order {
@@ -145,6 +151,13 @@ impl Display for Order {
         }
         f.write_str(".")
     }
+}
+
+/// Whether the clerk of `tx` has crashed or given up, which the database is never told.
+pub(super) fn has_left(view: &View<'_>, tx: TxId) -> bool {
+    let state = clerk(view.shot.world, tx.clerk);
+    view.shot.status(tx.clerk) == Status::Down
+        || !state.is_some_and(|it| it.latest.tx == tx && it.is_in_transaction())
 }
 
 /// Whether a transaction that has ended after `event` is part of the disorder.

@@ -47,6 +47,9 @@ fn long(order: &Order, history: &History, arrow: &Dependency) -> [String; 2] {
             Some(held) if !order.undone.is_empty() => {
                 [format!("{then} had locked {}", held.row), format!("and needed {row}")]
             }
+            _ if order.is_past => {
+                [format!("{then} waited for {first},"), format!("who had locked {row}")]
+            }
             _ => [format!("{then} waits for {first},"), format!("who has locked {row}")],
         };
     }
@@ -62,7 +65,9 @@ fn long(order: &Order, history: &History, arrow: &Dependency) -> [String; 2] {
 fn short(order: &Order, history: &History, arrow: &Dependency) -> String {
     let Dependency { first, then, row, reason } = *arrow;
     match reason {
-        Reason::Locked if order.undone.is_empty() => format!("{then} needs a lock on {row}"),
+        Reason::Locked if order.undone.is_empty() && !order.is_past => {
+            format!("{then} needs a lock on {row}")
+        }
         Reason::Locked => format!("{then} needed a lock on {row}"),
         Reason::Missed => format!("{first} {}", deed(history, arrow)),
         Reason::Replaced | Reason::Saw => format!("{then} {}", deed(history, arrow)),

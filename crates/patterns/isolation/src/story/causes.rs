@@ -13,7 +13,7 @@ use crate::sim::{NodeId, Span};
 /// A message that takes longer than this has been held up.
 const OVERDUE: Span = Span::ms(50);
 
-/// Explains the result that `request` has at `event`: the first fault, and then its effect.
+/// Explains the result that `request` has at `event`: the first fault and the effect, in order.
 pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
     let clerk = request.tx.clerk;
     let own = trouble(run, clerk, event);
@@ -35,7 +35,21 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
         _ if own.is_none() && wait.is_some() => (theirs(), wait.unwrap_or_default()),
         _ => (own, leftovers(request)),
     };
-    format!("{} {effect}", fault.unwrap_or_default()).trim().to_string()
+    let mut sentences = [fault.unwrap_or_default(), effect];
+    if is_troubled_afterward(run, request, event) {
+        sentences.reverse();
+    }
+    sentences.join(" ").trim().to_string()
+}
+
+/// Whether a committed request meets its first fault only after its last write or refusal.
+fn is_troubled_afterward(run: &Run, request: &Request, event: u32) -> bool {
+    let tx = request.tx;
+    let mut steps =
+        run.events(|it| it.0 == tx && matches!(it.1, Step::Wrote(_) | Step::SoldOut(..)));
+    request.progress == Progress::Committed
+        && trouble(run, tx.clerk, event).is_some()
+        && steps.pop().is_some_and(|last| trouble(run, tx.clerk, last).is_none())
 }
 
 /// Tells the first fault up to `event` that stops `clerk` or one of its messages.
@@ -120,10 +134,10 @@ fn long_wait(run: &Run, request: &Request) -> Option<String> {
         Some(_) => return None,
         None if !run.end.world.is_up(DATABASE) => "when the database stops, so no reply comes",
         None if run.notes(since).iter().any(|(.., note)| note.1 == Step::Deadlocked) => {
-            "in a deadlock, which no rule ends"
+            "in a deadlock, which the database does not break"
         }
         None if run.settings.0.off.meets(Line::Idle.into()) => {
-            "in vain, because the rule “idle” is off"
+            "in vain, because the database never aborts a silent transaction"
         }
         None => return None,
     };

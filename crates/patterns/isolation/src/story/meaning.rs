@@ -1,10 +1,12 @@
 //! The meaning of the reader's faults for the clerks and the database.
 
 use super::Run;
+use crate::engine::message::Message;
 use crate::engine::protocol::DATABASE;
 use crate::lesson::telling::Disturbance;
+use crate::sim::fault::MessageFault;
 
-pub(super) fn meaning(_run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
     let text = match *fault {
         Disturbance::Crash(DATABASE) => {
             "Committed sales are safe on its disk, but no open transaction can commit any more."
@@ -21,7 +23,29 @@ pub(super) fn meaning(_run: &Run, fault: &Disturbance, _event: u32) -> Option<St
             "Statements and replies across the cut are lost, and are never sent again. A cut-off \
              clerk keeps any locks for now."
         }
+        Disturbance::Message(index, fault) => message_fault(run.end.payloads.get(index)?, fault)?,
         _ => return None,
     };
     Some(text.to_string())
+}
+
+fn message_fault(message: &Message, fault: MessageFault) -> Option<&'static str> {
+    Some(match (message, fault) {
+        (_, MessageFault::Deliver) => return None,
+        (Message::Statement(..), MessageFault::Duplicate) => {
+            "Statements are numbered, so the database runs this one only once and ignores the \
+             second copy."
+        }
+        (Message::Reply(..), MessageFault::Duplicate) => {
+            "Each reply carries the number of its statement, so the clerk ignores the second copy."
+        }
+        (Message::Statement(..), _) => {
+            "The clerk sends nothing more until this statement is answered, and gives up if that \
+             takes 12\u{a0}s."
+        }
+        (Message::Reply(..), _) => {
+            "The database has handled the statement and replies only once, so the clerk cannot go \
+             on without this reply, and waits up to 12\u{a0}s."
+        }
+    })
 }

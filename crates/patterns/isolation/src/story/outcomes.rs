@@ -132,7 +132,13 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
         (None, [writer]) if is_lucky(run) => {
             format!("Both clerks try to sell the same seats. By luck, only {writer} commits.")
         }
-        (None, [writer]) => format!("Only {writer} commits a change to the tickets."),
+        (None, [writer]) => match stopped_clerk(run) {
+            Some(other) => format!(
+                "Only {writer} commits a change to the tickets. It is the fault that stops \
+                 {other}, not the isolation level."
+            ),
+            None => format!("Only {writer} commits a change to the tickets."),
+        },
         _ if is_overbooked && history.anomalies.disorder.is_some() => {
             "The clerks miss each other's writes, and still commit.".to_string()
         }
@@ -143,6 +149,22 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
     let tickets = pluralize(history.boat.tickets(), "ticket");
     let outcome = Outcome::new(event, format!("The boat has {tickets} for 6 seats."));
     outcome.because(cause).row("boat", "The boat", &format!("{tickets}, 6 seats")).lasting()
+}
+
+/// Returns a clerk whom a fault stops before any conflict or a full boat does.
+fn stopped_clerk(run: &Run) -> Option<&'static str> {
+    let is_cut_short = |it: &Request| {
+        !it.is_committed
+            && it.progress != Progress::RolledBack
+            && it.tx.attempt == 1
+            && it.turned_away.is_empty()
+            && matches!(it.abort, None | Some(Cause::Idle))
+    };
+    let is_stopped = |clerk: &NodeId| {
+        requests::all_of(run.end, *clerk).iter().all(is_cut_short)
+            && trouble(run, *clerk, run.trace.last()).is_some()
+    };
+    [ANA, BEN].into_iter().find(is_stopped).map(name)
 }
 
 /// Whether a fault, and not the database, has stopped one of two overlapping sales.

@@ -65,7 +65,7 @@ fn lost_update<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
 
 pub(super) fn why_overwritten(run: &Run) -> String {
     let cause = if run.settings.0.level.has_snapshots() {
-        "With the rule “first-wins” switched off".to_string()
+        "In this run".to_string()
     } else {
         with_level(run)
     };
@@ -76,7 +76,7 @@ fn write_skew<'p>(run: &Run, part: &'p mut ToldPart) -> &'p mut ToldPart {
     part.focus(&["order"]).say("Both counted 4 tickets but wrote different rows, so");
     match run.settings.0.level {
         Level::Snapshot => part.say("snapshots let"),
-        Level::Serializable => part.say("without the rule “pivot”,"),
+        Level::Serializable => part.say("with missed writes ignored,"),
         level => part.say(format!("{} lets", level.name())),
     };
     part.say(

@@ -105,3 +105,10 @@ fn a_deadlock_of_three_includes_a_rejected_locking_read() {
         ["Cy was aborted", "Ben's lock on kids", "Cy's lock on dogs", "Ana's lock on adults"];
     assert_in_order(&summary("clerks=3&for_update=on", acts, 650), &cycle);
 }
+
+#[test]
+fn a_clerk_who_has_given_up_no_longer_waits() {
+    let acts = "sell.A.adults.2 sell.B.adults.2 pause.D";
+    assert!(summary("level=snapshot", acts, 400).contains("(Ben waits)"));
+    assert!(summary("level=snapshot", acts, 13_000).contains("(Ben waited)"));
+}

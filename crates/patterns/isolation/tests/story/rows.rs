@@ -11,6 +11,8 @@ const CASES: &[[&str; 4]] = &[
     ["do=0.drop.D-A.3", "Ana's transaction", "Commits, unconfirmed", "is lost"],
     ["do=220ms.crash.A~250ms.restart.A", "Ana's transaction", "Sells 2 seats", "come back"],
     ["off=idle&do=410ms.crash.A", "Clerks able to work", "0 of 2", "Ana's lock"],
+    ["do=0.drop.B-D.1", "The boat", "6 tickets, 6 seats", "the fault that stops Ben"],
+    ["do=0.delay.B-D.4.207ms", "Ben's transaction", "Turns 2 away", "seats. Ben's COMMIT"],
     ["off=first-wins", "The boat", "8 tickets, 6 seats", "lost update"],
     ["do=110ms.hold.D-A.1", "Ana's transaction", "Times out", "held back"],
     ["do=0.crash.A", "Ben's transaction", "Sells 2 seats", "Ana's computer has crashed"],

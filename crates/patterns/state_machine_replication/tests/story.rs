@@ -88,6 +88,24 @@ const OTHER_RUNS: &[&str] = &[
     "off=ask-before-read&check_quorum=off&latency=constant&skip=all&\
      do=400ms.split.B,C,OP~900ms.alert.S1~2s.read.OP&note=chapter.2",
     "do=0.split.A,E&note=chapter.2",
+    "do=0.split.D&note=chapter.2",
+    "off=entry-before,own-term&note=chapter.2",
+    changed!(3, "&off=random-timeout", ""),
+    changed!(3, "&off=ask-first", ""),
+    // Message faults
+    changed!(1, "", "~0.drop.OP-A.1"),
+    "do=0.drop.C-A.3&note=chapter.2",
+    "do=0.drop.C-A.4&note=chapter.2",
+    "do=0.drop.A-C.3&note=chapter.2",
+    "do=0.drop.C-ES.1&note=chapter.2",
+    "do=0.drop.ES-DB.1&note=chapter.2",
+    "do=0.dup.C-A.1&note=chapter.2",
+    "do=0.dup.C-A.3&note=chapter.2",
+    "do=0.dup.C-A.4&note=chapter.2",
+    "do=0.dup.A-C.3&note=chapter.2",
+    "do=0.dup.C-S1.1&note=chapter.2",
+    "do=0.dup.S1-C.1&note=chapter.2",
+    "do=0.dup.C-ES.1&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -247,6 +265,11 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         ("do=500ms.crash.A~500ms.crash.B", "alerts", "Cannot be committed", "A, B and E are down"),
         (changed!(1, "", "~0.drop.A-S1.2"), "alerts", "Not from Sensor 1", "previous request"),
         ("do=1.420442s.crash.A", "readings", "1 of 3 late", "Node A, fails"),
+        ("do=1.4s.crash.OP", "operator", "Out of contact", "is down"),
+        ("do=0.split.D", "readings", "1 of 3 late", "cut off from Node D"),
+        ("off=entry-before", "agreement", "Disagree", "without checking"),
+        (changed!(3, "&off=random-timeout", ""), "readings", "2 of 2 late", "Equal timers"),
+        (changed!(3, "&off=committed-only", ""), "database", "Out of date", "without a commit"),
         ("do=0.crash.ES", "database", "Out of date", "the event stream is down"),
     ] {
         let all = story.outcomes(&run(query));

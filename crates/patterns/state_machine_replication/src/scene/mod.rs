@@ -33,8 +33,8 @@ use layout::Layout;
 pub(super) use remarks::cue;
 
 /// A cue with which a chapter simplifies the scene. Messages that the chapter does not explain
-/// become dots. The operator, the event stream and the database are hidden. In a run without
-/// replication, the operator appears once it has sent a request.
+/// become dots. The operator, the event stream and the database are hidden until a fault hits
+/// one. Without replication, the operator appears once it has sent a request.
 pub(super) const GUIDED: &str = "guided";
 /// Cue: label one of the election timers.
 pub(super) const TIMER: &str = "timer";
@@ -70,7 +70,10 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     scene.items.extend(node::timer_label(&ctx));
     scene.add(table::table(&ctx, &counts));
     scene.items.extend(observers::items(&ctx));
-    scene.items.extend(remarks::item(&ctx));
+    // A remark takes the observers' place.
+    if !observers::have_fault(&ctx) {
+        scene.items.extend(remarks::item(&ctx));
+    }
     let partition = network::PartitionLine::of(&ctx);
     network::add_tracks(&ctx, &counts, partition.as_ref(), &mut scene);
     messages::add_messages(&ctx, &counts, partition.as_ref(), &mut scene);

@@ -231,8 +231,9 @@ pub(super) fn add_tracks(
                 .any(|(from, to)| count.leader == *to && count.stored.contains(from))
         });
         if ctx.shot.is_cut(a, b) {
-            // Outside the chapters, a client may stand on the wrong side of the partition line.
-            let is_on_its_side = b.0 < ctx.raft.nodes || ctx.shot.has_cue(GUIDED);
+            // An observer may be on the wrong side of the line, as may a sensor outside a chapter.
+            let is_on_its_side =
+                b.0 < ctx.raft.nodes || (b < ctx.raft.stream() && ctx.shot.has_cue(GUIDED));
             let crossing = partition.filter(|_| is_on_its_side).and_then(|it| it.crossing(&track));
             match crossing.map(|share| track.at(share)) {
                 Some(_) if is_settled && b.0 < ctx.raft.nodes => {}
@@ -291,7 +292,7 @@ fn pairs(ctx: &SceneContext<'_>, partition: Option<&PartitionLine>) -> Vec<(Node
         let Some(client) = ctx.shot.world.node(id).client() else { continue };
         let has_asked = ctx.factory.last_request[id.index()].is_some();
         if !ctx.is_replicated() {
-            let is_wired = id != raft.operators() || has_asked;
+            let is_wired = id != raft.operators() || has_asked || observers::have_fault(ctx);
             pairs.extend(raft.listeners(id).filter(|_| is_wired).map(|node| (node, id)));
         } else if has_asked || (ctx.shot.is_cut(client.leader, id) && partition.is_none()) {
             pairs.push((client.leader, id));

@@ -19,14 +19,25 @@ const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
 const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 36 10 36 0";
 
 /// Returns whether an observer is drawn. Outside the story's chapters, all observers are drawn.
-/// Chapters hide them, with one exception: the chapter without replication shows an observer once
+/// Chapters hide them unless a fault hits one, but the chapter without replication shows one once
 /// it has sent a request. Free play shows them once they have something to do.
 pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     if ctx.is_live() {
         return is_in_use(ctx, id);
     }
     !ctx.shot.has_cue(GUIDED)
+        || have_fault(ctx)
         || (!ctx.is_replicated() && ctx.factory.last_request[id.index()].is_some())
+}
+
+/// Whether an observer has stopped, or is cut off from the event stream or from every node.
+pub(super) fn have_fault(ctx: &SceneContext<'_>) -> bool {
+    let raft = ctx.raft;
+    [raft.stream(), raft.database(), raft.operators()].into_iter().any(|id| {
+        !ctx.shot.world.is_up(id)
+            || (id != raft.stream() && ctx.shot.is_cut(id, raft.stream()))
+            || (raft.nodes > 1 && raft.servers().all(|node| ctx.shot.is_cut(id, node)))
+    })
 }
 
 fn is_in_use(ctx: &SceneContext<'_>, id: NodeId) -> bool {

@@ -325,3 +325,13 @@ fn the_crack_runs_between_a_sensor_and_the_nearest_node_only_if_they_are_cut() {
         }
     }
 }
+
+#[test]
+fn a_chapter_shows_an_observer_that_has_crashed() {
+    let direction = Direction { cues: vec![super::GUIDED], ..Direction::default() };
+    for (code, key) in [("OP", "operator"), ("DB", "database"), ("ES", "stream")] {
+        let trace = run::<Raft>(&format!("do=0.crash.{code}"));
+        let scene = stage::scene(&trace, 1, Room::Wide, &direction).expect("a scene");
+        assert!(item_text(&scene, key).contains("crashed"), "{code}");
+    }
+}

@@ -158,7 +158,7 @@ fn minority_stuck(run: &Run, story: &mut Telling, stuck: &Stuck) {
     let result = if run.settings.is_enabled(Line::CommittedOnly) {
         "so no node acts"
     } else {
-        "yet with “committed-only” switched off, the leader shuts the machine down"
+        "yet the leader does not wait, and shuts the machine down"
     };
     part.say(format!(
         "The machine [[overheats]]. {} appends the alert, but {receive} it. {copies} is not a \

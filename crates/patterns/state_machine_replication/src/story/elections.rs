@@ -121,7 +121,7 @@ fn elected(run: &Run, story: &mut Telling, win: &Win) {
         ));
     }
     if !run.settings.is_enabled(Line::EmptyEntry) {
-        part.say("With the rule “empty-entry” switched off, it logs nothing to mark its term.");
+        part.say("In this run, it logs nothing to mark its term.");
         return;
     }
     part.cues(&[cue::NO_OP]).say("It logs an empty entry, the [[no-op]], to mark its term.").detail(
@@ -162,7 +162,7 @@ pub(super) fn failover(run: &Run, story: &mut Telling, crash: &Crash) -> Option<
         );
     } else {
         part.say(
-            "With the rule “compare-logs” switched off, a node could win even if it lacked a \
+            "The voters do not compare logs, so a node could win even if it lacked a \
              committed entry.",
         );
     }

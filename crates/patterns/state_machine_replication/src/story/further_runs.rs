@@ -48,7 +48,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     if !run.settings.is_enabled(Line::ApplyOnce) {
         part.say(
-            "With the rule “apply-once” switched off, the leader does not recognize a repeated \
+            "In this run, the leader does not recognize a repeated \
              request, so it applies the same alert again.",
         );
         return (view.alerts > 1).then_some(());

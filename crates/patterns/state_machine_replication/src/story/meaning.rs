@@ -1,7 +1,7 @@
 //! The meaning of the reader's faults for the cluster and the factory.
 
-use super::Run;
 use super::facts::cluster::leaders;
+use super::{Run, message_faults};
 use crate::Replication;
 use crate::lesson::telling::Disturbance;
 use crate::sim::NodeId;
@@ -10,9 +10,17 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
     let raft = run.settings;
     let is_replicated = raft.replication == Replication::Raft;
     let text = match *fault {
+        Disturbance::Message(index, fault) => {
+            return message_faults::meaning(run, index, fault).map(String::from);
+        }
+        Disturbance::Pause(id) if id >= raft.stream() => return Some(other_crash(run, id).into()),
         Disturbance::Crash(id) if id.0 >= raft.nodes => return Some(other_crash(run, id).into()),
         Disturbance::Crash(_) if !is_replicated => {
             "The node misses every input while it is down, and no other node keeps them for it."
+        }
+        Disturbance::Split(_) if !is_replicated => {
+            "Messages across the cut are lost for good. Here the only messages run between a node \
+             and its sensor or the operator."
         }
         _ if !is_replicated => return None,
         Disturbance::Split(ref side) if side.iter().all(|id| id.0 >= raft.nodes) => {

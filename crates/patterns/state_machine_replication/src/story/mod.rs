@@ -12,6 +12,7 @@ mod further_runs;
 mod healing;
 mod no_replication;
 mod meaning;
+mod message_faults;
 mod outcomes;
 mod replication;
 pub(crate) mod script;

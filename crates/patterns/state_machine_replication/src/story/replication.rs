@@ -94,7 +94,7 @@ pub(super) fn replicate_alert(
     if run.settings.is_enabled(Line::CommittedOnly) {
         part.cues(&[cue::APPENDING]).say("No node acts on the alert until it is committed.");
     } else {
-        part.say("With the rule “committed-only” switched off, it acts before the commit.");
+        part.say("In this run, the leader acts before the commit.");
     }
     if !wins(run, append.at, commit.at).is_empty() {
         return None;
@@ -126,7 +126,7 @@ fn majority_commits<'t>(
     if waits_for_disk {
         part.say(format!("The leader knows that {copies} nodes{itself} have stored the alert."));
     } else {
-        part.say(format!("With “disk-first” switched off, {copies} copies count, on disk or not."));
+        part.say(format!("In this run, {copies} copies count, on disk or not."));
     }
     part.say("That is a majority, so the alert is committed.");
     if run.settings.is_enabled(Line::CommittedOnly) {

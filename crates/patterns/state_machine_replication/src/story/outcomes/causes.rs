@@ -1,15 +1,16 @@
 //! Explains why a request is late or has no answer, and why the cluster has no leader.
 
 use super::{Task, is_replicated};
-use crate::engine::message::Message;
+use crate::engine::algorithm::Line;
+use crate::engine::message::{Message, Note, Why};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Obstacle;
 use crate::sim::NodeId;
 use crate::story::Run;
-use crate::story::facts::cluster::{nodes_where, reached, running, wins};
+use crate::story::facts::cluster::{candidacies, nodes_where, reached, running, steps, wins};
 use crate::story::facts::requests::{Request, requests};
 use crate::text::{self, names};
-use pieces::causes::{Order, barrier, because, noun, outage, setbacks};
+use pieces::causes::{Order, barrier, because, clause, noun, outage, setbacks};
 
 /// Returns the faults that hit the tries of `request` and their replies by `event`.
 pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obstacle> {
@@ -65,7 +66,11 @@ fn previous_request(run: &Run, order: &Order) -> Option<Request> {
 pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
     let last = run.trace.last();
     if order.time.is_none() {
-        return "The script never gets as far as this request.".to_string();
+        let mut cause = "The chapter never gets as far as this request.".to_string();
+        if is_replicated(run) && wins(run, 0, last).is_empty() {
+            cause = format!("{cause} {}", why_leaderless(run));
+        }
+        return cause;
     }
     if let Some(obstacle) = outage(run.trace, order.node, order.due, last) {
         let stage = if request.is_some() { "completed" } else { "sent" };
@@ -108,22 +113,30 @@ pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) 
     {
         return format!("The request has to wait{}.", because(run, Some(obstacle), event));
     }
-    let near = reached(run, order.due, order.node).count();
+    let near = reached(run, order.due, order.node);
     let previous = previous_request(run, order).filter(|_| order.due < request.sent);
-    let setback = own_setbacks(run, &previous.unwrap_or(*request), event).first().copied();
+    let own = own_setbacks(run, &previous.unwrap_or(*request), event);
+    let setback = own.first().copied();
     let why = because(run, setback, event);
     if !is_replicated(run) {
         return format!("The request has to wait{why}.");
     }
     let wins = wins(run, order.due, event);
     let interim = wins.iter().rev().skip(1).find(|it| run.stoppage(it.node, event).is_some());
-    let start = if near < run.settings.initial_voters().majority() {
-        format!("At first, {client} reaches no majority.")
+    let voters = run.settings.initial_voters();
+    let mut untold = own.iter().copied().rfind(is_message_fault);
+    let start = if near.count() < voters.majority() {
+        let far = names::nodes(nodes_where(run, &|id| voters.has(id) && !near.has(id)));
+        format!("At first, {client} cannot reach {far}, which leaves no majority.")
+    } else if has_split_first_votes(run, order.due) {
+        "Equal timers split the votes, so at first there is no leader.".to_string()
     } else if previous.is_some() {
+        untold = None;
         format!("The previous request is still open{why}.")
     } else if let Some(win) = interim {
         format!("The new leader, {}, fails, so another election is needed.", text::node(win.node))
     } else if setback.is_some() {
+        untold = own.iter().copied().rfind(|it| Some(*it) != setback);
         format!("A try goes unanswered{why}.")
     } else {
         "At first, no leader hears from a majority.".to_string()
@@ -137,5 +150,38 @@ pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) 
         (None, 1) => String::new(),
         (None, tries) => format!(" The request is sent {tries} times until it succeeds."),
     };
-    format!("{start}{end}{}", absences(run, event))
+    let failure =
+        if previous.is_some() { "Its previous request is open" } else { "Another try fails" };
+    let further = untold.map(|it| format!("{failure}{}.", because(run, Some(it), event)));
+    match further.or_else(|| election_trouble(run, order.due, event)) {
+        Some(further) => format!("{start} {further}{end}"),
+        None => format!("{start}{end}{}", absences(run, event)),
+    }
+}
+
+fn is_message_fault(obstacle: &Obstacle) -> bool {
+    matches!(obstacle, Obstacle::Lost(..) | Obstacle::Late(..))
+}
+
+/// Whether equal timers have left the cluster without any leader until `event`.
+fn has_split_first_votes(run: &Run, event: u32) -> bool {
+    !run.settings.is_enabled(Line::RandomTimeout)
+        && wins(run, 0, event).is_empty()
+        && candidacies(run, 1).len() > 1
+}
+
+/// Tells what disturbs the elections between two events, other than a crash or a cut.
+fn election_trouble(run: &Run, from: u32, to: u32) -> Option<String> {
+    let first = *wins(run, from, to).first()?;
+    let yields =
+        steps(run, &|it| *it == Note::StepsDown { term: first.term, why: Why::HigherTerm });
+    let is_unseated = yields.iter().any(|it| it.node == first.node && it.at < to);
+    if is_unseated && !run.settings.is_enabled(Line::AskFirst) {
+        return Some("Without PreVote, a candidate then unseats the new leader.".to_string());
+    }
+    let votes = setbacks(run, first.at, run.settings.delay.times(3), &|message, payload| {
+        message.sent_by >= from && matches!(payload, Message::Vote { .. } | Message::Voted { .. })
+    });
+    let obstacle = votes.into_iter().find(is_message_fault)?;
+    Some(format!("In the election, {}.", clause(run, obstacle, to)))
 }

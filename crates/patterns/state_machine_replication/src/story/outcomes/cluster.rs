@@ -1,9 +1,10 @@
 //! The state in which a run ends: whether another alert would get through, whether the nodes
-//! agree, and whether the database is up to date.
+//! agree, whether the database is up to date, and whether the operator is in contact.
 
 use super::causes::{absences, why_leaderless};
 use super::is_replicated;
 use crate::checks::guarantees::{COMPLETE, ONCE, SAME};
+use crate::engine::algorithm::{Line, disabled_rule_names};
 use crate::engine::machine::Status;
 use crate::engine::message::{Item, Note};
 use crate::kit::words::{capitalize, counted, listed};
@@ -34,7 +35,7 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
         );
     }
     let sensors = (1..=raft.sensors).map(|number| raft.sensor(number));
-    let blocked: Vec<_> = sensors.filter_map(|id| Some((id, sensor_obstacle(run, id)?))).collect();
+    let blocked: Vec<_> = sensors.filter_map(|id| Some((id, client_obstacle(run, id)?))).collect();
     let Some(&(sensor, _)) = blocked.first() else {
         if let Some(sensor) = stuck_sensor(run) {
             let who = run.trace.name(sensor);
@@ -74,11 +75,11 @@ fn stuck_sensor(run: &Run) -> Option<NodeId> {
     sensors.find(waits).filter(|_| !is_replicated(run))
 }
 
-fn sensor_obstacle(run: &Run, sensor: NodeId) -> Option<Obstacle> {
-    let to = |node| barrier(run, sensor, node, run.trace.last());
+fn client_obstacle(run: &Run, client: NodeId) -> Option<Obstacle> {
+    let to = |node| barrier(run, client, node, run.trace.last());
     match final_leader(run) {
         Some(leader) => to(leader),
-        None => run.settings.listeners(sensor).map(to).reduce(Option::and)?,
+        None => run.settings.listeners(client).map(to).reduce(Option::and)?,
     }
 }
 
@@ -91,7 +92,7 @@ pub(super) fn agreement(run: &Run) -> Outcome {
         let (result, cell, cause) = unreplicated_states(run);
         return row(Outcome::new(last, result).because(cause), cell);
     }
-    if let Some((outcome, cell)) = run.trace.verdicts.iter().find_map(violation) {
+    if let Some((outcome, cell)) = run.trace.verdicts.iter().find_map(|it| violation(run, it)) {
         return row(outcome, cell);
     }
     let servers = run.end.world.nodes().filter_map(|(_, node)| node.server());
@@ -138,13 +139,13 @@ fn unreplicated_states(run: &Run) -> (&'static str, &'static str, String) {
     ("The nodes agree on whether the machine is shut down.", cell, cause)
 }
 
-fn violation(verdict: &Verdict) -> Option<(Outcome, &'static str)> {
+fn violation(run: &Run, verdict: &Verdict) -> Option<(Outcome, &'static str)> {
     let PropertyStatus::Broken(at, _) = verdict.standing else { return None };
     let (result, cell, cause) = match verdict.name {
         COMPLETE | SAME => (
             "The nodes disagree about an entry that has already been applied.",
             "Disagree",
-            "A node has acted on an entry that another node’s log does not have in that place.",
+            why_diverged(run),
         ),
         ONCE => {
             ("A request takes effect twice.", "Input applied twice", "A retry is not recognized.")
@@ -152,6 +153,35 @@ fn violation(verdict: &Verdict) -> Option<(Outcome, &'static str)> {
         _ => return None,
     };
     Some((Outcome::new(at, result).because(cause), cell))
+}
+
+fn why_diverged(run: &Run) -> &'static str {
+    match disabled_rule_names(run.settings).collect::<Vec<_>>()[..] {
+        ["committed-only"] => {
+            "A node has acted without a commit, on an entry that the next leader lacks."
+        }
+        ["entry-before"] => {
+            "A follower has accepted entries without checking for a gap, so its log differs from \
+             the leader’s."
+        }
+        _ => "A node has acted on an entry that another node’s log does not have in that place.",
+    }
+}
+
+/// Tells whether the operator could still ask the nodes about the machine.
+pub(super) fn operator_contact(run: &Run) -> Outcome {
+    let last = run.trace.last();
+    let obstacle = client_obstacle(run, run.settings.operators());
+    let (verb, cell) =
+        if obstacle.is_some() { ("cannot", "Out of contact") } else { ("can", "In contact") };
+    let cause = match obstacle {
+        Some(_) => format!("A further check would fail{}.", because(run, obstacle, last)),
+        None => "The operator’s computer is running and connected.".to_string(),
+    };
+    Outcome::new(last, format!("In the end, the operator {verb} ask about the machine."))
+        .because(cause)
+        .row("operator", "The operator", cell)
+        .lasting()
 }
 
 pub(super) fn database(run: &Run) -> Outcome {
@@ -171,7 +201,11 @@ pub(super) fn database(run: &Run) -> Outcome {
     } else {
         ("The database has the machine’s state.", "Up to date")
     };
-    let cause = if is_behind || obstacle.is_some() {
+    let leader = final_leader(run).and_then(|id| run.end.world.node(id).server());
+    let is_unknown = leader.is_some_and(|it| it.machine.transitions.len() < changes);
+    let cause = if is_behind && is_unknown && !raft.is_enabled(Line::CommittedOnly) {
+        "A node made that change without a commit, so the new leader cannot report it.".to_string()
+    } else if is_behind || obstacle.is_some() {
         format!("News from a leader does not get through{}.", because(run, obstacle, last))
     } else {
         "The database has missed no change of the machine’s state.".to_string()

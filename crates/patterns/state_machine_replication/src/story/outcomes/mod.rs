@@ -34,6 +34,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     if is_replicated(run) {
         all.push(cluster::database(run));
     }
+    all.push(cluster::operator_contact(run));
     all
 }
 

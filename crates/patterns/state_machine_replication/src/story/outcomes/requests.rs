@@ -34,8 +34,8 @@ pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
     };
     let node = text::node(first.node);
     if is_replicated(run) && until(&alert.commits(run), first.at + 1).is_empty() {
-        let cause = format!("With a rule off, {node} acts without waiting for a majority.");
-        let result = "The machine is shut down by an alert that is not committed.";
+        let cause = format!("{node} acts on its own log, without waiting for a majority.");
+        let result = "The machine overheats, and is shut down by an alert that is not committed.";
         return row(first.at, result, "Stops with no commit", cause);
     }
     let heat = alert.age(run, first.at);

@@ -185,7 +185,7 @@ impl Lesson for VectorClocks {
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
-        Some(text::message_title(message))
+        Some(text::message_title(self, message))
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {

@@ -67,6 +67,10 @@ const SUBJECT: Subject = Subject {
         "do=20ms.split.S1~1s.crash.S1&note=chapter.2",
         "disk=lost&do=20ms.crash.S2&note=chapter.2",
         "do=1ms.comment.S1.B.Where?&note=chapter.2",
+        // The meanings of message faults
+        "do=0.dup.S1-S2.1&note=chapter.2",
+        "do=0.dup.S2-S1.1&note=chapter.2",
+        "do=0.drop.S2-S1.1&note=chapter.2",
         "merge=last-writer-wins&skip=2&do=200ms.like.S2.C&note=chapter.2",
     ],
     is_true,
@@ -104,11 +108,12 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     assert_eq!(record.node, Some(receiver), "{question}");
     match asked.part {
         "travels" => {
-            let sender = trace.letters[record.message.expect("a copy") as usize].name.from;
+            let copy = &trace.letters[record.message.expect("a copy") as usize];
+            let sender = copy.name.from;
             let [mine, theirs] = [1, 2].map(|at| {
                 numbers(question.split('[').nth(at).and_then(|it| it.split(']').next()).unwrap())
             });
-            assert_eq!(numbers(&record.text)[2..][..theirs.len()], theirs, "{question}");
+            assert_eq!(numbers(&copy.label)[..theirs.len()], theirs, "{question}");
             let is_ahead = |a: &[i128], b: &[i128]| a != b && a.iter().zip(b).all(|(a, b)| a >= b);
             match option.strip_prefix("The one ") {
                 None => mine != theirs && !is_ahead(&mine, &theirs) && !is_ahead(&theirs, &mine),
@@ -164,7 +169,8 @@ fn is_exact(trace: &Trace) -> bool {
 #[test]
 fn the_first_chapter_never_mentions_clocks() {
     for (servers, users) in [(2, 2), (2, 3), (2, 4), (3, 5), (6, 8)] {
-        let (_, telling) = tell(0, servers, users, "last-writer-wins");
+        let (trace, telling) = tell(0, servers, users, "last-writer-wins");
+        assert!(trace.letters.iter().all(|copy| !trace.message_title(copy).contains('[')));
         assert!(telling.fits);
         for part in &telling.parts {
             let reason = part.quiz.as_ref().map_or("", |quiz| &quiz.reason);
@@ -231,6 +237,9 @@ fn a_row_names_the_cause_in_its_own_run() {
         (limit_with!("27ms.crash.S1"), "phone-2", "2 likes", "none counts twice"),
         (limit_with!("66ms.crash.S2"), "phone-2", "No connection", "4 likes"),
         (limit_with!("0.drop.S1-S2.1"), "phone-2", "3 likes", "luck"),
+        ("off=keep-larger", "phone-1", "1 like", "overwrites"),
+        ("off=own-entry", "servers", "Equal, but wrong", "one entry"),
+        ("do=5ms.crash.S2", "servers", "1 of 2 running", "Server 2 is down"),
     ] {
         let trace = lesson.run(&Link::parse(&format!("vector-clock?{query}")));
         let outcomes = lesson.story().expect("a story").outcomes(&trace);

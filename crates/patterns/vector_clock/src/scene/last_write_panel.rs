@@ -10,10 +10,11 @@ use super::clicks::{Click, heart};
 use super::{Accuracy, INSET, SceneContext, color, phone};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use crate::engine::algorithm::Line;
 use crate::engine::likes::Likes;
 use crate::engine::message::Note;
 use crate::engine::slot;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Status};
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
@@ -27,7 +28,11 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     let mut notes = ctx.shot.notes().iter();
     let merger = notes.rfind(|(.., note)| matches!(note, Note::Compared(_))).map(|(_, id, _)| *id);
     let is_wrong = ctx.lesson.ids().all(|id| ctx.accuracy(id) == Accuracy::Wrong);
-    let title = if merger.is_some() { "The later write wins" } else { "What each server wrote" };
+    let title = if merger.is_some() && keeps_later_write(ctx) {
+        "The later write wins"
+    } else {
+        "What each server wrote"
+    };
     let mut item =
         things::inset(INSET, frame, title, if is_wrong { Color::Bad } else { Color::Edge });
     let (top, pitch) = layout.pick((48.0, 58.0), (29.0, 32.0));
@@ -39,6 +44,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     }
     let ink = if is_wrong { Color::Bad } else { Color::Ink };
     let shown = match merger {
+        None if is_exchange_blocked(ctx) => ("Copies received".to_string(), "0".to_string()),
         None => ("Phones will show".to_string(), "?".to_string()),
         Some(id) if is_wrong => ("Likes shown".to_string(), fit_number(ctx.count(id), 40.0)),
         Some(id) => (format!("{} keeps", slot::server(id)), fit_number(ctx.count(id), 40.0)),
@@ -68,6 +74,15 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     Some(item.child(divider(frame, layout.pick(178.0, 97.0))))
 }
 
+/// Whether every rule is on that the later write needs to win.
+fn keeps_later_write(ctx: &SceneContext<'_>) -> bool {
+    [Line::OwnEntry, Line::ByEntry, Line::KeepLarger].iter().all(|it| ctx.lesson.is_enabled(*it))
+}
+
+fn is_exchange_blocked(ctx: &SceneContext<'_>) -> bool {
+    ctx.lesson.ids().any(|id| ctx.shot.status(id) != Status::Up || ctx.shot.is_cut(NodeId(0), id))
+}
+
 /// Returns the row of one write: its server, time, heart and outcome. `merger` is the server that
 /// last compared two copies, if any has.
 fn write_row(
@@ -79,8 +94,10 @@ fn write_row(
     let (layout, key) = (&ctx.layout, click.key());
     let at = |x: f64| row.at(x, row.height / 2.0);
     let holds = |id: NodeId| {
-        let written = (click.slot, click.ordinal);
-        matches!(ctx.post(id).likes, Likes::Register(Some(it)) if (it.by, it.ordinal) == written)
+        let Likes::Register(Some(held)) = ctx.post(id).likes else { return false };
+        // In a shared entry, only their times tell the writes of two servers apart.
+        (held.by, held.ordinal) == (click.slot, click.ordinal)
+            && (ctx.lesson.is_enabled(Line::OwnEntry) || held.written == ctx.timestamp(click))
     };
     let is_lost = !ctx.lesson.ids().any(holds);
     let name = layout.pick(slot::server(click.server), slot::code(click.server));
@@ -116,8 +133,10 @@ fn write_row(
         merger.map(|id| {
             if holds(id) {
                 ("kept", Color::Ink, Sign::Check)
-            } else {
+            } else if keeps_later_write(ctx) {
                 ("older", Color::Warn, Sign::Cross)
+            } else {
+                ("ignored", Color::Warn, Sign::Cross)
             }
         })
     };

@@ -2,7 +2,10 @@
 
 use super::facts::Run;
 use crate::Disk;
+use crate::engine::algorithm::Line;
+use crate::engine::message::Body;
 use crate::lesson::telling::Disturbance;
+use crate::sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
     let loses_disk = run.settings.disk == Disk::Lost;
@@ -21,7 +24,43 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
             "It keeps its copy, but new likes and copies from other servers wait until it resumes."
         }
         Disturbance::Split(_) => "Running servers still accept likes, but no copy crosses the cut.",
+        Disturbance::Message(index, fault) => {
+            message_meaning(run, &run.end.payloads.get(*index)?.body, *fault)?
+        }
         _ => return None,
     };
     Some(text.to_string())
+}
+
+fn message_meaning(run: &Run, body: &Body, fault: MessageFault) -> Option<&'static str> {
+    use MessageFault::{Deliver, Drop, Duplicate};
+    let is_on = |rule| run.settings.is_enabled(rule);
+    Some(match (body, fault) {
+        (_, Deliver) | (Body::Comment(_), _) => return None,
+        _ if !is_on(Line::AckThisState) => return None,
+        (Body::State { .. }, Duplicate) if !is_on(Line::KeepLarger) => return None,
+        (Body::State { .. }, Duplicate) => {
+            "A server ignores a copy that brings nothing new, so the second one adds no like."
+        }
+        (Body::State { .. }, _) if run.settings.gossip_period().is_some() => {
+            "A server resends its copy from time to time until it knows that its neighbor is up to \
+             date, so a later copy can replace this one."
+        }
+        (Body::State { .. }, Drop) => {
+            "Servers do not retry in this run, so the receiver hears of these likes only if \
+             another copy brings them."
+        }
+        (Body::State { .. }, _) => {
+            "No server waits for a copy or resends it in this run, so the receiver goes on with \
+             its own count until one arrives."
+        }
+        (Body::Have { .. }, Duplicate) => {
+            "An acknowledgment (ACK) only confirms that a copy has arrived, so a second one \
+             changes no count."
+        }
+        (Body::Have { .. }, _) => {
+            "An acknowledgment (ACK) carries no likes, so without it a server at worst resends a \
+             copy that has already arrived."
+        }
+    })
 }

@@ -5,6 +5,7 @@
 use super::names::{copy_summary, dotted, missing_comments, named, servers};
 use crate::engine::crdt::Dot;
 use crate::engine::feed::{Comment, VersionOrder};
+use crate::engine::likes::Likes;
 use crate::engine::message::{
     Body, Command, Comparison, CountedClick, Early, MergeAction, Message, Note, Timer,
 };
@@ -12,7 +13,7 @@ use crate::engine::slot::{likes, server};
 use crate::kit::words::capitalize;
 use crate::lesson::Symbol;
 use crate::sim::NodeId;
-use crate::{Disk, Merge};
+use crate::{Disk, Merge, VectorClocks};
 use std::fmt;
 
 pub fn command_caption(who: NodeId, command: &Command) -> String {
@@ -65,11 +66,17 @@ pub fn symbols(note: &Note) -> &'static [Symbol] {
 }
 
 /// Returns the name of a message on the page.
-pub fn message_title(message: &Message) -> String {
+pub fn message_title(settings: &VectorClocks, message: &Message) -> String {
     match &message.body {
         Body::State { feed, .. } => {
             let all = copy_summary(feed.post.likes.count(), feed.thread.len() as u32);
-            format!("State: {all}, {}", feed.post.clock)
+            match feed.post.likes {
+                // These are the settings of chapter 1, which has not introduced the clocks yet.
+                Likes::Register(Some(write)) if settings.gossip.is_none() => {
+                    format!("State: {all}, written at {}", write.written)
+                }
+                _ => format!("State: {all}, {}", feed.post.clock),
+            }
         }
         Body::Have { .. } => "ACK".to_string(),
         Body::Comment(comment) => format!("Comment “{}”", comment.text),

@@ -84,8 +84,10 @@ pub(super) fn is_kept_behind(run: &Run, id: NodeId) -> bool {
 /// Whether server `id` ends without some like because no copy with that like has arrived.
 pub(super) fn lacks_copy(run: &Run, id: NodeId) -> bool {
     let is_stopped = |copy: &&Message| run.obstacle_of(copy, run.trace.last()).is_some();
+    let still_exists =
+        |it: &Change| includes(&run.end.world.node(it.origin).feed.post.clock, it.click);
     first_missing(run, id)
-        .is_some_and(|it| it.origin != id && carriers(run, &it, id).iter().all(is_stopped))
+        .is_some_and(|it| still_exists(&it) && carriers(run, &it, id).iter().all(is_stopped))
 }
 
 fn first_missing<'r>(run: &Run<'r>, id: NodeId) -> Option<Change<'r>> {

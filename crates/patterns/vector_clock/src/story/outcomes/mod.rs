@@ -11,6 +11,7 @@ use crate::engine::message::Note;
 use crate::engine::slot::server;
 use crate::lesson::telling::Outcome;
 use crate::sim::{NodeId, Span, Status};
+use pieces::causes;
 
 /// The shortest delay that a user notices.
 const NOTICED: Span = Span::ms(100);
@@ -36,11 +37,12 @@ fn servers(run: &Run) -> Outcome {
         let cause = "A like needs one running server.";
         return row("None running", "No user can like the post any more.", cause);
     }
-    if running < total {
+    if let Some(stoppage) = ids().find_map(|id| run.stoppage(id, last)) {
+        let stoppage = causes::clause(run, stoppage, last);
         let mut outcome = row(
             &format!("{running} of {total} running"),
             "Only the users of a running server can still like the post.",
-            "A running server accepts likes without waiting for any other server.",
+            &format!("{stoppage}, but a running server accepts likes without waiting for it."),
         );
         let turns = run.trace.stretches.iter().map(|fault| fault.to.unwrap_or(fault.from));
         outcome.event = turns.max().unwrap_or(last);
@@ -54,6 +56,7 @@ fn servers(run: &Run) -> Outcome {
     if ids().all(|id| post(id) == post(NodeId(0))) {
         if post(NodeId(0)).likes.count() != expected_likes(run.settings, run.end.world) {
             let cause = "All servers have the same wrong count, so no exchange can correct it.";
+            let cause = phones::broken_rule(run).unwrap_or(cause);
             return row("Equal, but wrong", "The servers agree, but they are wrong.", cause);
         }
         let cause = "The servers have exchanged all the likes that they hold.";

@@ -77,7 +77,8 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
         }
     };
     let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
-    let event = if is_open { run.trace.last() } else { settling(run, id) };
+    let settled = taps.iter().map(|tap| tap.event).fold(settling(run, id), u32::max);
+    let event = if is_open { run.trace.last() } else { settled };
     (cell, Outcome::new(event, result + ".").because(cause))
 }
 
@@ -111,7 +112,7 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
         Merge::Add if is_spared && !run.trace.stretches.is_empty() => {
-            "The server adds no like that it already has, so none counts twice."
+            "By luck, no totals with a shared like are added, so none counts twice."
         }
         _ if is_spared => return None,
         Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",
@@ -133,7 +134,7 @@ pub(super) fn broken_rule(run: &Run) -> Option<&'static str> {
                 Some("A server compares two copies only by their sums and overlooks a like.")
             }
             _ if it.merges == MergeAction::Replaces => {
-                Some("A server overwrites its own copy instead of merging the two.")
+                Some("A server overwrites its own copy instead of merging, and loses a like.")
             }
             _ => None,
         },

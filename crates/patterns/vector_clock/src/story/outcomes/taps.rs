@@ -18,7 +18,7 @@ pub(super) struct Tap {
     server: NodeId,
     pub time: Time,
     /// The event that decides its fate.
-    event: u32,
+    pub event: u32,
     fate: Fate,
 }
 

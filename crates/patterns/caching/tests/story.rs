@@ -2,6 +2,7 @@
 
 use lesson::link::Link;
 use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus::Broken;
 use lesson::run::trace::Record;
 use testing::stories::{Asked, CatalogEntry, Subject};
 
@@ -91,9 +92,20 @@ const OTHER_RUNS: &[&str] = &[
     "ttl=off&do=520ms.split.B,D&note=chapter.2",
     "ttl=off&do=1.015s.crash.B&note=chapter.2",
     "do=0.crash.D&note=chapter.2",
+    changed!(3, "ttl=5s", "~500ms.split.B,D"),
     changed!(1, "cache=off", "~0.split.B"),
     changed!(1, "cache=off", "~0.drop.A-D.7"),
     changed!(3, "ttl=5s", "~0.crash.A"),
+    // The meanings of message faults
+    "do=0.hold.B-D.1&note=chapter.2",
+    "on_write=nothing&do=0.drop.D-B.1&note=chapter.2",
+    "do=0.dup.A-D.1&note=chapter.2",
+    "do=0.dup.C-A.1&note=chapter.2",
+    "leases=on&do=110ms.read.B~0.dup.C-B.1&note=chapter.2",
+    "leases=on&do=0.dup.A-C.2&note=chapter.2",
+    "do=0.dup.A-C.2&note=chapter.2",
+    "do=0.dup.B-C.9&note=chapter.2",
+    "do=0.dup.B-D.1&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -251,10 +263,21 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("ttl=off&do=1.015s.crash.B", "Later shoppers", "Stale or no pages", "Server B is down"),
         ("do=250ms.crash.D", "Later shoppers", "No pages", "no copy"),
         ("do=2s.crash.C", "Later shoppers", "Slow pages", "cache is down"),
+        ("do=0.hold.A-D.1", "Ana's first look", "No page", "holds back “Query”"),
+        (changed!(3, "off=expire", ""), "Later shoppers", "Old price", "never expires"),
+        (changed!(3, "ttl=5s", "~500ms.split.B,D"), "Ben's page", "$30", "By luck"),
     ] {
         let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
         assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
+}
+
+#[test]
+fn a_missing_page_is_reported_before_a_stampede() {
+    let trace = run("do=0.split.A");
+    let broken = trace.verdicts.iter().filter(|it| matches!(it.standing, Broken(..)));
+    assert!(broken.clone().any(|it| it.name == "one_fill"));
+    assert_eq!(trace.statements().most_important(broken).map(|it| it.name), Some("answered"));
 }

@@ -43,12 +43,13 @@ pub const GUARANTEES: Guarantees<Caching> = guarantees![
     .checked(|id| guarantee(id, Always, check_no_stale_set).given(has_leases_and_deletes)),
     Guarantee::new(
         ONE_FILL,
-        "Only one reader at a time has the right to fill the cache",
+        "Only one miss at a time may refill the cache (no stampede)",
         "A lease ends with a fill, a Delete or an Update, or after 1\u{a0}s, even if its query is \
          still running. Without leases, every miss counts as one.",
     )
     .exported_as("The cache sends one reader at a time to the database")
     .reported("several misses were open at once", "no two leases have been valid at once")
+    .ranked(1)
     .checked(|id| guarantee(id, Always, check_one_fill).given(has_leases)),
     Guarantee::new(
         ANSWERED,

@@ -7,9 +7,9 @@ use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Rect, Room, Shape};
 use crate::engine::message::Source;
 use crate::engine::protocol::{self, SERVER_A, database};
-use crate::engine::server::Phase;
+use crate::engine::server::{Phase, READ_TIMEOUT};
 use crate::kit::names::letter;
-use crate::sim::{NodeId, OpId, Span, Status};
+use crate::sim::{NodeId, OpId, Span, Status, Time};
 use crate::text::cards::activity;
 use pieces::scene::{Grid, Tile};
 
@@ -161,6 +161,11 @@ fn speech(view: &View<'_>, read: OpId, state: State) -> Option<Speech> {
         State::Ended(Outcome::Shown { price, wait, .. }) if wait >= SLOW => {
             (format!("${price}, after\n{wait}!"), Color::Bad)
         }
+        State::Ended(Outcome::Shown { wait, .. })
+            if has_straggler(view, read, began.after(wait)) =>
+        {
+            return None;
+        }
         State::Ended(Outcome::Shown { price, source, wait, .. }) => match source {
             Source::Cache if wait < Span::ms(100) => {
                 (format!("${price}.\nThat was fast."), Color::Answer)
@@ -169,4 +174,16 @@ fn speech(view: &View<'_>, read: OpId, state: State) -> Option<Speech> {
         },
     };
     Some((words, color))
+}
+
+/// Whether a slow or failed read at the server of `read` has ended after `time`.
+fn has_straggler(view: &View<'_>, read: OpId, time: Time) -> bool {
+    view.shot.world.history().reads.iter().any(|(id, other)| {
+        let wait = match other.outcome {
+            Some(Outcome::Shown { wait, .. }) => wait,
+            Some(Outcome::Failed) => READ_TIMEOUT,
+            None => return false,
+        };
+        id.at == read.at && wait >= SLOW && other.began.after(wait) > time
+    })
 }

@@ -107,7 +107,7 @@ fn sale_begins(run: &Run, story: &mut Telling, sale: &Sale) -> Option<()> {
             "So the server's Delete finds nothing to remove."
         }
         Some(Notice::Delete) if !run.settings.is_on(Line::DbFirst) => {
-            "With the rule off, it has sent Delete without waiting for Saved. By luck, the Delete \
+            "This time, it has sent Delete without waiting for Saved. By luck, the Delete \
              arrives after the write."
         }
         Some(Notice::Delete) => "So it deletes the copy. This is called invalidation.",
@@ -156,9 +156,7 @@ fn copy_expires(
             duration(age)
         )),
         Lifetime::NoTtl => part.say("With “Lifetime (TTL)” set to off, the copy never expires."),
-        Lifetime::Unenforced => {
-            part.say("With the rule “expire” switched off, the copy never expires.")
-        }
+        Lifetime::Unenforced => part.say("With expiry switched off, the copy never expires."),
     };
     let risk = match sale.notice {
         Some(Notice::Delete) => "If a Delete is ever lost",

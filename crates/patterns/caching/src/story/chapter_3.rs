@@ -92,7 +92,7 @@ fn sale_overtakes(story: &mut Telling, sale: &Sale) {
     match sale.lease {
         Some(LeaseFate::Revoked) => part.say("The cache revokes the [[lease]] of [[Server A]]."),
         Some(LeaseFate::Spared) => {
-            part.say("With the rule “revoke” switched off, the [[lease]] stays valid.")
+            part.say("A Delete now revokes nothing, so the [[lease]] stays valid.")
         }
         Some(LeaseFate::Untouched) | None => part,
     };
@@ -114,7 +114,7 @@ fn ben_opens(story: &mut Telling, set: &LateSet, ben: &BensRead) {
             .say("Nothing revoked the [[lease]] of [[Server A]], so the [[cache]] stored $40.")
             .answers(BENS_PRICE, "$40", "The cache accepts any Set whose token is valid."),
         Fate::Unchecked => part
-            .say("With the rule “check-token” switched off, the [[cache]] stored $40 anyway.")
+            .say("The [[cache]] no longer checks tokens, so it stored $40 anyway.")
             .answers(BENS_PRICE, "$40", "Revoking a token helps only if the cache checks it."),
         Fate::Rejected(_) => part
             .say("The Set arrived with a revoked [[lease]], so the [[cache]] rejected its $40.")
@@ -189,7 +189,7 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
 fn why_unexpired(run: &Run) -> String {
     match run.settings.ttl {
         _ if !run.settings.is_on(Line::Expire) => {
-            "With the rule “expire” switched off, the copy never expires".to_string()
+            "With expiry switched off, the copy never expires".to_string()
         }
         Some(ttl) => format!("With a lifetime of {ttl}, the copy has not expired yet"),
         None => "With “Lifetime (TTL)” set to off, the copy never expires".to_string(),

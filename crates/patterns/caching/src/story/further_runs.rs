@@ -50,8 +50,8 @@ fn fill_with_leases(run: &Run, story: &mut Telling) -> Option<()> {
         Fate::StillLeased if sale.notice.is_none() => {
             "But with “On a write” set to nothing, the sale does not revoke it"
         }
-        Fate::StillLeased => "But with the rule “revoke” switched off, the token stays valid",
-        Fate::Unchecked => "But with the rule “check-token” switched off, any token passes",
+        Fate::StillLeased => "But a Delete now leaves the token valid",
+        Fate::Unchecked => "But tokens are no longer checked",
         Fate::Undoes(_) | Fate::Unopposed => "With “Leases” off, nothing stops the late Set",
     };
     part.say(format!("{cause}, so the [[cache]] stores the [[stale]] $40."));
@@ -78,8 +78,7 @@ fn crowd_with_leases(run: &Run, story: &mut Telling) -> Option<()> {
             }
         }
         Load::Stampede { .. } => {
-            let cause =
-                if run.settings.leases { "the rule “wait” switched" } else { "“Leases”" };
+            let cause = if run.settings.leases { "waiting switched" } else { "“Leases”" };
             story.part(CROWD_WITH_LEASES, crowd.at, "The crowd").focus(&["database"]).say(format!(
                 "With {cause} off, no read is told to wait. All 8 miss and query the \
                  [[database]], which is a stampede."

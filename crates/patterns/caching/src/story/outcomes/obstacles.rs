@@ -12,10 +12,12 @@ use pieces::causes;
 const NOTICEABLE: Span = Span::ms(100);
 
 /// Words `obstacle`, in the past tense if it is repaired by `event`.
-fn clause(run: &Run, obstacle: Obstacle, message: &str, event: u32) -> String {
+fn clause(run: &Run, obstacle: Obstacle, message: &trace::Message, event: u32) -> String {
+    let label = &message.label;
     match obstacle {
-        Obstacle::Lost(..) => format!("the network loses “{message}”"),
-        Obstacle::Late(..) => format!("the network delays “{message}”"),
+        Obstacle::Lost(..) => format!("the network loses “{label}”"),
+        Obstacle::Late(..) if message.held.is_some() => format!("the network holds back “{label}”"),
+        Obstacle::Late(..) => format!("the network delays “{label}”"),
         _ => causes::clause(run, obstacle, event),
     }
 }
@@ -29,7 +31,7 @@ pub(super) fn outage(run: &Run, server: NodeId, store: NodeId, event: u32) -> Op
 pub(super) fn stopped_server(run: &Run, order: &Order, event: u32) -> String {
     let stoppage = run.stoppage(order.server, order.event.min(event));
     let stoppage = stoppage.or(run.stoppage(order.server, event));
-    clause(run, stoppage.unwrap_or(Obstacle::Down(order.server)), "", event)
+    causes::clause(run, stoppage.unwrap_or(Obstacle::Down(order.server)), event)
 }
 
 /// Says why a wanted message that is sent by `event` has not arrived by then.
@@ -43,7 +45,7 @@ pub(super) fn undelivered(
         let obstacle = run.obstacle_of(message, event)?;
         let is_punctual =
             matches!(obstacle, Obstacle::Late(..)) && now.since(message.sent) < NOTICEABLE;
-        (!is_punctual).then(|| clause(run, obstacle, &message.label, event))
+        (!is_punctual).then(|| clause(run, obstacle, message, event))
     })
 }
 
@@ -59,13 +61,13 @@ pub(super) fn delay(
         let (StretchKind::Paused(node), Some(end)) = (&pause.kind, pause.to) else { continue };
         let is_needed = messages.iter().any(|it| it.name.from == *node || it.name.to == *node);
         if is_needed && end <= event && run.trace.record(end).time > due {
-            return Some(clause(run, Obstacle::Paused(*node), "", end));
+            return Some(causes::clause(run, Obstacle::Paused(*node), end));
         }
     }
     let slow = messages.into_iter().find(|message| {
         run.trace.end_time(message).is_some_and(|end| end.since(message.sent) >= NOTICEABLE)
     })?;
-    Some(clause(run, Obstacle::Late(slow.name.from, slow.name.to), &slow.label, event))
+    Some(clause(run, Obstacle::Late(slow.name.from, slow.name.to), slow, event))
 }
 
 fn messages<'r>(

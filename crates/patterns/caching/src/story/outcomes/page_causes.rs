@@ -4,9 +4,10 @@ use super::obstacles::{delay, outage, stopped_server, undelivered};
 use super::sale;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Source};
-use crate::engine::protocol::{CACHE, DATABASE};
+use crate::engine::protocol::{CACHE, DATABASE, cache, database};
 use crate::engine::server::READ_TIMEOUT;
 use crate::kit::words::capitalize;
+use crate::lesson::telling::Obstacle;
 use crate::run::trace::StretchKind;
 use crate::settings::OnWrite;
 use crate::story::Run;
@@ -49,7 +50,9 @@ pub(super) fn why_timed_out(run: &Run, read: &Read) -> String {
     let has_missed = during(run, read, &|it| it == Note::Missed(read.id)).is_some();
     let has_waited = during(run, read, &|it| it == Note::Waits(read.id)).is_some();
     let obstacle = match obstacle.or_else(|| outage(run, read.id.at, DATABASE, read.ended)) {
-        Some(obstacle) if has_missed || has_waited => format!("the cache is empty and {obstacle}"),
+        Some(obstacle) if has_missed || has_waited => {
+            format!("the read finds no copy and {obstacle}")
+        }
         Some(obstacle) => obstacle,
         None if has_waited => "the read with the lease never fills the cache".to_string(),
         None => "the line at the database is too long".to_string(),
@@ -67,7 +70,7 @@ pub(super) fn why_stale(run: &Run, orders: &[Order], read: &Read, page: &Page) -
     if run.settings.is_on(Line::Expire) {
         return cause;
     }
-    format!("{cause} With the rule “expire” off, that copy stays.")
+    format!("{cause} That copy now never expires.")
 }
 
 fn why_uninformed(run: &Run, orders: &[Order], read: &Read, page: &Page) -> Option<String> {
@@ -119,13 +122,19 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
     let event_of = |wanted: Note| during(run, read, &|note| note == wanted);
     let bypass = event_of(Note::Bypasses(read.id));
     if let Some(obstacle) = bypass.and_then(|at| undelivered(run, at, &|it| is_lookup(read, it))) {
+        let luck = if has_stale_copy(run, read.began) {
+            " By luck, that avoids a stale copy."
+        } else {
+            ""
+        };
         return capitalize(&format!(
-            "{obstacle}, so the server asks the database after a timeout."
+            "{obstacle}, so the server asks the database after a timeout.{luck}"
         ));
     }
     let is_own = |it| is_lookup(read, it) || is_query(read, it);
     if let Some(delay) = delay(run, order.due, read.ended, &is_own) {
-        return format!("The answer comes later, because {delay}.");
+        let read = if order.size > 1 { "slowest read" } else { "read" };
+        return format!("The {read} is held up, because {delay}.");
     }
     let wait = event_of(Note::Waits(read.id));
     if let Some(obstacle) = wait.and_then(|wait| stuck_holder(run, orders, read, wait)) {
@@ -150,6 +159,12 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
         Some(_) => format!("{sentence} The queries wait in line."),
         None => sentence.to_string(),
     }
+}
+
+fn has_stale_copy(run: &Run, event: u32) -> bool {
+    let copy = run
+        .at(event, |shot| cache(shot.world)?.entry.filter(|it| *it != database(shot.world).price));
+    copy.is_some() && run.stoppage(CACHE, event) != Some(Obstacle::Down(CACHE))
 }
 
 /// Explains why a read of `order` finds no copy at the event `miss`.

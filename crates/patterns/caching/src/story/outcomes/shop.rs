@@ -78,7 +78,7 @@ fn harm(run: &Run, server: NodeId) -> Option<Harm> {
     let is_leased = run.settings.leases && cache.is_some_and(|cache| !cache.tokens.is_empty());
     let (brief, pages, cause) = match outage(run, server, DATABASE, end) {
         _ if copy.is_some_and(|copy| copy != database(world).price) => {
-            ("old price", "a stale price", "nothing removes the cache's old copy".to_string())
+            ("old price", "a stale price", "the cache's old copy never expires".to_string())
         }
         Some(outage) if copy.is_some() => ("read-only", "a price that cannot be changed", outage),
         Some(outage) => ("no pages", "no page", outage),

@@ -60,6 +60,8 @@ const SUBJECT: Subject = Subject {
         "pause=1s&note=chapter.2",
         "off=skip-outage&note=chapter.2",
         "off=two-thresholds&note=chapter.2",
+        "off=two-thresholds&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000&\
+         note=chapter.3",
         "action=restart&note=chapter.2",
         "action=alert&note=chapter.2",
         "detector=swim&suspicion=20&latency=constant&workload=empty&\
@@ -105,6 +107,12 @@ const SUBJECT: Subject = Subject {
         "detector=swim&members=4&do=1s.crash.M1~2s.restart.M1&note=chapter.2",
         "detector=swim&members=4&off=look-again&do=1s.split.M1~30s.heal&note=chapter.2",
         "detector=swim&members=4&loss=50%&note=chapter.2",
+        // The meanings of message faults
+        "do=0.dup.S1-M.2~0.dup.M-G.1~0.dup.M-O.1&note=chapter.2",
+        "do=0.drop.S1-M.1~0.drop.S3-M.10~0.drop.S3-O.1&note=chapter.2",
+        "do=0.drop.G-M.1~0.drop.O-S3.1&note=chapter.2",
+        "do=0.drop.G-B.1~0.drop.M-O.1&note=chapter.2",
+        "detector=swim&members=4&do=0.drop.M1-M2.1~0.dup.M2-M1.1&note=chapter.2",
     ],
     is_true,
     has_problem,
@@ -299,8 +307,10 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("do=8.625s.drop.S3-M.9", "clients-S3", "Wait 0.68\u{a0}s", "By luck"),
         ("off=skip-outage", "next-crash", "May be noticed late", "learned an outage"),
         ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),
+        ("off=two-thresholds", "false-alarms", "1 (Service 2)", "delayed heartbeat"),
         ("do=12s.crash.M&note=chapter.2", "next-crash", "Goes unnoticed", "monitor"),
         (problem_with!("1s.crash.O~8s.restart.O"), "in-use", "4 of 4, late", "orchestrator"),
+        ("do=3s.crash.O~12s.restart.O", "in-use", "4 of 4, late", "while it is down"),
         (problem_with!("0.split.O,S2~7.645s.heal"), "in-use", "4 of 4, late", "hears the service"),
         (limit_with!("3.7s.split.B"), "clients-S2", "No answers", "the standby"),
         (limit_with!("450ms.crash.O"), "false-alarms", "1 (Service 3)", "pause"),
@@ -313,5 +323,23 @@ fn a_row_names_the_cause_in_its_own_run() {
         let (row, told) = rows.find(|(row, _)| row.key == key).expect(key);
         assert_eq!(row.cell, cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
+    }
+}
+
+#[test]
+fn the_scene_agrees_with_a_fault_or_a_missing_rule() {
+    let lesson = failure_detector::guide::lesson();
+    let storyboard = lesson.storyboard().expect("a storyboard");
+    for (query, id, words) in [
+        ("off=two-thresholds", "real-crash", "failover after 1.35"),
+        ("do=3s.crash.O", "standby-serves", "cannot be replaced"),
+    ] {
+        let trace = lesson.run(&Link::parse(&format!("failure-detector?{query}")));
+        let telling = lesson.story().expect("a story").tell((1, None), &trace);
+        let event = part(&telling, id).event;
+        let direction = telling.direction(storyboard, event, id);
+        let scene = view::stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
+        let items = scene.layers();
+        assert!(items.iter().flat_map(Item::texts).any(|it| it.content.contains(words)), "{query}");
     }
 }

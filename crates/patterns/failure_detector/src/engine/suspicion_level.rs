@@ -18,7 +18,7 @@ use super::gaps::Gaps;
 use super::phi;
 use crate::settings::SIGMA_FLOOR_MIN;
 use crate::sim::Span;
-use crate::{FailureDetector, Model};
+use crate::{Action, FailureDetector, Model};
 
 /// A model's parameters, estimated from the recent gaps. They determine the level of any silence.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -40,6 +40,19 @@ impl FailureDetector {
     /// Returns the lower level at which the on-call team is alerted. Timeout models have none.
     pub fn alert_threshold(&self) -> Option<f64> {
         self.model.is_graded().then(|| f64::from(self.alert) / 10.0)
+    }
+
+    /// Returns whether an alert already has the effect of a suspicion, because a rule is off.
+    pub(crate) fn acts_on_alert(&self) -> bool {
+        self.model.is_graded()
+            && self.alert < self.phi
+            && self.action != Action::Alert
+            && !self.is_enabled(Line::TwoThresholds)
+    }
+
+    /// Returns the level from which the monitor treats a service as dead.
+    pub(crate) fn acting_threshold(&self) -> f64 {
+        self.alert_threshold().filter(|_| self.acts_on_alert()).unwrap_or(self.threshold())
     }
 
     /// Returns the mean gap plus the acceptable pause, in microseconds. The exponential model,

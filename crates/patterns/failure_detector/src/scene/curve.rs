@@ -45,7 +45,7 @@ pub(super) struct Plot {
 impl Plot {
     pub(super) fn new(detector: &FailureDetector, view: &MonitorView<'_>, frame: Rect) -> Plot {
         let gaps = &view.watch.gaps;
-        let limit = detector.crossing(gaps, detector.threshold());
+        let limit = detector.crossing(gaps, detector.acting_threshold());
         // Extend the axis only by doubling. If the axis grew in proportion to the limit, it would
         // cancel out any widening of the curve, and the viewer would not see the change.
         let mut end = 2.8 * detector.heartbeat.0 as f64;
@@ -58,7 +58,8 @@ impl Plot {
 
     /// Returns the plot of `gaps` that may fill all of `frame`, with an axis that ends at `end`.
     pub(super) fn up_to(detector: &FailureDetector, gaps: &Gaps, frame: Rect, end: Span) -> Plot {
-        let (fit, limit) = (detector.fit(gaps), detector.crossing(gaps, detector.threshold()));
+        let (fit, limit) =
+            (detector.fit(gaps), detector.crossing(gaps, detector.acting_threshold()));
         Plot { model: detector.model, fit, frame, end: end.0 as f64, peak: frame.height, limit }
     }
 

@@ -13,6 +13,7 @@ use crate::engine::gaps::Gaps;
 use crate::engine::message::{
     FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY,
 };
+use crate::run::fault_kinds::FaultKind;
 use crate::sim::{NodeId, Status};
 use crate::{FailureDetector, Model, text};
 
@@ -50,14 +51,14 @@ fn add_overview(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
     machines::add(fleet, scene);
     scene.add(monitor::monitor(fleet));
     scene.add(inset::inset(fleet, subject).part_of(subject.id));
-    let is_chapter = fleet.shot.has_cue(cue::CLOSE_UP);
+    let hides_replies = fleet.shot.has_cue(cue::CLOSE_UP) && !is_message_fault(fleet.shot);
     for (flight, sent) in fleet.shot.flights() {
         let track = fleet.layout.track(sent.from, sent.to);
         let content = messages::capsule_content(&fleet.layout, sent.message);
         match sent.message {
             Message::Heartbeat { .. } => scene.deliver(flight, track, content),
             // The chapters never mention the replies to the monitor's orders.
-            Message::Routed { .. } | Message::Started { .. } if is_chapter => {}
+            Message::Routed { .. } | Message::Started { .. } if hides_replies => {}
             _ => scene.send(flight, track, content),
         }
     }
@@ -115,6 +116,14 @@ fn is_hidden_in_close_up(shot: &DetectorShot<'_>, id: NodeId) -> bool {
     }
 }
 
+/// Returns whether the current event is a fault of one message, which the close-up may not draw.
+fn is_message_fault(shot: &DetectorShot<'_>) -> bool {
+    matches!(
+        shot.trace.fault_kind(shot.event),
+        Some(FaultKind::Loss | FaultKind::Duplicate | FaultKind::Delay)
+    )
+}
+
 /// Returns the gaps from which the scene computes the silence that it shows as the limit.
 pub(crate) fn shown_gaps(shot: &DetectorShot<'_>) -> Option<Gaps> {
     let monitor =
@@ -137,7 +146,9 @@ impl<'s> Fleet<'s> {
         let is_cued = shot.has_cue(cue::SPARED) || shot.has_cue(cue::LONG_TIMEOUT);
         let follows_node = shot.named().next().is_some() || is_cued;
         let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && !suspects_all;
-        let is_hiding = shot.named().any(|id| is_hidden_in_close_up(shot, id));
+        let stopped = latest_outage(shot, FIRST).filter(|(at, _)| *at == shot.event);
+        let mut needed = shot.named().chain(stopped.map(|(_, id)| id));
+        let is_hiding = is_message_fault(shot) || needed.any(|id| is_hidden_in_close_up(shot, id));
         let framing = match (is_close && !is_hiding, shot.has_cue(cue::TRAFFIC)) {
             (true, false) => Framing::Board,
             (true, true) if room != Room::Narrow => Framing::Traffic,

@@ -70,7 +70,8 @@ fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
             vec!["Only guesses, no gap measured".to_string(), "only guesses so far".to_string()]
         }
         ..0.3 => {
-            let limit = fleet.detector.crossing(&view.watch.gaps, fleet.detector.threshold());
+            let limit =
+                fleet.detector.crossing(&view.watch.gaps, fleet.detector.acting_threshold());
             let short = format!("{} after {}", fleet.action(), seconds(limit));
             let long = (!fleet.layout.is_narrow()).then(|| format!("A normal silence, so {phi}"));
             long.into_iter().chain([short]).collect()

@@ -80,12 +80,12 @@ fn marks(fleet: &Fleet<'_>) -> Vec<ThresholdMark> {
     let (name, value) = match detector.model {
         Model::Timeout => ("timeout", detector.timeout.to_string()),
         Model::Adaptive => ("timeout", "(learned)".to_string()),
-        _ => (fleet.action(), format!("φ = {}", format_threshold(detector.threshold()))),
+        _ => (fleet.action(), format!("φ = {}", format_threshold(detector.acting_threshold()))),
     };
     let upper = ThresholdMark {
         name,
         value,
-        share: gauge_fraction(detector, detector.threshold()),
+        share: gauge_fraction(detector, detector.acting_threshold()),
         color: Color::Bad,
     };
     let alert = detector.alert_threshold().map(|level| ThresholdMark {

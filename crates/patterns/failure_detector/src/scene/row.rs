@@ -39,6 +39,7 @@ pub(super) struct MonitorView<'s> {
     pub(super) gap: Option<Span>,
     /// Whether the newest heartbeat came from an instance that was already suspected.
     pub(super) was_late: bool,
+    acts_on_alert: bool,
 }
 
 /// Returns the monitor's status, in which a garbage collection counts as a pause.
@@ -80,6 +81,10 @@ impl<'s> Row<'s> {
     /// Returns the item key for this service's item of the given `kind`, such as "pipe-2".
     pub(super) fn key(&self, kind: &str) -> String {
         format!("{kind}-{}", self.id.0 + 1 - FIRST)
+    }
+
+    pub(super) fn is_starting(&self) -> bool {
+        self.outage.is_some_and(|it| it.2 == Sign::Wait)
     }
 
     pub(super) fn color(&self) -> Color {
@@ -131,14 +136,23 @@ impl<'s> MonitorView<'s> {
             }
         }
         let suspicion = detector.suspicion(watch, now);
-        Some(MonitorView { watch, silence, suspicion, hearts, gap: newest_gap, was_late })
+        let acts_on_alert = detector.acts_on_alert();
+        Some(MonitorView {
+            watch,
+            silence,
+            suspicion,
+            hearts,
+            gap: newest_gap,
+            was_late,
+            acts_on_alert,
+        })
     }
 
     pub(super) fn alarm(&self) -> Option<Color> {
         match self.watch.level {
             Level::Trusted => None,
-            Level::Alerted => Some(Color::Warn),
-            Level::Suspected => Some(Color::Bad),
+            Level::Alerted if !self.acts_on_alert => Some(Color::Warn),
+            Level::Alerted | Level::Suspected => Some(Color::Bad),
         }
     }
 }

@@ -8,9 +8,7 @@ use super::fleet::Fleet;
 use super::labels::seconds;
 use super::monitor;
 use super::row::{Row, monitor_status};
-use crate::Action;
 use crate::draw::Color;
-use crate::engine::algorithm::Line;
 use crate::engine::message::{MONITOR, Site, name};
 
 impl Fleet<'_> {
@@ -21,11 +19,7 @@ impl Fleet<'_> {
             }
             return ("No service is being watched".to_string(), Color::Bad);
         };
-        let threshold = self.detector.threshold();
-        let acts_on_alert =
-            !self.detector.is_enabled(Line::TwoThresholds) && self.detector.action != Action::Alert;
-        let alert = self.detector.alert_threshold().filter(|_| acts_on_alert);
-        let level = alert.map_or(threshold, |alert| alert.min(threshold));
+        let level = self.detector.acting_threshold();
         let limit = seconds(self.detector.crossing(&view.watch.gaps, level));
         let text = format!("{}: {} after {limit}", name(subject.id), self.action());
         (text, view.alarm().unwrap_or(Color::Soft))

@@ -13,6 +13,10 @@ pub(crate) fn threshold_lines(
     shot: &DetectorShot<'_>,
     scene: &Scene,
 ) -> Option<Vec<SettingLine>> {
+    // The scene then has no separate failover line to drag.
+    if detector.acts_on_alert() {
+        return None;
+    }
     let alert = detector.alert_threshold().filter(|_| detector.detector == Detector::Phi)?;
     let fleet = Fleet::new(detector, shot, scene.room)?;
     let view = fleet.subject().view.as_ref()?;

@@ -12,7 +12,7 @@ use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::cue::{PREVIEW, SERVICE_2, SPARED, TRAFFIC};
 use crate::scene::seconds;
 use crate::sim::Span;
-use crate::{Detector, Model};
+use crate::{Action, Detector, Model};
 
 /// The time at which the script crashes one node and pauses another.
 pub(super) const FAULTS_AT: Span = Span::ms(3_700);
@@ -42,11 +42,12 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if run.settings.detector == Detector::Swim {
         return swim::limit(facts, story);
     }
-    (run.settings.services >= 3 && facts.fails_over_at_threshold()).then_some(())?;
+    (run.settings.services >= 3 && run.settings.action == Action::Failover).then_some(())?;
     same_monitor(facts, story);
     let fits = two_silences(facts, story);
     let is_for_pause = |alarm: &Alarm| {
-        facts.cause(alarm) == Cause::Outage(Trouble::Pause)
+        facts.fails_over_at_threshold()
+            && facts.cause(alarm) == Cause::Outage(Trouble::Pause)
             && facts.trouble(S3, 0, alarm.at) == Some(Trouble::Pause)
     };
     if fits.is_none() && facts.alarm_about(S3, 0).is_some_and(|alarm| is_for_pause(&alarm)) {
@@ -66,6 +67,7 @@ fn two_silences(facts: &Facts, story: &mut Telling) -> Option<()> {
          free unused memory (garbage collection). Both stop sending heartbeats.",
         exact(length),
     ));
+    facts.fails_over_at_threshold().then_some(())?;
     let is_for_crash = |alarm: &Alarm| alarm.at > crash.from && facts.is_punctual(alarm);
     let crashed = facts.alarm_about(S2, 0).filter(is_for_crash)?;
     let paused = facts.pause_end(&pause, length)?;
@@ -87,8 +89,9 @@ fn two_silences(facts: &Facts, story: &mut Telling) -> Option<()> {
 
 fn same_monitor(facts: &Facts, story: &mut Telling) {
     let settings = facts.settings;
-    let is_same = settings.model == Model::Normal && settings.phi == USUAL_THRESHOLD;
-    let threshold = format!("at φ\u{a0}=\u{a0}{}", level(settings.phi));
+    let phi = if settings.acts_on_alert() { settings.alert } else { settings.phi };
+    let is_same = settings.model == Model::Normal && phi == USUAL_THRESHOLD;
+    let threshold = format!("at φ\u{a0}=\u{a0}{}", level(phi));
     let rule = match settings.model {
         Model::Normal if is_same => format!("{threshold}, as before"),
         Model::Normal => threshold,

@@ -1,6 +1,7 @@
 //! The meaning of a fault that the reader adds to a chapter, and the nouns for the nodes.
 
 use super::facts::Run;
+use super::message_faults;
 use crate::Detector;
 use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
 use crate::lesson::telling::Disturbance::{self, Command, Crash, Pause, Restart, Split};
@@ -19,7 +20,10 @@ pub(super) fn noun<'r>(run: &Run<'r>, node: NodeId) -> &'r str {
     NOUNS.iter().find(|(own, _)| *own == name).map_or(name, |(_, noun)| noun)
 }
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
+    if let Disturbance::Message(index, fault) = fault {
+        return message_faults::meaning(run, *index, *fault, event);
+    }
     let text = match run.settings.detector {
         Detector::Phi => with_monitor(fault),
         Detector::Swim => in_group(fault),

@@ -11,6 +11,7 @@ mod facts;
 mod false_alarms;
 mod further_runs;
 mod meaning;
+mod message_faults;
 mod outcomes;
 mod phrases;
 pub(crate) mod script;

@@ -76,7 +76,7 @@ pub(in crate::scene) fn plot(fleet: &Fleet<'_>, gaps: &Gaps) -> Plot {
 /// Returns the time between two ticks: the heartbeat interval, doubled while the failover lies more
 /// than a step beyond the axis. A smaller excess does not justify a jump of the whole picture.
 fn step(fleet: &Fleet<'_>, gaps: &Gaps) -> Span {
-    let limit = fleet.detector.crossing(gaps, fleet.detector.threshold());
+    let limit = fleet.detector.crossing(gaps, fleet.detector.acting_threshold());
     let mut step = fleet.detector.heartbeat;
     while step.times(u64::from(STEPS) + 1) < limit {
         step = step.times(2);
@@ -161,7 +161,7 @@ impl Chart<'_> {
 
     /// Returns the mark at the silence that causes a failover. Its label begins with `prefix`.
     fn failover(&self, prefix: &str) -> Item {
-        let limit = self.crossing(self.fleet.detector.threshold());
+        let limit = self.crossing(self.fleet.detector.acting_threshold());
         let text = format!("{prefix}failover after {}", seconds(limit));
         let at = Point::new(self.at(limit).x, self.label_y(0.0));
         self.item(FAILOVER)
@@ -172,8 +172,8 @@ impl Chart<'_> {
     /// Returns the curve and the failover mark that `gaps` gave, labeled with `when`.
     fn earlier(&self, gaps: &Gaps, when: &str) -> Item {
         let (detector, y) = (self.fleet.detector, self.label_y(1.5));
-        let old = detector.crossing(gaps, detector.threshold());
-        let (from, to) = (self.at(old).x, self.at(self.crossing(detector.threshold())).x);
+        let old = detector.crossing(gaps, detector.acting_threshold());
+        let (from, to) = (self.at(old).x, self.at(self.crossing(detector.acting_threshold())).x);
         let outline =
             self.plot(gaps).area(0.0).hollow().stroke(Color::Soft, 1.5).dash(Dash::Dashed);
         let item = self.item("earlier").shape(outline);
@@ -303,7 +303,7 @@ impl Chart<'_> {
         let reach = Shape::line(&[end, Point::new(end.x, bar.y)]).stroke(color, 2.0);
         let silence = [format!("silent {}", seconds(view.silence))];
         let marks = [
-            self.failover(&format!("φ = {}: ", format_threshold(detector.threshold()))),
+            self.failover(&format!("φ = {}: ", format_threshold(detector.acting_threshold()))),
             canvas.bar("silence", bar, &silence, color),
         ];
         let reach = view.alarm().map(|_| self.item("reach").shape(reach));

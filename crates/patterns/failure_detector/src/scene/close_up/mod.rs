@@ -16,11 +16,11 @@ use super::layout::Framing;
 use super::row::Row;
 use super::{DetectorShot, cue, machines, messages, traffic};
 use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, CapsuleContent, Color, Item, Point, Rect, Scene, Shape, Sign, things};
+use crate::draw::{Anchor, CapsuleContent, Color, Item, Point, Rect, Scene, Shape, things};
 use crate::engine::message::{
     FIRST, GATEWAY, LinkQuality, MONITOR, Message, ORCHESTRATOR, STANDBY, Site, name,
 };
-use crate::sim::{NodeId, Span};
+use crate::sim::{NodeId, Span, Status};
 
 /// Maximum height of a node that the part is not about.
 const OUTLINE_HEIGHT: f64 = 26.0;
@@ -116,7 +116,12 @@ fn client_note(fleet: &Fleet<'_>, row: &Row<'_>, client: Rect) -> Option<Item> {
             (["waited".to_string(), seconds(row.past_downtime)], Color::Soft)
         }
         None if row.alarm().is_some() && row.outage.is_none() => {
-            (["still get".to_string(), "answers".to_string()], Color::Answer)
+            let verb = if row.past_downtime < traffic::MIN_SHOWN_DOWNTIME {
+                "still get"
+            } else {
+                "now get"
+            };
+            ([verb.to_string(), "answers".to_string()], Color::Answer)
         }
         None if fleet.shot.has_cue(cue::OUTAGE) => {
             (["back on".to_string(), name(row.id)], Color::Answer)
@@ -136,9 +141,10 @@ fn client_note(fleet: &Fleet<'_>, row: &Row<'_>, client: Rect) -> Option<Item> {
 /// Adds the standby and the orchestrator. They are outlines unless they take part in the traffic.
 fn add_helpers(fleet: &Fleet<'_>, scene: &mut Scene) {
     let Fleet { shot, layout, rows, .. } = fleet;
-    let is_serving = rows.iter().any(|row| row.site == Site::Standby);
+    let is_serving =
+        shot.status(STANDBY) == Status::Up && rows.iter().any(|row| row.site == Site::Standby);
     let is_replacing = rows.iter().any(|row| row.alarm() == Some(Color::Bad));
-    let is_starting = rows.iter().any(|row| row.outage.is_some_and(|it| it.2 == Sign::Wait));
+    let is_starting = rows.iter().any(Row::is_starting);
     let role = if is_serving {
         Some(("has taken over", Color::Answer))
     } else {

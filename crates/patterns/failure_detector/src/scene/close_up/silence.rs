@@ -3,13 +3,13 @@
 //! be compared.
 
 use super::board::{Board, Canvas, arrow};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text};
-use crate::engine::message::{MONITOR, name};
+use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
+use crate::engine::message::{MONITOR, ORCHESTRATOR, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::labels::seconds;
 use crate::scene::row::{MonitorView, Row};
-use crate::sim::Span;
+use crate::sim::{Span, Status};
 
 /// The time that a timeline shows before the last heartbeat, in heartbeat intervals.
 const PAST: f64 = 1.2;
@@ -44,7 +44,7 @@ pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) ->
 }
 
 fn limit(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Span {
-    fleet.detector.crossing(&view.watch.gaps, fleet.detector.threshold())
+    fleet.detector.crossing(&view.watch.gaps, fleet.detector.acting_threshold())
 }
 
 /// Returns the long silence that this event's heartbeat has ended in time, and the limit that
@@ -53,9 +53,16 @@ fn spared(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<(Span, Span)> {
     let (detector, shot) = (fleet.detector, fleet.shot);
     let view = row.view.as_ref().filter(|it| it.silence == Span(0) && !it.was_late)?;
     let before = shot.before.node(MONITOR).monitor()?.watches.get(&row.id)?;
-    let (gap, limit) = (view.gap?, detector.crossing(&before.gaps, detector.threshold()));
+    let (gap, limit) = (view.gap?, detector.crossing(&before.gaps, detector.acting_threshold()));
     let is_long = gap.0 as f64 > PAST * detector.heartbeat.0 as f64;
     (shot.has_cue(cue::SPARED) && is_long && gap < limit).then_some((gap, limit))
+}
+
+/// Returns whether the service is starting, or an order to restart it can get through.
+fn can_replace(fleet: &Fleet<'_>, row: &Row<'_>) -> bool {
+    let reaches =
+        |from, to| fleet.shot.status(to) == Status::Up && fleet.shot.world.reaches(from, to);
+    row.is_starting() || (reaches(MONITOR, ORCHESTRATOR) && reaches(ORCHESTRATOR, row.id))
 }
 
 fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
@@ -68,13 +75,18 @@ fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
         Some(gap) => {
             let late = seconds(Span(gap.0.saturating_sub(limit.0)));
             let late = if late == seconds(Span(0)) { "an instant" } else { &late };
-            (
-                format!("The heartbeat is {late} too late.\nA healthy service is restarted."),
-                Color::Bad,
-            )
+            let effect = if can_replace(fleet, row) {
+                "A healthy service is restarted"
+            } else {
+                "The service was declared dead"
+            };
+            (format!("The heartbeat is {late} too late.\n{effect}."), Color::Bad)
         }
         None if view.alarm() == Some(Color::Bad) && row.outage.is_none() => {
             (format!("{service} is declared dead,\nalthough it is running."), Color::Bad)
+        }
+        None if view.alarm() == Some(Color::Bad) && !can_replace(fleet, row) => {
+            (format!("{service} is declared dead,\nbut cannot be replaced."), Color::Bad)
         }
         None if view.alarm() == Some(Color::Bad) => {
             (format!("{service} is declared dead\nand is being replaced."), Color::Bad)
@@ -95,6 +107,7 @@ fn is_only_dead(crashed: &Row<'_>, other: &Row<'_>) -> bool {
 /// Returns the headline above the timelines of two services.
 fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
     let dead = fleet.rows.iter().filter(|row| row.alarm() == Some(Color::Bad)).count();
+    let has_outage = |status| rows.iter().any(|row| row.outage == things::outage(status));
     let (text, color) = if fleet.shot.has_cue(cue::PREVIEW) {
         ("Can it tell a crash from a pause?", Color::Ink)
     } else if rows.iter().any(|row| spared(fleet, row).is_some()) {
@@ -105,7 +118,7 @@ fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
         ("The same silence, so both count as dead", Color::Bad)
     } else if dead == 1 && matches!(rows, [crashed, paused] if is_only_dead(crashed, paused)) {
         ("Only the crashed service counts as dead", Color::Ink)
-    } else if rows.iter().all(|row| row.outage.is_some()) {
+    } else if has_outage(Status::Down) && has_outage(Status::Paused) {
         ("One crashed, one paused: both fall silent", Color::Ink)
     } else {
         ("Can it tell a crash from a pause?", Color::Ink)
@@ -148,7 +161,9 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
     let width = (at(length.0 as f64).x - start.x).max(2.0);
     let bar = Rect::new(start.x, start.y - thickness / 2.0, width, thickness);
     let is_reached = length >= limit;
-    let outcome = if is_reached {
+    let outcome = if !can_replace(fleet, row) {
+        "dead"
+    } else if is_reached {
         "declared dead and replaced"
     } else {
         "would be declared dead and replaced"

@@ -1,6 +1,7 @@
 //! The opening of chapter 2: the monitor's model, the gaps that it learns, and the meaning of φ.
 
 use crate::Model;
+use crate::engine::algorithm::Line;
 use crate::engine::gaps::Gaps;
 use crate::lesson::telling::Telling;
 use crate::scene::cue::{LEARNING, SCALE, SERVICE_2};
@@ -30,6 +31,10 @@ pub(super) fn introduce_model(facts: &Facts, story: &mut Telling) {
              of {}%.",
             settings.margin,
         )),
+        _ if !settings.is_enabled(Line::FirstHeartbeat) => part.say(
+            "This time the [[monitor]] has no fixed timeout. It learns the usual gap between the \
+             [[heartbeats]] of each service.",
+        ),
         _ => part.cues(&[SERVICE_2, LEARNING]).say(format!(
             "This time the [[monitor]] has no fixed timeout. It learns the usual gap between the \
              [[heartbeats]] of each service. For [[Service 2]], it starts from two guesses near \

@@ -11,7 +11,6 @@ pub(super) use crash::Takeover;
 pub(super) use delay::{Delay, Reaction};
 pub(super) use pause::PauseEnd;
 
-use crate::engine::algorithm::Line;
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, GATEWAY, MONITOR, Note, Site};
 use crate::run::trace::{Ending, Message, StretchKind};
@@ -263,10 +262,7 @@ impl<'r> Facts<'r> {
 
     /// Returns whether the failover threshold, and nothing else, causes a failover.
     pub(super) fn fails_over_at_threshold(&self) -> bool {
-        let settings = self.settings;
-        let has_lower_alert = settings.model.is_graded() && settings.alert < settings.phi;
-        settings.action == Action::Failover
-            && (settings.is_enabled(Line::TwoThresholds) || !has_lower_alert)
+        self.settings.action == Action::Failover && !self.settings.acts_on_alert()
     }
 
     /// Returns whether all measured gaps, which follow the two guesses, are near the interval.

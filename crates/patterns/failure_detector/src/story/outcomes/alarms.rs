@@ -36,6 +36,9 @@ fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
     let name = name(service);
     let is_cut = (since..=at).any(|event| facts.run.is_cut_off(service, MONITOR, event));
     match facts.cause(alarm) {
+        Cause::LateHeartbeat if alarm.gaps.is_none() => {
+            format!("A delayed heartbeat from {name} raises an alert, and the monitor acts on it.")
+        }
         _ if alarm.gaps.is_none() => {
             "The monitor fails over as soon as φ reaches the alert threshold.".to_string()
         }
@@ -84,5 +87,5 @@ pub(super) fn learned_patience(facts: &Facts, of: NodeId, until: u32) -> &'stati
             if *service == of && facts.is_long(*gap))
     });
     let learns = facts.settings.model != Model::Timeout;
-    if learns && long_gap.is_some() { " An earlier long gap has made it more patient." } else { "" }
+    if learns && long_gap.is_some() { " An earlier long gap has raised the limit." } else { "" }
 }

@@ -62,10 +62,10 @@ fn describe(facts: &Facts, order: Order, obstacle: Obstacle) -> String {
     let noun = |node| noun(facts.run, node);
     match obstacle {
         Obstacle::Down(node) => {
-            format!("{} is down, so it misses the {what} order.", capitalize(noun(node)))
+            format!("{} misses the {what} order while it is down.", capitalize(noun(node)))
         }
         Obstacle::Paused(node) => {
-            format!("{} is paused, so the {what} has to wait.", capitalize(noun(node)))
+            format!("The {what} has to wait while {} is paused.", noun(node))
         }
         Obstacle::Cut(from, to) => {
             format!("The cut between {} and {} blocks the {what}.", noun(from), noun(to))

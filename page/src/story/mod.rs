@@ -58,10 +58,11 @@ fn Story(panel: &Panel) -> Html {
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     let is_experiment = session.original_experiment().is_some() && session.exercise.is_none();
     let is_over = session.has_told_run() && session.chapter().is_none();
+    let with_card = session.has_what_if().then_some("with-card");
     html! {
         <>
-            <div class={classes!("column", is_experiment.then_some("with-fold"))} data-test="story"
-                ref={column} {onscroll}
+            <div class={classes!("column", is_experiment.then_some("with-fold"), with_card)}
+                data-test="story" ref={column} {onscroll}
                 data-task={session.exercise.is_some().then_some("")}>
                 if is_experiment {
                     <experiments::ExperimentsFold count={session.declared.presets.len()} />

@@ -51,11 +51,11 @@ pub fn Card(panel: &Panel) -> Html {
                     <p class="fault-broken" data-test="now-broken">
                         { icon("cross") }
                         <span><b>{ "Now broken: " }</b>{ prose(&format!("“{}”", broken.title)) }
-                            if let Some(remark) = &broken.remark {
-                                { ". " }<small>{ prose(remark) }</small>
-                            }
                         </span>
                     </p>
+                    if let Some(remark) = &broken.remark {
+                        <p class="fault-excuse">{ prose(remark) }</p>
+                    }
                 }
                 { luck_remark(session, card) }
                 { buttons(panel, card) }

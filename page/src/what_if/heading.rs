@@ -16,11 +16,7 @@ pub fn heading(session: &Session, Heading { mark, text, repaired }: &Heading) ->
         <li {class} data-test="fault-heading">
             { sign }
             <span>
-                if *mark == Mark::Rule {
-                    { "Off: " }<code>{ text.trim() }</code>
-                } else {
-                    { capitalize(text) }
-                }
+                { capitalize(text) }
                 if let Some(repaired) = repaired {
                     { " " }<small data-test="repaired">{ repaired.label }</small>
                 }

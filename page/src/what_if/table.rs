@@ -10,6 +10,9 @@ use patternscope::session::what_if::{Row, WhatIf};
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
+/// Room for "Now broken" and the buttons, which stick to the column's lower edge, in pixels.
+const PINNED_HEIGHT: f64 = 110.0;
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
@@ -32,7 +35,7 @@ pub fn Table(Props { panel, card }: &Props) -> Html {
     let chosen = state.as_ref().filter(|it| it.card == *card && it.event == session.cursor);
     use_effect_with(chosen.and_then(|it| it.key.clone()), |key| {
         if key.is_some() {
-            scroll_into_view(".fault-card .explained", (0.0, 4.0));
+            scroll_into_view(".fault-card .explained", (0.0, PINNED_HEIGHT));
         }
     });
     let explained = match chosen {

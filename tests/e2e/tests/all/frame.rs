@@ -18,7 +18,7 @@ const DRAWING: &str = "return [...document.querySelectorAll('.scene text')]
     .map((one) => [one.textContent, one.getAttribute('x'), one.getAttribute('y')].join())";
 
 /// Returns whether an element is whole, uncovered and in the window.
-fn is_in_view(page: &Page, css: &str) -> bool {
+pub fn is_in_view(page: &Page, css: &str) -> bool {
     let script = format!(
         "const one = document.querySelector({css:?});
          const {{ left, right, top, bottom }} = one.getBoundingClientRect();

@@ -2,6 +2,7 @@
 
 use e2e::{Key, Page};
 
+use crate::frame::is_in_view;
 use crate::panels;
 
 const CARD: &str = "[data-test=what-if-card]";
@@ -80,6 +81,21 @@ fn repairing_the_blocked_bank_changes_its_outcome() {
 }
 
 #[test]
+fn a_short_window_shows_repair_and_what_is_broken() {
+    const REPAIR: &str = "[data-test=repair-fault]";
+    const BROKEN: &str = "[data-test=now-broken]";
+    let page = Page::open_sized(BLOCKED_BANK, 1366, 650);
+    page.wait_for(CARD);
+    for part in 1..=page.count(".bar[data-test=beat]") {
+        page.click(&format!(".bar[data-test=beat]:nth-child({part})"));
+        for css in [REPAIR, BROKEN, ".option:last-child"] {
+            assert!(page.count(css) == 0 || is_in_view(&page, css), "{css} in part {part}");
+        }
+    }
+    assert_eq!([REPAIR, BROKEN].map(|css| page.count(css)), [1, 1]);
+}
+
+#[test]
 fn a_late_fault_moves_before_the_last_request() {
     let page = Page::open("#/quorum?do=1s.crash.B&note=chapter.2");
     page.click("[data-test=move-earlier]");
@@ -105,7 +121,7 @@ fn the_older_card_folds_and_undoing_the_setting_keeps_the_fault() {
 #[test]
 fn a_rule_that_is_off_gets_the_card() {
     let page = Page::open("#/two-phase-commit?off=check-money&note=chapter.2");
-    page.wait_text(HEADING, "Off: ");
+    page.wait_count(HEADING, 1);
     page.click(LAST_PART);
     page.wait_for("[data-test=luck] a[href*='off=check-money']");
     page.click(UNDO);

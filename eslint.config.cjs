@@ -16,6 +16,7 @@ const EXEMPT = [
   'tests/e2e/src/firefox/listen.js',
   'tests/e2e/src/firefox/pretend.js',
   'tests/e2e/tests/all/layout.js',
+  'tests/e2e/tests/all/settings_overlaps.js',
 ];
 
 module.exports = [

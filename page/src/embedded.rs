@@ -22,14 +22,15 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
     }
     let class = classes!("embedded", format!("part-{}", part.word()));
     let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
-    let is_assigned = is_assignment(id) || student_of(id).is_some();
+    let has_student = student_of(id).is_some();
+    let asks_for_id = is_assignment(id) && !has_student;
     // Show the exercise's task above the stage. This is not needed with `Embed::Story`, which shows
     // the task in place of the story.
     let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
     let with_card = session.has_what_if().then_some("with-card");
     html! {
         <div {class} style={lanes_style(session)}>
-            if exercise.is_some() || is_assigned {
+            if exercise.is_some() || asks_for_id {
                 <section class="task" aria-label="Task" data-test="task">
                     if let Some(exercise) = exercise {
                         if exercise.is_custom() {
@@ -38,13 +39,14 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                             <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
                         }
                     }
-                    if is_assigned { { lazy(LazyView::Assignment, &panel) } }
+                    if asks_for_id { { lazy(LazyView::Assignment, &panel) } }
                 </section>
             }
-            <main class="middle">
+            <main class={classes!("middle", has_student.then_some("with-verdict"))}>
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage ..props.clone() />
                 { caption(&panel) }
+                if has_student { <div class="task">{ lazy(LazyView::Assignment, &panel) }</div> }
                 { match part {
                     Embed::Run | Embed::Chart => html! {
                         <>

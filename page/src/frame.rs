@@ -5,8 +5,8 @@
 //! │ top bar: story, free play, exercises              present, share │
 //! ├────────────┬─────────────────────────────────────────────────────┤
 //! │ text       │ main settings                                       │
-//! │            │ scene                                               │
-//! │ card       │ drawer                                              │
+//! │ card       │ scene                                               │
+//! │ verdict    │ drawer                                              │
 //! │ back, next │ playback                                            │
 //! └────────────┴─────────────────────────────────────────────────────┘
 //! ```

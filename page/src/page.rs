@@ -11,6 +11,7 @@ use super::panel::Panel;
 use super::playback_controls::playback_bar;
 use super::present;
 use super::presenter::Presenter;
+use super::stage::broken_guarantee::VerdictBanner;
 use super::stage::{Props, Stage, mechanism_class};
 use super::story::Column;
 use super::story::question::use_answer_keys;
@@ -191,6 +192,8 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
             <p class="stage-hint" data-test="tip">{ session.gestures().join(" ") }</p>
         </>
     };
+    let has_verdict = session.exercise.is_none() && session.showing().is_none();
+    let left = html! { <>{ left } if has_verdict { <VerdictBanner ..panel.clone() /> }</> };
     let label = if is_preparing { "Prepare" } else { "Story" };
     frame(&run, drawer, Regions { class, top, label, left, scene, playback: playback_bar(&panel) })
 }

@@ -1,11 +1,12 @@
-//! The banner above the scene that reports a broken guarantee, except in an embedded run. If a
+//! The banner that reports a broken guarantee. It takes its room from the story's column. If a
 //! switched-off rule is to blame, the banner offers "Switch the rule back on". `blame.rs` finds
 //! that rule, and `crates/session/src/inspection/verdict.rs` picks the guarantee to report.
 
 use super::blame;
 use crate::algorithm::disabled_lines;
+use crate::browser::matches_media;
 use crate::lazy::{Lazy, LazyView};
-use crate::panel::{Panel, anchored, event_button};
+use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
@@ -14,7 +15,11 @@ use patternscope::session::blame::Blame;
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
-/// The banner. It is empty until the cursor reaches a violation.
+/// Windows whose column has room for the banner's details beside the story.
+const ROOMY: &str = "(min-width: 960px) and (min-height: 720px)";
+
+/// The banner's live region. It is empty until the cursor reaches a violation, because a screen
+/// reader announces only changes to a region that it knows.
 pub struct VerdictBanner {
     /// The latest findings, with the link of their run.
     found: Option<(Link, Blame)>,
@@ -46,14 +51,19 @@ impl Component for VerdictBanner {
             let props = blame::Props { session: session.clone(), notify: self.notify.clone() };
             html! { <Lazy view={LazyView::Blame(props)} /> }
         });
-        anchored(html! { <>{ banner(panel, blame) }{ search }</> })
+        html! {
+            <>
+                <div class="verdict-region" role="status" data-test="verdict-region">
+                    { banner(panel, blame) }</div>
+                { search }
+            </>
+        }
     }
 }
 
-/// Whether the run breaks a guarantee while a rule is off. An embedded run, an exercise and a
-/// chapter blame no rule.
+/// Whether the run breaks a guarantee while a rule is off, and the banner is to report it.
 fn may_blame_a_rule(session: &Session) -> bool {
-    if session.embedded() || session.exercise.is_some() || session.tells_violations() {
+    if session.has_what_if() || session.tells_violations() {
         return false;
     }
     let is_broken = |verdict: &Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
@@ -65,24 +75,29 @@ fn banner(panel: &Panel, blame: &Blame) -> Html {
     if panel.session.has_what_if() {
         return html! {};
     }
-    let violation = panel.session.violation(blame);
-    let Some(violation) = violation.filter(|_| !panel.session.embedded()) else {
-        return html! {};
-    };
+    let Some(violation) = panel.session.violation(blame) else { return html! {} };
+    // The card about a changed setting needs the room, and explains the same violation.
+    let is_open = !panel.session.has_changed_setting() && matches_media(ROOMY);
     html! {
-        <section class="verdict-banner" data-test="broken" role="status" aria-label="Verdict">
-            <span class="verdict-sign">{ icon("cross") }</span>
-            <p class="verdict-headline">
-                <strong>{ prose(&violation.headline) }</strong>{ " " }
-                { event_button(panel, violation.event) }
-                if let Some(why) = &violation.unpromised {
-                    <span class="tag" title={capitalize(why)}>{ "not guaranteed here" }</span>
-                }
-            </p>
-            <p class="verdict-reason" title={violation.reason.clone()}>
-                { prose(&violation.reason) }</p>
+        <section class="verdict-banner" data-test="broken" aria-label="Verdict">
+            <details open={is_open}>
+                <summary class="fold-row">
+                    <i>{ icon("cross") }</i>
+                    <span>{ prose(&violation.headline) }</span>
+                    { icon("down") }
+                </summary>
+                <p>{ prose(&violation.reason) }</p>
+                <p class="verdict-notes">
+                    <button class="quiet" data-test="to-violation"
+                        onclick={panel.on(Action::Go(violation.event))}>
+                        { format!("Go to event {}", violation.event) }</button>
+                    if let Some(why) = &violation.unpromised {
+                        <span title={capitalize(why)}>{ "Not guaranteed here" }</span>
+                    }
+                </p>
+            </details>
             if let Some(line) = violation.culprit {
-                <button class="button" data-test="switch-back"
+                <button class="quiet" data-test="switch-back"
                     onclick={panel.on(Action::Switch(line, true))}>
                     { "Switch the rule back on" }</button>
             }

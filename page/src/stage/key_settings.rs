@@ -18,6 +18,8 @@ use yew::prelude::*;
 /// Maximum range of a number setting that gets − and + buttons. A wider range gets a slider or a
 /// text field.
 const STEPS_MAX: i64 = 20;
+/// Number of characters of a verdict that fit in one line on a phone.
+const VERDICT_CHARS_MAX: usize = 48;
 
 pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     let session = &panel.session;
@@ -26,16 +28,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     // Hide these settings during an exercise, which has its own list of changeable settings.
     let shown = all.iter().filter(|(name, _)| session.exercise.is_none() && !hidden.contains(name));
     let shown: Vec<_> = shown.copied().collect();
-    // A green verdict covers only one aspect, so it must not contradict a warning about another.
-    let verdict = verdict.map(|(text, color)| match (*color, warning(session)) {
-        (Color::Answer, Some(Warning::RuleOff)) => {
-            (format!("{text}, but a rule is off"), Color::Warn)
-        }
-        (Color::Answer, Some(Warning::LacksPromise)) => {
-            (format!("{text}, but not safe"), Color::Warn)
-        }
-        _ => (text.clone(), *color),
-    });
+    let verdict = verdict.map(|(text, color)| qualified(text, *color, warning(session)));
     let declared = &session.declared;
     let params = shown.iter().filter_map(|(name, _)| declared.params.get(name));
     let mut params = params.filter(|param| param.applies(&declared.values));
@@ -56,6 +49,20 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
             <MoreSettings />
         </div>
     }
+}
+
+/// Adds `warning` to a green verdict, which covers only one aspect. If the row has no room for
+/// both, returns only the warning.
+fn qualified(verdict: &str, color: Color, warning: Option<Warning>) -> (String, Color) {
+    let warning = match warning.filter(|_| color == Color::Answer) {
+        Some(Warning::RuleOff) => "a rule is off",
+        // The lost guarantee may be about progress or cost, so the run can still be safe.
+        Some(Warning::LacksPromise) => "fewer guarantees",
+        None => return (verdict.to_string(), color),
+    };
+    let both = format!("{verdict}, but {warning}");
+    let text = if both.chars().count() <= VERDICT_CHARS_MAX { both } else { capitalize(warning) };
+    (text, Color::Warn)
 }
 
 #[component]

@@ -8,7 +8,7 @@ pub mod animation;
 mod announcer;
 mod arguments;
 pub mod blame;
-mod broken_guarantee;
+pub mod broken_guarantee;
 pub mod caption;
 pub mod choices;
 pub mod clicks;
@@ -30,7 +30,6 @@ use crate::widgets::gesture::{Gestures, Pick};
 use crate::widgets::player::{Layer, Player};
 use crate::widgets::size::use_stage_sizes;
 use crate::widgets::svg;
-use broken_guarantee::VerdictBanner;
 use choices::Effect;
 use first_touch::{FirstTouch, use_first_touch};
 use key_settings::key_settings;
@@ -167,7 +166,6 @@ pub fn Stage(props: &Props) -> Html {
     html! {
         <>
         { key_settings(&panel, verdict) }
-        <VerdictBanner ..panel.clone() />
         <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={container}
             onpointermove={touch.reform(drop)} onpointerdown={touch.reform(drop)}
             onfocusin={touch.reform(drop)}>

@@ -190,9 +190,11 @@ fn use_folding(change: SameChange, session: &Session) -> UseStateHandle<bool> {
     let part = session.live.is_none().then(|| session.page().number);
     let changed_in = *use_memo(change.clone(), |_| part);
     let is_older = session.is_change_older();
-    let is_folded = use_state_eq(|| is_older);
+    let is_folded = use_state_eq(|| is_older || session.is_presented());
+    // On a slide, the open card takes room from the scene, so only the presenter unfolds it.
+    let stays_folded = is_older || (session.is_presented() && *is_folded);
     let fold = is_folded.setter();
-    use_effect_with((change, part), move |_| fold.set(is_older || part != changed_in));
+    use_effect_with((change, part), move |_| fold.set(stays_folded || part != changed_in));
     is_folded
 }
 

@@ -63,7 +63,7 @@ fn a_presentation_is_covered_until_escape_or_the_next_slide() {
     page.click("[data-test='key-w+1']");
     page.wait_for("[data-test=open-values]");
     page.click("[data-test=present]");
-    page.wait_for("[data-test=lecture]");
+    page.click("[data-test=lecture] [data-test=fold-change]");
     let ways: [fn(&Page); 2] =
         [|page| page.press(Key::Escape), |page| page.click("[data-test=next-stop]")];
     for uncover in ways {

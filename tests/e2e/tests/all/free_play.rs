@@ -368,7 +368,6 @@ fn a_presented_scene_keeps_its_size_with_a_folded_card_and_in_free_play() {
         assert!(now.2 >= width && now.3 > 0.95 * height, "{now:?}, not {width} by {height}");
     };
     page.click("[data-setting=r] .stepper button:last-of-type");
-    page.click("[data-test=fold-change]");
     page.wait_for("[data-test=fold-change][aria-expanded=false]");
     assert_is_large(".lecture .stage");
     page.click("[data-test=undo-change]");

@@ -51,6 +51,7 @@ mod search;
 mod settings;
 mod share;
 mod show_me;
+mod steady_scene;
 mod story;
 mod sweeps;
 mod text_lesson;

@@ -77,6 +77,7 @@ fn a_presenter_changes_a_setting_and_goes_on_with_the_clicker() {
     page.wait_for("[data-test=lecture] [data-test=change]");
     let under_pointer = page.exec(&format!("return document.elementFromPoint({x}, {y}).ariaLabel"));
     assert_eq!(under_pointer, "Increase W");
+    page.click("[data-test=fold-change][aria-expanded=false]");
     let (left, top, width, height) = page.rect("[data-test=change]");
     assert!(top + height <= page.rect(".speech").1, "the card is above the text");
     assert!(left + width <= page.rect("[data-test=stage]").0, "the card is beside the scene");

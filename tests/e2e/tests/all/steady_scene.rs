@@ -75,7 +75,7 @@ fn a_longer_status_leaves_the_scene_in_place() {
         assert_scene_stays(page, |page| {
             panels::open(page, "settings");
             page.click("#param-read_repair");
-            page.wait_text(STATUS, "but");
+            page.wait_for(&format!("{STATUS}[style*=warn]"));
             panels::close(page);
         });
         assert_eq!(page.exec(FIND_OVERLAPS), json!([]));
@@ -104,15 +104,15 @@ fn the_rule_to_blame_is_within_reach_and_leaves_the_scene_in_place() {
 }
 
 #[test]
-fn a_chapter_that_fails_by_design_blames_no_rule() {
-    let page = Page::open("#/quorum");
-    page.click("[data-test=chapter-1]");
-    panels::open(&page, "algorithm");
-    page.click("[data-test=switch-count-once]");
-    page.wait_for("[data-test=what-if-card]");
-    page.click(".bar[data-test=beat]:last-child");
-    page.wait_for("[data-test=luck]");
-    assert_eq!(page.count(&format!("{BANNER}, [data-test=now-broken]")), 0);
+fn in_a_chapter_only_the_what_if_card_judges_a_rule() {
+    const CHAPTER: &str = "#/quorum?r=1&w=1&read_repair=off&seed=2&note=chapter.1";
+    let page = Page::open("#/");
+    for (rule, remark) in [("wait-for-r", "luck"), ("wait-for-w", "now-broken")] {
+        page.visit(&format!("{CHAPTER}&off={rule}"));
+        page.click(".bar[data-test=beat]:last-child");
+        page.wait_for(&format!("[data-test={remark}]"));
+        assert_eq!(page.count(BANNER), 0, "{rule}");
+    }
 }
 
 #[test]

@@ -103,8 +103,10 @@ pub(super) fn print(
         }
         OutputFormat::Json => {
             let trace = lesson.run(link);
-            let link = canonical_link(lesson, link, &trace);
-            serde_json::to_writer(&mut *out, &WithQuestions::new(&link, &trace))?;
+            let document = WithQuestions::new(&canonical_link(lesson, link, &trace), &trace);
+            // The document has the link's complaints, so they are not printed as warnings.
+            let (session, _) = story::open(link, &[]).map_err(io::Error::other)?;
+            serde_json::to_writer(&mut *out, &session.append_story(document))?;
             writeln!(out)
         }
         OutputFormat::Mermaid => {

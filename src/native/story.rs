@@ -1,4 +1,4 @@
-//! Opens a link as the page does, for `--story` and `--scene`, and applies each `--set` to it.
+//! Opens a link as the page does, for `--story`, `--scene` and `--json`, and applies each `--set`.
 
 use crate::link::Link;
 use crate::patterns::catalog;

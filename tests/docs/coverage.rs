@@ -7,6 +7,7 @@ use patternscope::exercise::hand_in::HEAD;
 use patternscope::export::json::WithQuestions;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::session::Session;
 use regex::Regex;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -61,8 +62,9 @@ fn every_field_of_the_json_document_is_documented() {
     let mut fields = BTreeSet::new();
     for link in stories.chain([disturbed]) {
         let trace = catalog.run(&link).expect("a known pattern");
-        let document = serde_json::to_value(WithQuestions::new(&link, &trace)).expect("valid JSON");
-        collect_fields(&document, &mut fields);
+        let session = Session::open(&catalog, link.clone()).expect("a known pattern");
+        let document = session.append_story(WithQuestions::new(&link, &trace));
+        collect_fields(&serde_json::to_value(document).expect("valid JSON"), &mut fields);
     }
     assert_documented("docs/json.md", fields);
 }

@@ -8,12 +8,12 @@ use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
 /// Runs the built command with these arguments.
-fn command(args: &[&str]) -> Output {
+pub(super) fn command(args: &[&str]) -> Output {
     let program = env!("CARGO_BIN_EXE_patternscope");
     Command::new(program).args(args).output().expect("the command of this build runs")
 }
 
-fn stdout(output: &Output) -> String {
+pub(super) fn stdout(output: &Output) -> String {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     assert_eq!(String::from_utf8_lossy(&output.stderr), "");
     String::from_utf8(output.stdout.clone()).expect("it prints text")

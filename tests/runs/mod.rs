@@ -28,6 +28,7 @@ mod memoized_search;
 mod statements;
 mod measuring;
 mod cut_verdicts;
+mod json_story;
 mod legend;
 mod mangled_links;
 mod patterns;

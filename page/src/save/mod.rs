@@ -72,8 +72,8 @@ fn save_json(session: Session, name: String, notify: Callback<String>) {
     let save = move |()| {
         let Session { link, trace, .. } = &session;
         let plain = if trace.live().is_none() { catalog().run(link) } else { None };
-        let text =
-            serde_json::to_string(&WithQuestions::new(link, plain.as_ref().unwrap_or(trace)));
+        let document = WithQuestions::new(link, plain.as_ref().unwrap_or(trace));
+        let text = serde_json::to_string(&session.append_story(document));
         save_and_report(&name, "application/json", &text.unwrap_or_default(), &notify);
     };
     Wait::new(needed, save.into()).forget();

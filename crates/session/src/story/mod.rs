@@ -10,6 +10,7 @@ pub(crate) mod chapters;
 pub(crate) mod coming_part;
 mod detour;
 pub(crate) mod experiments;
+mod exported;
 pub(crate) mod further_run;
 pub(crate) mod origin;
 pub(crate) mod panel;

@@ -221,7 +221,8 @@ fn a_saved_diagram_depends_on_the_visible_range_and_not_on_the_playhead() {
 fn the_run_is_saved_for_other_programs() {
     let page = open("#/quorum?loss=10%&seed=3&at=4");
     let json = "file.type == 'application/json' && JSON.parse(file.text).cast[0].name == \
-                'Clinic A' && JSON.parse(file.text).events.length > 10";
+                'Clinic A' && JSON.parse(file.text).events.length > 10 && \
+                JSON.parse(file.text).story[0].event === 0";
     assert_saves(&page, "json", "quorum.json", json);
     let mermaid = "file.text.startsWith('sequenceDiagram\\n') && file.text.includes('A->>')";
     assert_saves(&page, "mermaid", "quorum.mmd", mermaid);

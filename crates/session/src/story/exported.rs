@@ -1,0 +1,115 @@
+//! Collects the parts that the page tells, for `--story` and for the JSON document's field `story`.
+
+use crate::Session;
+use crate::lesson::telling::{ELSEWHERE, ToldPart};
+use crate::run::trace::NarratedPart;
+use export::json::WithQuestions;
+use serde::Serialize;
+
+/// The output of `--json`.
+#[derive(Serialize)]
+struct WithStory<'s> {
+    #[serde(flatten)]
+    document: WithQuestions<'s>,
+    story: Vec<ExportedPart<'s>>,
+}
+
+/// A part of the story. One that plays a further run has only its id, its title and that run.
+#[derive(Default, Serialize)]
+pub(super) struct ExportedPart<'s> {
+    pub id: &'s str,
+    pub title: &'s str,
+    pub event: Option<u32>,
+    text: Option<String>,
+    /// The text with brackets around the words that the page colors.
+    #[serde(skip)]
+    pub marked_text: Option<&'s str>,
+    pub detail: Option<&'s str>,
+    pub question: Option<ExportedQuestion<'s>>,
+    pub runs: Vec<ExportedRun<'s>>,
+}
+
+#[derive(Serialize)]
+pub(super) struct ExportedQuestion<'s> {
+    pub text: &'s str,
+    pub options: &'s [&'s str],
+    pub answer: Option<usize>,
+    pub explanation: Option<&'s str>,
+}
+
+/// A button that opens another run.
+#[derive(Serialize)]
+pub(super) struct ExportedRun<'s> {
+    pub label: &'s str,
+    pub link: String,
+}
+
+impl Session {
+    /// Appends the field `story` to the JSON document of this session's run.
+    #[doc(hidden)]
+    pub fn append_story<'s>(&'s self, document: WithQuestions<'s>) -> impl Serialize {
+        WithStory { document, story: self.exported_parts() }
+    }
+
+    pub(super) fn exported_parts(&self) -> Vec<ExportedPart<'_>> {
+        let Some((_, chapter)) = self.chapter() else {
+            return self.stops().into_iter().flat_map(|stop| stop.parts).map(stop_part).collect();
+        };
+        let mut parts = Vec::new();
+        for (part, narrated) in chapter.parts.iter().zip(&self.trace.beats) {
+            if narrated.at.is_some() || !self.is_further_run() {
+                parts.push(self.exported_part(part, narrated.at.unwrap_or(ELSEWHERE)));
+            }
+        }
+        parts
+    }
+
+    fn exported_part<'s>(&self, part: &'s ToldPart, event: u32) -> ExportedPart<'s> {
+        let ToldPart { id, title, text, detail, .. } = part;
+        let is_elsewhere = event == ELSEWHERE || part.further_run("").is_some();
+        if is_elsewhere && !self.is_further_run() {
+            let runs = part.runs.iter().take(1).map(|run| self.exported_run(*run)).collect();
+            return ExportedPart { id, title, runs, ..ExportedPart::default() };
+        }
+        let question = part.quiz.as_ref().map(|quiz| ExportedQuestion {
+            text: quiz.question,
+            options: quiz.options,
+            answer: Some(quiz.answer),
+            explanation: Some(&quiz.reason),
+        });
+        ExportedPart {
+            id,
+            title,
+            event: Some(event),
+            text: Some(part.pieces().map(|(piece, _)| piece).collect()),
+            marked_text: Some(text),
+            detail: if detail.is_empty() { None } else { Some(detail) },
+            question,
+            runs: self.offered_runs(part).iter().map(|run| self.exported_run(*run)).collect(),
+        }
+    }
+
+    fn exported_run<'s>(&self, (label, query): (&'s str, &str)) -> ExportedRun<'s> {
+        let separator = if query.is_empty() { "" } else { "?" };
+        ExportedRun { label, link: format!("{}{separator}{query}", self.link.pattern) }
+    }
+}
+
+/// Converts a part of a run that is not a chapter.
+fn stop_part(part: &NarratedPart) -> ExportedPart<'_> {
+    let question = part.predict.as_ref().map(|question| ExportedQuestion {
+        text: question.question,
+        options: question.options,
+        answer: question.answer.map(|(option, _)| option),
+        explanation: None,
+    });
+    ExportedPart {
+        id: part.name,
+        title: part.title,
+        event: part.at,
+        text: Some(part.text.clone()),
+        marked_text: Some(&part.text),
+        question,
+        ..ExportedPart::default()
+    }
+}

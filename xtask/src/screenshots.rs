@@ -1,6 +1,6 @@
 //! `cargo xtask screenshots`: builds the page and saves screenshots of it, by default in
 //! target/screenshots. They are chosen and taken by `tests/e2e/src/bin/screenshots.rs`, a program
-//! of the end-to-end test harness.
+//! of the end-to-end test harness. `tests/e2e/src/bin/animation/main.rs` adds the README's GIF.
 
 use std::path::{Path, PathBuf};
 
@@ -14,6 +14,7 @@ pub fn screenshots(toolbox: &mut Toolbox, folder: Option<PathBuf>) -> Result {
     build(toolbox)?;
     let folder = folder.unwrap_or_else(|| toolbox.shell.root().join("target/screenshots"));
     e2e_program(toolbox, "screenshots", &[&folder])?;
+    e2e_program(toolbox, "animation", &[&folder.join("bank-transfer.gif")])?;
     report(&format!("The screenshots are in {}.", folder.display()));
     Ok(())
 }

@@ -381,6 +381,12 @@ impl Page {
         unwrap_or_fail("be the same device as before", self.driver.reapply_emulation());
     }
 
+    /// Returns a screenshot of the viewport in PNG format.
+    #[track_caller]
+    pub fn png(&self) -> Vec<u8> {
+        unwrap_or_fail("take a screenshot", self.try_png())
+    }
+
     /// Saves a screenshot of the viewport as a PNG file.
     #[track_caller]
     pub fn screenshot(&self, file: &Path) {
@@ -401,12 +407,16 @@ impl Page {
         assert!(errors.is_empty(), "the console shows {errors:#?}");
     }
 
-    fn try_screenshot(&self, file: &Path) -> Result<(), String> {
+    fn try_png(&self) -> Result<Vec<u8>, String> {
         let client = self.driver.client();
         // WebKit's driver may never answer, which would hide the failure that is being reported.
         let answer = async { tokio::time::timeout(TIMEOUT, client.screenshot()).await };
         let answer = self.driver.block_on(answer).map_err(|error| error.to_string())?;
-        let png = answer.map_err(error_summary)?;
+        answer.map_err(error_summary)
+    }
+
+    fn try_screenshot(&self, file: &Path) -> Result<(), String> {
+        let png = self.try_png()?;
         let folder = file.parent().unwrap_or(Path::new("."));
         let saved = fs::create_dir_all(folder).and_then(|()| fs::write(file, png));
         saved.map_err(|error| error.to_string())

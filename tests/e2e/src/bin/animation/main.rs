@@ -1,0 +1,51 @@
+//! Records the README's GIF from the built page: the bank gets a third participant, its coordinator
+//! crashes, and the **What if** card shows the result. The argument is the file to write.
+
+#[allow(dead_code, reason = "only the page reports a file's size while it grows")]
+#[path = "../../../../../page/src/film/gif_writer.rs"]
+mod gif_writer;
+mod recorder;
+
+use std::error::Error;
+use std::{env, fs};
+
+use recorder::Recorder;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let file = env::args_os().nth(1).ok_or("expected the path of the GIF to write")?;
+    let mut recorder = Recorder::open("#/two-phase-commit");
+    recorder.hold(1200);
+    add_a_participant(&mut recorder);
+    play_until_the_votes(&mut recorder);
+    crash_the_coordinator(&mut recorder);
+    show_the_result(&mut recorder);
+    recorder.page.assert_no_console_errors();
+    Ok(fs::write(file, recorder.into_gif()?)?)
+}
+
+fn add_a_participant(recorder: &mut Recorder) {
+    recorder.click("[data-test='key-participants+1']");
+    recorder.page.wait_for("[data-test=change][aria-busy=false]");
+    recorder.hold(2200);
+}
+
+fn play_until_the_votes(recorder: &mut Recorder) {
+    for part in 2..=4 {
+        recorder.click("[data-test=beat-next]");
+        recorder.page.wait_text("[data-test=beat-count]", &format!("Part {part} of"));
+        recorder.hold(600);
+    }
+}
+
+fn crash_the_coordinator(recorder: &mut Recorder) {
+    recorder.click("[data-test=stage] .node[data-target=n0]");
+    recorder.click("[data-test=selected] [data-test=crash]");
+    recorder.page.wait_text("[data-test=fault-heading]", "coordinator");
+    recorder.hold(1500);
+}
+
+fn show_the_result(recorder: &mut Recorder) {
+    recorder.click("[data-test=reveal]");
+    recorder.page.wait_for("[data-test=now-broken]");
+    recorder.hold(6000);
+}

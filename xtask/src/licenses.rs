@@ -8,6 +8,7 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::code_files::io_error;
+use crate::json::{field, items};
 use crate::shell::{self, Result, Shell};
 
 /// The starts of the names of license files, in upper case.
@@ -149,14 +150,6 @@ fn mit_terms(shell: &Shell) -> Result<String> {
 
 fn mit(holders: &str, terms: &str) -> String {
     format!("MIT License\n\nCopyright (c) {holders}\n\n{terms}")
-}
-
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
-}
-
-fn field<'a>(object: &'a Value, name: &str) -> &'a str {
-    object[name].as_str().unwrap_or_default()
 }
 
 #[cfg(test)]

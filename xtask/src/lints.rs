@@ -1,11 +1,11 @@
 //! The test steps that lint: rustfmt, ESLint, clippy and rustdoc. Rust's lints fail a step only on
 //! the Rust version that CI uses, because every release adds new ones.
 
-use crate::shell::{self, Result};
+use crate::shell::{self, Result, Shell};
 use crate::tools::Toolbox;
 
 /// The Rust version that CI uses. It is also the oldest that the project supports.
-const CI_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
+pub const CI_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
 
 /// Returns whether the output of `rustc --version` names a stable release of [`CI_RUST`].
 fn is_ci_rust(version: &str) -> bool {
@@ -14,14 +14,14 @@ fn is_ci_rust(version: &str) -> bool {
     patch.is_some_and(|patch| patch.parse::<u32>().is_ok())
 }
 
-fn is_strict(toolbox: &Toolbox) -> bool {
-    is_ci_rust(&toolbox.shell.try_output("rustc", &["--version"]).unwrap_or_default())
+pub fn has_ci_rust(shell: &Shell) -> bool {
+    is_ci_rust(&shell.try_output("rustc", &["--version"]).unwrap_or_default())
 }
 
 /// Returns the compiler flags that set the level of lints. Leaving out `-D warnings` would not be
 /// enough on another Rust, because some lints are errors by default.
 fn lint_flags(toolbox: &mut Toolbox) -> &'static str {
-    if is_strict(toolbox) {
+    if has_ci_rust(&toolbox.shell) {
         return "-D warnings";
     }
     toolbox
@@ -31,7 +31,7 @@ fn lint_flags(toolbox: &mut Toolbox) -> &'static str {
 
 pub fn fmt(toolbox: &mut Toolbox) -> Result {
     let result = shell::run(&mut toolbox.shell.cargo("fmt --all --check"));
-    if result.is_ok() || is_strict(toolbox) {
+    if result.is_ok() || has_ci_rust(&toolbox.shell) {
         return result;
     }
     toolbox.warn(format!("rustfmt would change files. In CI, with Rust {CI_RUST}, that may fail."));

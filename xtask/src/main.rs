@@ -1,6 +1,7 @@
 //! The project's build commands. This file only dispatches `cargo xtask <command>` to that
 //! command's module. The module installs the required tools and runs the command.
 
+mod api;
 mod bench;
 mod browser;
 mod build;
@@ -13,6 +14,7 @@ mod editor;
 mod engine;
 mod estimate;
 mod install;
+mod json;
 mod licenses;
 mod lints;
 mod map;
@@ -61,6 +63,7 @@ fn run(command: Command) -> Result {
         Command::Engine => engine::engine(toolbox),
         Command::Package { .. } => package::package(toolbox),
         Command::Test(options) => test_run::run(toolbox, &options),
+        Command::RecordApi => api::record(toolbox),
         Command::Bench(options) => bench::bench(toolbox, &options),
         Command::Screenshots { folder } => screenshots::screenshots(toolbox, folder),
         Command::Map { paths } => map::map(toolbox.shell.root(), &paths),

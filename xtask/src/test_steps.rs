@@ -4,7 +4,7 @@
 use crate::browser::{Browser, CHROMIUM, FIREFOX};
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
-use crate::{build, e2e_tests, lints, native_tests};
+use crate::{api, build, e2e_tests, lints, native_tests};
 
 pub struct Step {
     pub name: &'static str,
@@ -33,7 +33,7 @@ pub const CORE: [&str; 7] = ["fmt", "eslint", "clippy", "doc", NATIVE, PAGE, "e2
 const TOOLS: [&str; 4] = ["compress", "devserver", "meter", "split"];
 
 /// The steps, cheapest first, so that most errors show up within seconds.
-pub static STEPS: [Step; 14] = [
+pub static STEPS: [Step; 15] = [
     Step {
         name: "fmt",
         description: "check that rustfmt would change nothing",
@@ -57,6 +57,12 @@ pub static STEPS: [Step; 14] = [
         description: "build the API documentation and lint it",
         tools: &[],
         run: lints::doc,
+    },
+    Step {
+        name: "api",
+        description: "check that every released Rust item still exists",
+        tools: &[],
+        run: api::check,
     },
     Step {
         name: NATIVE,

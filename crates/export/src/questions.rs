@@ -7,7 +7,7 @@ use crate::link::Link;
 use crate::run::trace::{NarratedPart, Trace};
 use serde::Serialize;
 
-/// The output of `--json`: the fields of a [`Document`], and then `questions` and `faults`.
+/// The fields of a [`Document`], and then `questions` and `faults`. `--json` appends `story`.
 #[derive(Serialize)]
 pub struct WithQuestions<'t> {
     #[serde(flatten)]

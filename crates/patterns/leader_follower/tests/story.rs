@@ -91,6 +91,20 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "", "~0.crash.A"),
     "do=120ms.split.A&note=chapter.2",
     "do=120ms.split.M&note=chapter.2",
+    // Faults of single messages
+    "do=0.dup.Ana-A.1&note=chapter.2",
+    "do=0.dup.Ana-C.1&note=chapter.2",
+    "do=0.dup.A-B.1&note=chapter.2",
+    "do=0.dup.B-A.1&note=chapter.2",
+    "do=0.drop.B-A.1&note=chapter.2",
+    "do=0.delay.Ana-C.1.207ms&note=chapter.2",
+    "do=0.drop.B-Ben.1&note=chapter.2",
+    "do=110ms.delay.A-C.1.207ms&note=chapter.2",
+    changed!(3, "", "~0.dup.M-B.1"),
+    changed!(3, "", "~0.dup.M-B.2"),
+    changed!(3, "", "~0.drop.M-Ana.1"),
+    changed!(3, "", "~0.drop.M-A.1"),
+    changed!(3, "", "~350ms.delay.M-C.1.531ms"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -209,6 +223,10 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
     let story = guide::lesson().story().expect("a story");
     for (query, key, cell, cause) in [
         (changed!(3, "", "~310ms.crash.C"), "Ana: save Elm St 1", "Saved", "Node C is down"),
+        ("do=110ms.hold.A-B.1", "Ben: reload at Node B 1", "Oak St (stale)", "held back"),
+        ("do=0.drop.B-Ben.1", "Ben: reload at Node C 1", "Oak St (stale)", "got no page"),
+        ("reads=any&do=0.delay.Ana-C.1.207ms", "Ana: reload at Node C 1", "Elm St", "delayed"),
+        (changed!(3, "", "~0.drop.M-Ana.1"), "saving", "Ana’s goes astray", "was lost"),
         ("do=120ms.split.A", "saving", "Not possible", "both phones are cut off"),
         ("do=620ms.crash.B", "sync", "1 of 2", "no further changes"),
         ("do=365.013ms.crash.A", "saving", "Not possible", "Node A is down"),

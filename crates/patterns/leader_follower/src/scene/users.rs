@@ -136,6 +136,9 @@ fn latest_save(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Colo
 /// Returns the user's reaction to their latest request.
 fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
     let street = |address: &Address| icons::label(address, NAME_WIDTH);
+    if view.shot.status(id) != Status::Up {
+        return Some(("My phone has stopped.".to_string(), Mood::Sad));
+    }
     Some(match notes(view, id).next()? {
         Note::Saving { address, .. } => (format!("I moved to {}.", street(address)), Mood::Plain),
         Note::Saved { .. } => {

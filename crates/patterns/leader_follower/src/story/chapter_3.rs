@@ -133,7 +133,7 @@ fn follower_takes_over(
          had 1, {new} gets 2."
     ));
     if !is_on(run, Line::Fence) {
-        part.say("With the rule “fence” off, nodes do not reject epoch 1.");
+        part.say("Here, nodes do not reject changes from epoch 1.");
         return;
     }
     let reject = if followers.len() == 1 { "rejects" } else { "reject" };
@@ -194,7 +194,16 @@ fn ana_reloads(
 fn held_read(run: &Run, node: &str, shown: u32, failover: &Failover) -> String {
     let lag = run.settings.lag;
     let is_lag = run.span(failover.promoted, shown).0 == lag.0 + HOP.0;
-    let opening = if is_lag { format!("With a lag of {lag}, the") } else { "The".to_string() };
+    // Without a fault, NewEpoch, Report and Promote take one hop each.
+    let starts = run.events(|note| matches!(note, Note::StartedEpoch { .. }));
+    let is_slow = starts.first().is_some_and(|at| run.span(*at, failover.promoted) > HOP.times(3));
+    let opening = if is_slow {
+        "The failover is held up, so the".to_string()
+    } else if is_lag {
+        format!("With a lag of {lag}, the")
+    } else {
+        "The".to_string()
+    };
     format!(
         "{opening} new leader’s log has not reached {node} yet. It is at position 1 and [[Ana]]’s \
          session asks for 2, so it holds her read."
@@ -266,8 +275,7 @@ fn old_leader_steps_down(run: &Run, story: &mut Telling, failover: &Failover) {
     part.focus(&["node-A"]);
     if applied.is_none() {
         part.title = "The old leader keeps its log";
-        let cause =
-            if is_on(run, Line::Resend) { "In this run" } else { "With the rule “resend” off" };
+        let cause = if is_on(run, Line::Resend) { "In this run" } else { "Without a resend" };
         part.say(format!(
             "{cause}, the new leader’s log never reaches [[Node A]], which keeps its log of epoch \
              1 with [[Elm St]]."

@@ -102,7 +102,7 @@ fn why_lost(run: &Run, failover: &Failover) -> Option<String> {
         let lag = usual_lag(run);
         return Some(format!("A copy takes {lag} and none arrives before the failover"));
     }
-    let cause = "But with the rule “promote-newest” off, the manager picks a node without the copy";
+    let cause = "But the manager picks the first node to reply, which lacks the copy";
     (!is_on(run, Line::PromoteNewest)).then(|| cause.to_string())
 }
 

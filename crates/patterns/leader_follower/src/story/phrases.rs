@@ -69,7 +69,7 @@ pub(super) fn usual_lag(run: &Run) -> String {
 pub(super) fn replication(run: &Run) -> &'static str {
     match run.settings.replication {
         Replication::Async => "asynchronous replication",
-        _ if !leader_waits(run) => "the rule “wait-for-acks” off",
+        _ if !leader_waits(run) => "waiting switched off",
         Replication::Semi => "semi-synchronous replication",
         Replication::Sync => "synchronous replication",
     }
@@ -89,9 +89,9 @@ pub(super) fn confirmation_rule(run: &Run) -> String {
 pub(super) fn session_gap(run: &Run, remember: Line) -> Option<&'static str> {
     match remember {
         _ if run.settings.reads == Reads::Any => Some("reads at any node"),
-        _ if !is_on(run, Line::WaitForPosition) => Some("the rule “wait-for-position” off"),
+        _ if !is_on(run, Line::WaitForPosition) => Some("nodes that ignore sessions"),
         _ if is_on(run, remember) => None,
-        Line::RememberWrite => Some("the rule “remember-write” off"),
-        _ => Some("the rule “remember-read” off"),
+        Line::RememberWrite => Some("sessions that ignore saves"),
+        _ => Some("sessions that ignore reloads"),
     }
 }

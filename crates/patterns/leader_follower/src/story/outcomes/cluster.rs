@@ -7,7 +7,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::{FIRST_LEADER, USERS, name};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
-use crate::engine::protocol::{newest_leader, replicas};
+use crate::engine::protocol::{newest_leader, replicas, user};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::story::Run;
@@ -34,7 +34,7 @@ pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
     let cause = if is_on(run, Line::PromoteNewest) {
         format!("Of the nodes that report to the manager in time, none is ahead of {node}.")
     } else {
-        format!("With a rule off, {node} is promoted only because it reports first.")
+        format!("The manager compares no logs, and picks {node} because it reports first.")
     };
     let outcome = Outcome::new(*at, format!("{node} becomes the leader of epoch {own}."));
     row(outcome.because(cause), &format!("Promotes {node}"))
@@ -66,7 +66,18 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
     }
     let leader = newest_leader(run.end.world).0;
     let node = name(leader);
-    let blocked = USERS.map(|user| barrier(run, user, leader, last));
+    let blocked = USERS.map(|id| barrier(run, id, leader, last));
+    let unaware = USERS.into_iter().find(|id| user(run.end.world, *id).leader != leader);
+    if let (Some(id), [None, None]) = (unaware, blocked) {
+        let mut news = setbacks(run, last, HOP, &|message, payload| {
+            message.name.to == id && matches!(payload, Message::NewLeader { .. })
+        });
+        let why = because(run, news.pop(), last);
+        let who = name(id);
+        let outcome = Outcome::new(last, format!("{who}’s next save would go to the old leader."));
+        let cause = format!("{who}’s app has not heard that {node} leads{why}.");
+        return row(outcome.because(cause), &format!("{who}’s goes astray"));
+    }
     let (who, cell) = match blocked {
         [None, None] => ("both users", "Possible"),
         [None, Some(_)] => ("only Ana", "Only for Ana"),
@@ -125,7 +136,7 @@ pub(super) fn followers(run: &Run) -> Outcome {
             ));
         } else if follower.end != newest.end {
             let why = because(run, copy_setback(run, id, last), last);
-            let rule = if is_on(run, Line::Resend) { "" } else { " The rule “resend” is off." };
+            let rule = if is_on(run, Line::Resend) { "" } else { " The leader never resends it." };
             causes.push(format!("{node} lacks the leader’s log{why}.{rule}"));
         }
     }

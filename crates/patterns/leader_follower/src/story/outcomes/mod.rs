@@ -9,7 +9,8 @@ use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::sim::NodeId;
+use crate::run::trace::Ending;
+use crate::sim::{NodeId, Span};
 use pieces::causes::{Order, setbacks};
 
 /// More saves than this are told as one outcome.
@@ -54,5 +55,17 @@ fn copy_setback(run: &Run, follower: NodeId, event: u32) -> Option<Obstacle> {
     let mut all = setbacks(run, event, usual, &|message, payload| {
         message.name.to == follower && matches!(payload, Message::Replicate { .. })
     });
-    all.pop()
+    all.pop().or_else(|| stalled_copy(run, follower, event, usual))
+}
+
+/// Returns the obstacle of a copy that is on its way at `event`, and takes longer than `usual`.
+fn stalled_copy(run: &Run, follower: NodeId, event: u32, usual: Span) -> Option<Obstacle> {
+    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let (copy, _) = messages.rfind(|(message, payload)| {
+        let is_copy = matches!(payload, Message::Replicate { .. });
+        is_copy && message.name.to == follower && message.sent_by <= event
+    })?;
+    let is_held = copy.held.is_some_and(|since| since <= run.trace.record(event).time);
+    let is_slow = matches!(copy.ending, Ending::Arrived(at) if run.span(copy.sent_by, at) > usual);
+    run.obstacle_of(copy, event).filter(|_| is_held || is_slow)
 }

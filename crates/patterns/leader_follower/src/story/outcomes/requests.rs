@@ -130,16 +130,28 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
     if page.missed.is_none() && page.went_back_from.is_none() {
         if page.reply.address == Address::INITIAL && page.reply.position.length == 1 {
             return format!(
-                "{node} shows no change. No save was confirmed before this reload, so the \
-                 page is not stale."
+                "{node} shows no change. No “Saved” had reached a user before this reload, so the \
+                 page does not count as stale."
             );
         }
-        return format!("{node} already has that address when the read arrives.");
+        let mut delays = setbacks(run, answered, HOP, &|it, _| it.sent_by == read.began);
+        if let Some(obstacle) = delays.pop() {
+            let why = clause(run, obstacle, answered);
+            return format!("The read comes late, because {why}. By then, {node} has the change.");
+        }
+        return format!("The change reaches {node} before the read does.");
     }
     let is_own = page.missed.as_ref().is_some_and(|save| save.user == read.user);
     let rule = if is_own { Line::RememberWrite } else { Line::RememberRead };
+    let earlier = requests(run).filter(|it| it.user == read.user && it.began < read.began);
+    let is_after_failure = earlier.last().is_some_and(|it| matches!(it.end, End::Abandoned));
     let no_wait = match session_gap(run, rule) {
         Some(gap) => format!("With {gap}, the read does not wait."),
+        None if is_after_failure => {
+            "The previous reload got no page, so the session has not moved, and this read does \
+             not wait."
+                .to_string()
+        }
         None => format!(
             "{}’s session has not seen it either, so the read does not wait.",
             name(read.user)

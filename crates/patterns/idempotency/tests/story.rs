@@ -30,6 +30,10 @@ macro_rules! changed {
     };
 }
 
+/// Chapter 3 without its first request, so that the crash follows the restart.
+const LATE_CRASH: &str = "off=outbox&skip=all&note=chapter.3\
+    &do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S~100ms.drop.Ana-S.1";
+
 const OTHER_RUNS: &[&str] = &[
     // A slow OrderPaid, and a duplicated reply
     "do=450ms.delay.S-W.1.710ms&note=chapter.2",
@@ -83,6 +87,13 @@ const OTHER_RUNS: &[&str] = &[
     "do=300ms.pause.S~5s.resume.S&note=chapter.2",
     "do=0.delay.Ana-S.1.600ms&note=chapter.2",
     "keys=off&do=1s.crash.S&note=chapter.1",
+    // Faults of single messages
+    "do=0.dup.Ana-S.1&note=chapter.2",
+    "do=0.dup.S-W.1&note=chapter.2",
+    "do=0.dup.W-S.1&note=chapter.2",
+    "off=retry&do=0.drop.Ana-S.1&note=chapter.2",
+    "keys=off&do=0.drop.S-Ana.2&note=chapter.2",
+    LATE_CRASH,
 ];
 
 const SUBJECT: Subject = Subject {
@@ -241,6 +252,11 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("do=500ms.drop.W-S.1", "Ana's purchase", "$40, 1 parcel", "ignores the repeat"),
         ("do=450ms.delay.S-W.1.710ms", "Ana's purchase", "$40, 1 parcel", "not lost"),
         ("do=2.078889s.dup.S-Ana.2", "Ana's phone", "“Paid”", "second “Paid”"),
+        (LATE_CRASH, "Ana's phone", "“Result unknown”", "planned restart"),
+        ("do=0.drop.S-Ana.2", "Ana's phone", "“Paid”", "another lost reply"),
+        ("do=0.hold.Ana-S.1", "Ana's phone", "“Paid”", "a held request"),
+        ("do=0.dup.Ana-S.1", "Ana's phone", "“Paid”", "after a lost reply."),
+        ("off=retry", "Ana's phone", "“Result unknown”", "never retries"),
         ("do=1s.split.Ana", "Ana's phone", "“Result unknown”", "the cut"),
         ("do=0.pause.Ana", "Ana's purchase", "Never starts", "paused"),
         ("do=3s.crash.S", "A later purchase", "Gets no reply", "service is down"),

@@ -11,6 +11,7 @@ use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD};
 use crate::kit::words::dollars;
 use crate::live::CUE;
+use crate::sim::Status;
 use pieces::scene::{Icon, Tile, casing};
 
 pub(super) fn items(view: &View<'_>) -> Vec<Item> {
@@ -44,6 +45,9 @@ fn person_with_bubble(view: &View<'_>, feet: Point, slot: Rect) -> [Item; 2] {
 }
 
 pub(super) fn speech(view: &View<'_>) -> (String, Mood) {
+    if view.shot.status(ANA) != Status::Up && !view.is_overcharged() {
+        return ("My phone\nhas stopped.".to_string(), Mood::Sad);
+    }
     let Some(purchase) = view.purchase else {
         return ("I’d like those\nheadphones.".to_string(), Mood::Plain);
     };

@@ -91,7 +91,7 @@ fn gets_key(run: &Run, story: &mut Telling, event: u32) {
         part.cues(&[SAME_KEY]);
         part.say("Every attempt at this purchase carries that key. A new purchase gets a new one.");
     } else {
-        part.say("But with the rule “same-key” off, it will create another key for each retry.");
+        part.say("But this phone creates another key for each retry.");
     }
     part.detail(
         "Real keys are long random values, such as UUIDs. Keys are stored for each customer \
@@ -114,7 +114,7 @@ fn claims_key(run: &Run, story: &mut Telling, event: u32) {
     );
     if !run.settings.is_on(Line::InProgress) {
         part.say(
-            "But with the rule “in-progress” off, the same key would start a second charge if it \
+            "But it never checks that note, so the same key would start a second charge if it \
              arrived meanwhile.",
         );
         return;
@@ -156,11 +156,11 @@ fn one_transaction(run: &Run, story: &mut Telling, event: u32) {
         "A [[transaction]] saves all of its rows or none, even in a crash. This one saves {rows}."
     ));
     part.say(if run.settings.keys && !has_key {
-        "With the rule “atomic” off, the [[key]] needs a second write, which a crash could prevent."
+        "Here, the [[key]] needs a second write, which a crash could prevent."
     } else if has_outbox {
         "OrderPaid waits in the [[outbox]] until it is delivered."
     } else {
-        "With the rule “outbox” off, OrderPaid waits only in memory."
+        "Here, OrderPaid waits only in memory."
     });
     if has_key {
         part.detail(

@@ -16,14 +16,14 @@ const QUERY: &str = "off=outbox&skip=all&do=100ms.pay.Ana~200ms.crash.S.0~800ms.
 
 const PAYS_TWICE: &str = "Yes, but she pays twice";
 const AFTER_REPLAY: Question = Question {
-    text: "The service will restart, and the phone will retry. Does Ana get her headphones?",
+    text: "With a restarted service and a retry from the phone, does Ana get her headphones?",
     options: &["No", "Yes, the retry runs everything again", PAYS_TWICE],
 };
 /// After a second charge, two of the options above would be true.
 const AFTER_SECOND_CHARGE: Question =
     Question { options: &["No", "Yes, and she pays once", PAYS_TWICE], ..AFTER_REPLAY };
 const WITHOUT_RETRY: Question = Question {
-    text: "The service will restart, but the phone will not retry. Does Ana get her headphones?",
+    text: "With a restarted service but no retry from the phone, does Ana get her headphones?",
     options: &["No", "Yes, the service sends OrderPaid again"],
 };
 

@@ -36,7 +36,7 @@ fn save_the_message(run: &Run, story: &mut Telling) -> Option<()> {
     if charge.is_order_erased(run) {
         let part = story.part(SAVE_THE_MESSAGE, run.trace.last(), "The crash, without an outbox");
         part.focus(&["warehouse"]).say(
-            "With the rule “outbox” off, OrderPaid is only in memory, so the crash erases it. \
+            "Without an outbox, OrderPaid is only in memory, so the crash erases it. \
              [[Ana]] has paid, but the [[warehouse]] never ships a parcel for that charge.",
         );
         return Some(());
@@ -65,7 +65,7 @@ fn save_the_message(run: &Run, story: &mut Telling) -> Option<()> {
         ships_once(run, part, &payment, charge);
     } else if parcels.len() > 1 {
         part.focus(&["warehouse"]).say(format!(
-            "With the rule “ship-once” off, a repeat ships too, so [[Ana]] gets {} parcels for \
+            "Without a check, a repeat ships too, so [[Ana]] gets {} parcels for \
              one charge.",
             parcels.len()
         ));

@@ -2,8 +2,10 @@
 
 use super::Run;
 use crate::engine::algorithm::Line;
+use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE};
 use crate::lesson::telling::Disturbance;
+use crate::sim::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let has_outbox = run.settings.is_on(Line::Outbox);
@@ -47,7 +49,57 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "The cut does not affect payments, but no OrderPaid reaches the warehouse while it \
              lasts."
         }
+        Disturbance::Message(_, MessageFault::Deliver) => return None,
+        Disturbance::Message(index, MessageFault::Duplicate) => {
+            of_duplicate(run, run.end.payloads[*index])?
+        }
+        Disturbance::Message(index, _) => of_missing(run, run.end.payloads[*index])?,
         _ => return None,
     };
     Some(sentence.to_string())
+}
+
+fn of_duplicate(run: &Run, message: Message) -> Option<&'static str> {
+    let is_on = |line| run.settings.is_on(line);
+    Some(match message {
+        Message::Charge(_) if !run.settings.keys => {
+            "Nothing marks the second copy as a repeat, so to the service it looks like another \
+             purchase."
+        }
+        Message::Charge(_) if is_on(Line::Replay) && is_on(Line::InProgress) => {
+            "Both carry the same key, and the service answers a key that it knows with “Still \
+             running” or the stored reply, without charging again."
+        }
+        Message::Reply(..) => "The phone acts only on the first “Paid”, and ignores a repeat.",
+        Message::OrderPaid(_) if is_on(Line::ShipOnce) => {
+            "Both name the same charge, and the warehouse ships only one parcel for each charge."
+        }
+        Message::Ack(_) => {
+            "The first ACK stops the service from resending that order, so a second changes \
+             nothing."
+        }
+        Message::Charge(_) | Message::OrderPaid(_) => return None,
+    })
+}
+
+fn of_missing(run: &Run, message: Message) -> Option<&'static str> {
+    Some(match message {
+        Message::Reply(_, Answer::Busy | Answer::InProgress) => return None,
+        Message::Charge(_) | Message::Reply(..) if run.settings.has_retries() => {
+            "If no “Paid” comes before its timeout, the phone sends the request again, as long as \
+             it has attempts left."
+        }
+        Message::Charge(_) | Message::Reply(..) => {
+            "This phone never retries, so it gives up if no “Paid” comes before its timeout."
+        }
+        Message::OrderPaid(_) => {
+            "While it runs, the service resends OrderPaid every second until the warehouse \
+             acknowledges it."
+        }
+        Message::Ack(_) if run.settings.is_on(Line::ShipOnce) => {
+            "Until it gets an ACK, a running service resends OrderPaid every second, but the \
+             warehouse ships nothing for a repeat."
+        }
+        Message::Ack(_) => return None,
+    })
 }

@@ -8,11 +8,8 @@ use crate::scene::CHOICES;
 
 /// Returns the sentence that names the setting.
 pub(super) fn gives_up(run: &Run) -> String {
-    let setting = if run.settings.attempts == 1 {
-        "“Attempts” set to 1"
-    } else {
-        "the rule “retry” off"
-    };
+    let setting =
+        if run.settings.attempts == 1 { "“Attempts” set to 1" } else { "this rule off" };
     format!("With {setting}, the [[phone]] never retries and shows “Result unknown”.")
 }
 

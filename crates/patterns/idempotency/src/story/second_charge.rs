@@ -12,10 +12,10 @@ pub(super) fn cause(repeat: Repeat) -> &'static str {
         }
         Repeat::NoKeys => "With “Idempotency keys” off, the retry looks like a new purchase.",
         Repeat::NewKey => "With its new key, the retry looks like a new purchase.",
-        Repeat::Overlap => "With the rule “in-progress” off, an early retry starts another charge.",
-        Repeat::NoLookup => "With the rule “replay” off, the service ignores its stored key.",
+        Repeat::Overlap => "The service ignores running charges, so an early retry starts another.",
+        Repeat::NoLookup => "The service ignores its stored key, so the retry looks new.",
         Repeat::Expired => "The key has expired, so the retry looks like a new purchase.",
-        Repeat::Unsaved => "With the rule “atomic” off, a crash leaves a charge without its key.",
+        Repeat::Unsaved => "The crash precedes the key's separate write, so the retry looks new.",
     }
 }
 

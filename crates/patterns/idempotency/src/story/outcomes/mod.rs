@@ -10,27 +10,28 @@ use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD, SERVICE, WAREHOUSE};
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::telling::Outcome;
-use crate::run::trace::PlannedIntervention;
-use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, OpId};
-use purchase::Order;
+use pieces::causes::Order;
+use purchase::PurchaseRows;
 use setbacks::{outage, stopped};
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();
-    for (index, (key, act)) in commands(run, Pay::Once).into_iter().enumerate() {
-        let order = Order { key, number: index + 1, due: act.time.unwrap_or_default() };
-        all.extend(match first_purchase(run, act) {
-            Some(number) => order.outcomes(run, &Payment::of_ana(run, number)),
-            None => order.unstarted(run, act.event.unwrap_or(run.trace.last())),
+    for (index, order) in orders(run, Pay::Once).into_iter().enumerate() {
+        let first = first_purchase(run, &order);
+        let due = order.time.unwrap_or_default();
+        let rows = PurchaseRows { key: order.key, number: index + 1, due };
+        all.extend(match first {
+            Some(number) => rows.outcomes(run, &Payment::of_ana(run, number)),
+            None => rows.unstarted(run, order.event.unwrap_or(run.trace.last())),
         });
     }
-    for (key, act) in commands(run, Pay::Rush) {
-        let (outcome, cell) = match first_purchase(run, act) {
+    for order in orders(run, Pay::Rush) {
+        let (outcome, cell) = match first_purchase(run, &order) {
             Some(first) => group(run, ANA, first, RUSH),
-            None => no_group(run, ANA, act.event.unwrap_or(run.trace.last())),
+            None => no_group(run, ANA, order.event.unwrap_or(run.trace.last())),
         };
-        all.push(outcome.row(&key, "The rush", &cell));
+        all.push(outcome.row(&order.key, "The rush", &cell));
     }
     if run.settings.has_crowd() {
         let (outcome, cell) = group(run, CROWD, 1, run.settings.customers - 1);
@@ -40,21 +41,16 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     all
 }
 
-/// Returns the commands of one kind in order, each with a key that no fault or other request
-/// changes. It reads their descriptions, because a stopped phone leaves no note.
-fn commands<'r>(run: &Run<'r>, kind: Pay) -> Vec<(String, &'r PlannedIntervention)> {
-    let mut all: Vec<(String, &PlannedIntervention)> = Vec::new();
-    for act in run.trace.acts.iter().filter(|act| act.text.ends_with(&kind.to_string())) {
-        let Some(due) = act.time.filter(|_| !act.skipped) else { continue };
-        let repeats = all.iter().filter(|(_, other)| other.time == act.time).count();
-        all.push((format!("{kind}/{}/{repeats}", due.0), act));
-    }
-    sort_by_key(&mut all, |(_, act)| act.time);
+/// Returns the orders of one kind that become due.
+fn orders<'r>(run: &Run<'r>, kind: Pay) -> Vec<Order<'r>> {
+    let command = kind.to_string();
+    let mut all = Order::all(run.trace);
+    all.retain(|order| order.time.is_some() && order.command == command);
     all
 }
 
 /// Returns the number of the first purchase that `command` starts, if the phone takes it.
-fn first_purchase(run: &Run, command: &PlannedIntervention) -> Option<u32> {
+fn first_purchase(run: &Run, command: &Order) -> Option<u32> {
     let mut number = 1;
     for (event, _, note) in run.notes(0).iter().filter(|(_, node, _)| *node == ANA) {
         match note {

@@ -3,12 +3,12 @@
 use super::setbacks::{of_order, of_requests, stopped};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message};
-use crate::engine::protocol::ANA;
+use crate::engine::protocol::{ANA, SERVICE};
 use crate::kit::words::{counted, pluralize};
 use crate::lesson::telling::Outcome;
 use crate::live::duration;
 use crate::run::trace::Ending;
-use crate::sim::{Span, Time};
+use crate::sim::{Span, Status, Time};
 use crate::story::facts::{Charge, Payment, Repeat, messages};
 use crate::story::{Run, second_charge};
 
@@ -17,15 +17,15 @@ const LATE: Span = Span::ms(900);
 /// The step in which the waits for “Paid” are compared.
 const WAIT_STEP: Span = Span::seconds(1);
 
-/// A command to pay once.
-pub(super) struct Order {
+/// Writes the rows about a command to pay once.
+pub(super) struct PurchaseRows {
     pub key: String,
     /// Its place among Ana's commands, from 1.
     pub number: usize,
     pub due: Time,
 }
 
-impl Order {
+impl PurchaseRows {
     pub fn outcomes(&self, run: &Run, payment: &Payment) -> [Outcome; 2] {
         [self.deal(run, payment), self.screen(run, payment)]
     }
@@ -123,8 +123,24 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
         return format!("The phone makes {attempts}, and “Paid” gets through{delay}.{repeat}");
     }
     let reason = setbacks.map(|it| format!(", because of {it}")).unwrap_or_default();
-    let limit = if run.settings.has_retries() { &attempts } else { "its only attempt" };
-    format!("The phone gives up after {limit}{reason}.")
+    if !run.settings.has_retries() {
+        return format!("The phone never retries, and its only attempt gets no “Paid”{reason}.");
+    }
+    let sequel = if has_missed_restart(run) {
+        " The crash now comes after the planned restart, so the service stays down."
+    } else {
+        ""
+    };
+    format!("The phone gives up after {attempts}{reason}.{sequel}")
+}
+
+/// Whether the service ends down, after a restart that found it still running.
+fn has_missed_restart(run: &Run) -> bool {
+    let void = run.trace.acts.iter().filter(|act| act.void.is_some());
+    let is_early = |event| {
+        run.trace.record(event).node == Some(SERVICE) && run.stoppage(SERVICE, event).is_none()
+    };
+    run.end.status(SERVICE) == Status::Down && void.filter_map(|act| act.event).any(is_early)
 }
 
 /// Counts how often “Paid” reaches the phone.
@@ -153,6 +169,9 @@ fn recognizes_retries(run: &Run) -> bool {
 fn why_charges(run: &Run, payment: &Payment) -> String {
     match payment.repeat(run) {
         // Chapter 1 has not introduced keys.
+        Some(Repeat::NoKeys) if payment.charges.len() > 2 => {
+            return "Each missing “Paid” causes a retry, which counts as a new purchase.".into();
+        }
         Some(Repeat::NoKeys) => return "The service takes each retry for a new purchase.".into(),
         Some(repeat) => return second_charge::cause(repeat).to_string(),
         None if payment.replayed.is_some() => {
@@ -207,18 +226,16 @@ fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
         }
         [shipped] => match of_order(run, charge, shipped) {
             Some(it) if needs_no_retry(run, charge, shipped) => {
-                &format!("OrderPaid is held up by {it}, but it is not lost.")
+                &format!("The parcel is delayed by {it}, but OrderPaid is not lost.")
             }
-            Some(it) => &format!(
-                "OrderPaid is held up by {it}, but the service keeps trying until it arrives."
-            ),
+            Some(it) => &format!("The parcel is delayed by {it}, but the service keeps trying."),
             None if deliveries(run, charge) > 1 => {
                 "OrderPaid arrives again, but the warehouse knows its ID and ignores the repeat."
             }
             None if has_outbox => return None,
             None => "By luck, no crash falls between the charge and its OrderPaid.",
         },
-        _ => "With the rule “ship-once” off, the warehouse ships again for a repeated OrderPaid.",
+        _ => "The warehouse does not check for repeats, so it ships again for the same OrderPaid.",
     };
     Some(sentence.to_string())
 }

@@ -47,6 +47,8 @@ pub(super) fn of_requests(run: &Run, payment: &Payment, from: u32, until: u32) -
         }
         match (payload, message.ending) {
             (Message::Reply(_, Answer::Busy), _) => found.add("a busy service".to_string()),
+            // A first attempt gets this answer only for its duplicate, which delays nothing.
+            (Message::Reply(_, Answer::InProgress), _) if request.attempt == 1 => {}
             (Message::Reply(_, Answer::InProgress), _) => found.add("a slow charge".to_string()),
             (Message::Reply(..), _) => found.follow(message, "reply"),
             (_, Ending::Arrived(arrival)) if arrival <= until => {
@@ -99,6 +101,9 @@ impl Setbacks<'_, '_> {
             Obstacle::Cut(a, b) => {
                 format!("the cut between {} and {}", noun(a.min(b)), noun(a.max(b)))
             }
+            Obstacle::Lost(..) if self.all.contains(&format!("a lost {message}")) => {
+                format!("another lost {message}")
+            }
             Obstacle::Lost(..) => format!("a lost {message}"),
             Obstacle::Late(..) => format!("a slow {message}"),
         });
@@ -114,7 +119,10 @@ impl Setbacks<'_, '_> {
             }
             (Some(obstacle), _) => return self.add_obstacle(obstacle, name),
         };
-        if run.span(message.sent_by, end) > SLOW {
+        let is_slow = run.span(message.sent_by, end) > SLOW;
+        if is_slow && message.held.is_some() {
+            self.add(format!("a held {name}"));
+        } else if is_slow {
             let (from, to) = (message.name.from, message.name.to);
             let pause = Obstacle::Paused(to);
             let has_paused = (message.sent_by..end).any(|at| run.stoppage(to, at) == Some(pause));

@@ -34,6 +34,7 @@ const OTHER_RUNS: &[&str] = &[
     // Settings from the drawer
     "context=omit&note=chapter.2",
     "prune=2&note=chapter.2",
+    "off=keep-both&note=chapter.2",
     "off=by-entry&note=chapter.2",
     "off=movements-once&note=chapter.2",
     "off=same-for-all&note=chapter.2",
@@ -71,6 +72,11 @@ const OTHER_RUNS: &[&str] = &[
     // Added requests
     "do=20ms.read.A&note=chapter.2",
     "clerks=1&do=0.drop.K1-A.1~20ms.in.K1.A.5&note=chapter.2",
+    // Faults of single messages
+    "do=0.dup.A-B.1&note=chapter.2",
+    "do=0.dup.C-A.1&note=chapter.2",
+    "do=0.drop.C-A.1&note=chapter.2",
+    changed!(3, "opening=1", "~12ms.drop.A-B.1"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -171,6 +177,8 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("do=20ms.crash.A", "The final records", "Differ: 60 to 130", "never hear"),
         ("do=0.split.B~20ms.crash.C", "The final records", "Differ: 60 to 130", "cut"),
         ("do=0.drop.A-C.2", "The final records", "65, right but late", "A to C is lost"),
+        ("do=0.drop.B-A.1", "The final records", "65, right but late", "B to A is lost"),
+        ("do=20ms.split.A~5s.crash.A", "The final records", "Differ: 60 to 130", "and cut off"),
         ("off=keep-entries", "The final records", "65, false conflict", "entry"),
         ("do=1s.crash.C", "The warehouses", "C is down", "no orders"),
         (changed!(3, "opening=1", ""), "Order for 1 at B", "Sold, but no item", "own record"),

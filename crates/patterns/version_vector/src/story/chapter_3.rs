@@ -5,8 +5,8 @@ use super::facts::{
 };
 use super::further_runs::{COORDINATE, FURTHER_RUNS};
 use super::phrases::{
-    AT_A, AT_B, INSET, WITH_TIMESTAMPS, correct, every_warehouse, named, resolves, the_others,
-    with_opening_stock,
+    AT_A, AT_B, INSET, correct, every_warehouse, named, resolves, the_others, with_opening_stock,
+    with_timestamps,
 };
 use super::{Run, chapter_scripts};
 use crate::engine::message::CompareBy;
@@ -183,8 +183,9 @@ fn too_late(run: &Run, story: &mut Telling, met: Arrival) -> Option<()> {
     if !has_vectors(run) {
         let loser = letter(if held.dots[0].who == A { B } else { A });
         part.say(format!(
-            "{WITH_TIMESTAMPS}, {who} keeps only the later version in the sync, so {loser}'s sale \
-             is [[overwritten]]."
+            "{}, {who} keeps only the later version in the sync, so {loser}'s sale \
+             is [[overwritten]].",
+            with_timestamps(run)
         ));
     } else if Resolution::of(run) == Resolution::MERGES {
         part.say(news(run, met))

@@ -4,6 +4,7 @@ use super::Run;
 use super::facts::Resolution;
 use crate::Resolve;
 use crate::draw::Color;
+use crate::engine::algorithm::Line;
 use crate::engine::version::{letter, number, warehouse};
 use crate::kit::words::spelled;
 use crate::lesson::telling::{ToldPart, labels};
@@ -14,8 +15,6 @@ use std::fmt::Display;
 pub(super) const AT_A: &[&str] = &["warehouse-A"];
 pub(super) const AT_B: &[&str] = &["warehouse-B"];
 pub(super) const INSET: &[&str] = &["inset"];
-
-pub(super) const WITH_TIMESTAMPS: &str = "With “Versions by” set to Timestamp";
 
 /// Returns the key of a warehouse in the scene.
 pub(super) fn key(id: NodeId) -> String {
@@ -53,6 +52,15 @@ pub(super) fn correct(part: &mut ToldPart, stock: i64) -> String {
     format!("[[{}]]", number(stock))
 }
 
+/// Names the reader's change that has replaced the vectors with timestamps.
+pub(super) fn with_timestamps(run: &Run) -> &'static str {
+    if run.settings.off.meets(Line::KeepBoth.into()) {
+        "With the rule switched off"
+    } else {
+        "With “Versions by” set to Timestamp"
+    }
+}
+
 pub(super) fn with_opening_stock(run: &Run) -> String {
     format!("With “Opening stock” set to {}", run.settings.opening)
 }
@@ -74,8 +82,8 @@ pub(super) fn resolves(run: &Run, who: &str) -> String {
             ("“Keep the highest”", "takes the highest stock")
         }
         Resolution::Chosen(Resolve::KeepSiblings) => ("“Ask a person”", "waits for a decision"),
-        Resolution::AddsStocks => ("“movements-once” switched off", "adds up the two stocks"),
-        Resolution::PrefersOwn => ("“same-for-all” switched off", "favors its own writes"),
+        Resolution::AddsStocks => ("switched off", "adds up the two stocks"),
+        Resolution::PrefersOwn => ("switched off", "favors its own writes"),
     };
     format!("With the rule {setting}, {who} {action}")
 }

@@ -117,7 +117,7 @@ fn keeps_one(
         }
         CompareBy::Sum => {
             part.say(format!(
-                "With the rule “by-entry” switched off, only the sums of the vectors are compared. \
+                "With the rule switched off, only the sums of the vectors are compared. \
                  So {} looks newer, and the shipment at [[Warehouse B]] is [[overwritten]].",
                 second.stock
             ));

@@ -8,7 +8,7 @@ use crate::lesson::telling::Telling;
 use crate::scene::cue::{ENTRIES, HISTORY};
 use crate::story::Run;
 use crate::story::facts::{A, B, Movement, has_vectors};
-use crate::story::phrases::{AT_A, AT_B, WITH_TIMESTAMPS, every_warehouse, rejection, unbroken};
+use crate::story::phrases::{AT_A, AT_B, every_warehouse, rejection, unbroken, with_timestamps};
 
 /// Returns the timestamp or the vector of the record after `write`.
 fn stamp(write: &StoredWrite) -> String {
@@ -27,8 +27,9 @@ pub(super) fn vector(run: &Run, story: &mut Telling) {
         Scheme::Dotted => "dotted version vector",
         Scheme::LastWriterWins => {
             part.title = "Timestamps again";
+            let change = with_timestamps(run);
             part.say(format!(
-                "{WITH_TIMESTAMPS}, the {count} records have no vectors. A timestamp says when a \
+                "{change}, the {count} records have no vectors. A timestamp says when a \
                  record was written, but not which changes its writer had seen."
             ));
             return;

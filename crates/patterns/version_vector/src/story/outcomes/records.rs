@@ -69,7 +69,7 @@ fn why_true(run: &Run, requests: &[Request]) -> String {
     };
     match requests.iter().find(|request| request.delta != 0 && request.is_missed()) {
         Some(missed) => {
-            let who = run.trace.name(missed.node);
+            let who = run.trace.name(missed.order.node);
             format!("{who} has missed a request, so those items never move. {reason}")
         }
         None => reason.to_string(),
@@ -97,8 +97,10 @@ fn why_wrong(run: &Run) -> &'static str {
             Resolution::WAITS if history.picks() == 0 => {
                 "The conflict waits for a person to decide."
             }
-            Resolution::AddsStocks => "The stocks of conflicting versions are added up.",
-            Resolution::PrefersOwn => "In a conflict, each warehouse counts only one version.",
+            Resolution::AddsStocks => {
+                "Adding up conflicting stocks counts their shared past twice."
+            }
+            Resolution::PrefersOwn => "A warehouse prefers its own version and omits the other.",
             _ => "Only one of the conflicting versions counts.",
         }
     } else if !run.settings.is_enabled(Line::SayWhatYouRead) && !has_vectors(run) {
@@ -106,7 +108,7 @@ fn why_wrong(run: &Run) -> &'static str {
     } else if !run.settings.is_enabled(Line::SayWhatYouRead) {
         BLIND_WRITES
     } else if !run.settings.is_enabled(Line::ByEntry) {
-        "Comparing vectors by their sums hides a conflict."
+        "Comparing vectors by their sums hides a conflict, so a write is dropped."
     } else if has_vectors(run) {
         "A write replaces a version that its writer has not read."
     } else if is_skewed {

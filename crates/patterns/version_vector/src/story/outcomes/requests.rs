@@ -5,8 +5,7 @@ use crate::engine::message::{Note, Read, StoredWrite};
 use crate::engine::version::{letter, warehouse};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
-use crate::run::trace::PlannedIntervention;
-use crate::sim::{NodeId, Time};
+use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::{news, true_stock};
 use crate::text::names::{describe_movement, items};
@@ -20,11 +19,10 @@ const RECORDED: &str = "Recorded";
 
 /// A request that becomes due, whether or not its node takes it.
 pub(super) struct Request<'r> {
-    act: &'r PlannedIntervention,
+    pub order: Order<'r>,
     due: Time,
-    /// Number of equal requests before it.
-    repeats: usize,
-    pub node: NodeId,
+    /// Whether an equal request comes before it.
+    is_repeat: bool,
     /// The change in stock, or 0 for a read.
     pub delta: i64,
 }
@@ -33,18 +31,18 @@ impl<'r> Request<'r> {
     /// Returns the requests of the script, and then those of the link.
     pub fn all(run: &Run<'r>) -> Vec<Request<'r>> {
         let mut all: Vec<Request> = Vec::new();
-        for Order { act, node, command, .. } in Order::listed(run.trace) {
-            let (Some(due), Some(delta)) = (act.time, delta_of(command)) else {
+        for order in Order::listed(run.trace) {
+            let (Some(due), Some(delta)) = (order.time, delta_of(order.command)) else {
                 continue;
             };
-            let repeats = all.iter().filter(|other| other.act.text == act.text).count();
-            all.push(Request { act, due, repeats, node, delta });
+            let is_repeat = all.iter().any(|it| it.order.node == order.node && it.delta == delta);
+            all.push(Request { order, due, is_repeat, delta });
         }
         all
     }
 
     pub fn is_missed(&self) -> bool {
-        self.act.void.is_some() || self.act.event.is_none()
+        self.order.act.void.is_some() || self.order.event.is_none()
     }
 
     fn noun(&self) -> String {
@@ -58,28 +56,29 @@ impl<'r> Request<'r> {
     /// Returns its outcome. It is one of `all`.
     pub fn outcome(&self, run: &Run, all: &[Request]) -> Outcome {
         let (mut outcome, mut cell) = self.result(run, all);
-        if self.act.event.is_some_and(|event| run.trace.record(event).time > self.due) {
-            let who = run.trace.name(self.node);
+        if self.order.event.is_some_and(|event| run.trace.record(event).time > self.due) {
+            let who = run.trace.name(self.order.node);
             outcome.cause = format!("The request waits until {who} resumes. {}", outcome.cause);
             if cell == SHIPPED || cell == RECORDED {
                 cell += " late";
             }
         }
-        let next = if self.repeats > 0 { "next " } else { "" };
-        let code = &run.trace.cast[self.node.index()].code;
+        let next = if self.is_repeat { "next " } else { "" };
+        let code = &run.trace.cast[self.order.node.index()].code;
         let subject = capitalize(&format!("{next}{} at {code}", self.noun()));
-        outcome.row(&format!("{} {}", self.act.text, self.repeats), &subject, &cell)
+        outcome.row(&self.order.key, &subject, &cell)
     }
 
     /// Returns its outcome without a row, and its cell.
     fn result(&self, run: &Run, all: &[Request]) -> (Outcome, String) {
-        let who = run.trace.name(self.node);
-        let start = self.act.event.unwrap_or(run.trace.event_at(self.due));
+        let who = run.trace.name(self.order.node);
+        // Only the end of the run shows that a paused node never takes it.
+        let start = self.order.event.unwrap_or(run.trace.last());
         let told = |event, predicate: &str, cause: &str, cell: &str| {
             (Outcome::new(event, format!("{who} {predicate}.")).because(cause), cell.to_string())
         };
         if self.is_missed() {
-            let state = if self.act.void.is_some() { "down" } else { "paused" };
+            let state = if self.order.act.void.is_some() { "down" } else { "paused" };
             let cause = format!("The request comes while {who} is {state}, and nobody takes over.");
             return told(start, &format!("misses the {}", self.noun()), &cause, "Missed");
         }
@@ -89,7 +88,8 @@ impl<'r> Request<'r> {
         };
         match note {
             Note::TooFew { known, .. } => {
-                let sync = news(run).filter(|it| it.node == self.node && it.at < event).last();
+                let sync =
+                    news(run).filter(|it| it.node == self.order.node && it.at < event).last();
                 let since =
                     sync.map(|it| format!(" after a sync from {}", letter(it.comparison.from)));
                 let cause =
@@ -120,7 +120,7 @@ impl<'r> Request<'r> {
 
     /// Returns the note that ends the request, which its node takes at `start`.
     fn reply<'n>(&self, run: &Run<'n>, start: u32) -> Option<(u32, &'n Note)> {
-        let mut notes = run.notes(start).iter().filter(|(_, id, _)| *id == self.node);
+        let mut notes = run.notes(start).iter().filter(|(_, id, _)| *id == self.order.node);
         let (.., first) = notes.clone().next()?;
         let (event, _, note) = notes.find(|(.., note)| match first {
             _ if self.delta == 0 => matches!(note, Note::Said { .. } | Note::HasRead { .. }),
@@ -149,7 +149,7 @@ fn why_shipped(run: &Run, all: &[Request], due: Time) -> String {
     match missed.find(|other| other.delta < 0 && left + other.delta < 0) {
         Some(rival) => format!(
             "By luck the stock is enough, because {} has missed an earlier order.",
-            run.trace.name(rival.node)
+            run.trace.name(rival.order.node)
         ),
         None => "A warehouse checks only its own record, and does not ask the others.".to_string(),
     }

@@ -10,6 +10,7 @@ use crate::sim::{Dot, NodeId, Span, Status};
 use crate::story::Run;
 use crate::story::facts::news;
 use crate::text::names::{letters, warehouses};
+use pieces::causes::Order;
 
 /// The shortest time for a write to reach a warehouse that counts as late.
 const LATE: Span = Span::ms(400);
@@ -117,15 +118,20 @@ fn why_stuck(run: &Run, stopped: &[NodeId], behind: &[NodeId]) -> Option<String>
         ids = stopped.iter().copied().filter(|id| behind.contains(id)).collect();
         effect = "the record there stays outdated";
     }
-    (!ids.is_empty()).then(|| format!("{} {}, so {effect}.", warehouses(&ids), state(run, &ids)))
+    let is_isolated =
+        |id: &NodeId| run.settings.others(*id).all(|other| run.end.is_cut(*id, other));
+    let cut = if ids.iter().all(is_isolated) { " and cut off" } else { "" };
+    (!ids.is_empty())
+        .then(|| format!("{} {}{cut}, so {effect}.", warehouses(&ids), state(run, &ids)))
 }
 
 fn skipped_sync(run: &Run) -> Option<String> {
-    let sync = format!(": {}", Command::Sync);
-    let mut missed = run.trace.acts.iter().filter(|act| act.void.is_some() || act.event.is_none());
-    let act = missed.find(|act| !act.skipped && act.time.is_some() && act.text.ends_with(&sync))?;
-    let state = if act.void.is_some() { "down" } else { "paused" };
-    Some(format!("{} is {state} when its sync is due.", act.text.strip_suffix(&sync)?))
+    let sync = Command::Sync.to_string();
+    let mut due = Order::all(run.trace).into_iter().filter(|order| order.time.is_some());
+    let missed =
+        due.find(|it| it.command == sync && (it.act.void.is_some() || it.event.is_none()))?;
+    let state = if missed.act.void.is_some() { "down" } else { "paused" };
+    Some(format!("{} is {state} when its sync is due.", warehouse(missed.node)))
 }
 
 /// Tells the fate of the latest message that has not brought `write` to `id` by `event`.
@@ -167,7 +173,9 @@ pub(super) fn late_catch_up(run: &Run) -> Option<String> {
             letter(write.dot.who),
             crate::live::duration(run.span(*written, late.at))
         );
-        return Some(match failed_sync(run, write.dot, late.node, overdue) {
+        // The write may have failed to reach a warehouse that would have passed it on.
+        let mut receivers = [late.node].into_iter().chain(run.settings.others(late.node));
+        return Some(match receivers.find_map(|id| failed_sync(run, write.dot, id, overdue)) {
             Some(failure) => format!("{failure} {catch_up}"),
             None => catch_up,
         });

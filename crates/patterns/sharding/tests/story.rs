@@ -80,6 +80,18 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "off=one-at-a-time&do=230ms.leave.K.D"),
     changed!(2, "timeout=100ms&do=0.delay.R-C.1.150ms"),
     changed!(3, "traffic=24&hot=50%", "~500ms.crash.R"),
+    // Message faults, and the causes that they lead to
+    changed!(2, "do=300ms.crash.K"),
+    changed!(2, "off=hand-off&do=0.delay.R-C.1.170ms"),
+    changed!(2, "do=0.drop.D-R.1"),
+    changed!(2, "do=0.drop.A-K.1"),
+    changed!(2, "do=0.drop.D-C.1"),
+    changed!(2, "do=0.dup.R-C.1"),
+    changed!(2, "do=0.dup.C-R.1"),
+    changed!(2, "do=0.dup.K-A.1"),
+    changed!(2, "do=0.dup.A-D.1"),
+    changed!(2, "do=0.dup.A-K.1"),
+    changed!(3, "traffic=24&hot=50%", "~0.drop.K-R.1"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -209,6 +221,10 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("off=hand-off&do=0.crash.K", "Ana’s second look", "Book, tea", "By luck"),
         ("off=wait-for-cart", "Usable carts", "11 of 12", "lost for good"),
         ("do=561.683ms.hold.C-K.1", "Node D’s join", "Finishes in", "C to the coordinator"),
+        ("do=300ms.crash.K", "Node D’s join", "Never finishes", "The carts have moved"),
+        ("off=hand-off", "Usable carts", "9 of 12", "Nobody hands carts over"),
+        ("do=0.dup.K-A.1", "Adding tea", "Confirmed", "until the cart arrives"),
+        ("off=hand-off&do=0.delay.R-C.1.170ms", "Ana’s first look", "Empty", "arrives only after"),
         ("do=1s.crash.K", "The coordinator", "Down", "join or leave"),
     ] {
         let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));

@@ -66,7 +66,7 @@ pub(crate) const GUARANTEES: Guarantees<Sharding> = guarantees![
     .ranked(5),
     Guarantee::new(
         SETTLED,
-        "Every move finishes, and each cart is stored only at its owner",
+        "Every join or removal finishes, with each cart only at its owner",
         "This is judged at the end of a run. It needs the nodes of the move to be up and \
          connected. It does not ask whether a cart was lost on its way.",
     )

@@ -7,7 +7,7 @@ use crate::Sharding;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::app_server::AppServer;
-use crate::engine::placement::{letter, name};
+use crate::engine::placement::{APP, letter, name};
 use crate::engine::protocol::app;
 use crate::engine::shard::CAPACITY;
 use crate::sim::NodeId;
@@ -76,8 +76,15 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let nodes = view.store.all_nodes();
     let loads: Vec<(NodeId, Load)> = nodes.iter().map(|id| (id, Load::of(view, id))).collect();
     let overloaded: Vec<_> = loads.iter().filter(|(_, load)| load.is_overloaded()).collect();
+    let world = view.shot.world;
+    let is_lost = |id: NodeId| !world.is_up(id) || view.shot.is_cut(APP, id);
+    let has_losses = loads.iter().any(|(id, load)| load.served() > 0.0 && is_lost(*id));
     let (conclusion, ink) = match overloaded[..] {
         _ if view.shot.has_cue(EVEN) => ("If requests spread evenly".to_string(), Color::Soft),
+        _ if !world.is_up(APP) => ("If the app server ran".to_string(), Color::Soft),
+        _ if has_losses && overloaded.iter().all(|(id, _)| is_lost(*id)) => {
+            ("Requests go unanswered".to_string(), Color::Bad)
+        }
         [] if cached(view) > 0.0 => ("The cache answers the fans".to_string(), Color::Answer),
         [] => ("Every node keeps up".to_string(), Color::Answer),
         [(id, load)] if load.has_hot_key() => {

@@ -243,6 +243,8 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
     let is_misplaced_here = |key: &Key| is_misplaced(view, id, shard, *key);
     if let Some(outage) = outage(view, id) {
         outage
+    } else if view.shot.is_cut(APP, id) {
+        plain(&["cut off", "cut"], Color::Bad)
     } else if !incoming.is_empty() {
         (moving("waiting for", "awaits", &incoming), Color::Warn)
     } else if let [key] = outgoing[..]
@@ -268,8 +270,8 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
     } else if let Some(key) = view.highlighted_cart().filter(is_misplaced_here) {
         (vec![format!("cart {key} is still here"), format!("still has {key}")], color(id))
     } else if view.store.settings.traffic > 0 && !view.shot.has_cue(EVEN) {
-        if view.shot.is_cut(APP, id) {
-            return plain(&["cut off", "cut"], Color::Bad);
+        if !view.shot.world.is_up(APP) && shard.queue.is_empty() {
+            return plain(&["idle"], Color::Soft);
         }
         let percent = (100.0 * load::Load::of(view, id).served() / f64::from(CAPACITY)).round();
         if percent > 100.0 {

@@ -12,6 +12,7 @@ use crate::engine::protocol::{app, shards};
 use crate::kit::words::capitalize;
 use crate::lesson::{Shot, pluralize};
 use crate::sim::{NodeId, Status};
+use pieces::causes::Order;
 
 const ANA: (Color, Outfit) = (Color::Id(3), Outfit::Casual);
 
@@ -65,6 +66,16 @@ fn find_request<'s>(
     })
 }
 
+/// Whether a request has come due after the event `asked`, and the app server has not taken it.
+fn has_untaken_request(shot: &Shot<'_, Sharding>, asked: u32) -> bool {
+    let is_later = |order: &Order| {
+        order.node == APP && order.time.is_some() && (asked + 1..=shot.event).contains(&order.due)
+    };
+    !shot.world.is_up(APP)
+        && !shot.has_cue(crate::live::CUE)
+        && Order::listed(shot.trace).iter().any(is_later)
+}
+
 impl<'s> ShopperRequest<'s> {
     pub(super) fn latest(
         store: &Sharding,
@@ -84,6 +95,7 @@ impl<'s> ShopperRequest<'s> {
         let is_open =
             shot.status(APP) != Status::Down && app(shot.world).open.contains_key(&request.id);
         let outcome = match answers(after).find(|(it, ..)| it.id == request.id) {
+            _ if has_untaken_request(shot, notes[start].0) => Outcome::NoAnswer,
             Some((_, by, items)) => {
                 let added = answers(before).filter_map(|(it, ..)| it.item.as_deref());
                 let first = store.hashing.is_initial_cart(request.key).then_some(BOOK);

@@ -59,7 +59,7 @@ fn old_owners<'s>(
     let added = marked(join.node);
     let text = match moving {
         _ if !run.settings.is_on(Line::HandOff) => format!(
-            "With the rule “hand-off” switched off, no cart is sent to its new owner, so {added} \
+            "In this run, no cart is sent to its new owner, so {added} \
              stays empty."
         ),
         _ if join.moves.is_empty() => format!(
@@ -98,9 +98,7 @@ fn senders(join: &Join, moving: &Move, sent: usize) -> String {
 fn explain_handoff<'p>(run: &Run, part: &'p mut ToldPart, join: &Join) -> &'p mut ToldPart {
     part.focus(focus(&[], &[join.node])).cues(&[ONE_SERVER]);
     if !run.settings.is_on(Line::KeepUntilAck) {
-        return part.say(
-            "With the rule “keep-until-ack” switched off, this handoff carries the only copy.",
-        );
+        return part.say("The sender keeps nothing, so this handoff carries the only copy.");
     }
     let receiver = match join.needless_moves() {
         0 => letter(join.node).to_string(),
@@ -207,7 +205,7 @@ fn old_owner_serves(run: &Run, story: &mut Telling, moving: &Move, add: &Visit) 
         format!("{from} has the old map too, so it still serves cart {cart} and adds the tea.")
     } else if run.settings.is_on(Line::HandOff) {
         format!(
-            "With the rule “check-owner” switched off, {from} answers although it has sent cart \
+            "Without checking who owns it, {from} answers although it has sent cart \
              {cart} away. It starts a second cart {cart}, which holds only the tea."
         )
     } else {
@@ -227,7 +225,7 @@ fn new_owner(run: &Run, story: &mut Telling, moving: &Move, add: &Visit) -> Opti
     } else if Progress::after(run, at).arrived.contains(&moving.cart) {
         "has the cart by now, and so adds the tea at once."
     } else if !run.settings.is_on(Line::WaitForCart) {
-        "does not wait, because the rule “wait-for-cart” is switched off. It starts a new cart \
+        "does not wait for the handoff in this run. It starts a new cart \
          with only the tea."
     } else {
         "never got the cart. So it starts a new one, with the tea but without the book."
@@ -301,9 +299,7 @@ fn explain_done(run: &Run, part: &mut ToldPart, join: &Join) {
     }
     part.say("Every node has reported Done.");
     if !run.settings.is_on(Line::OneAtATime) {
-        part.say(
-            "No second change has overlapped this one, so the rule “one-at-a-time” was not needed.",
-        );
+        part.say("No second change has overlapped this one, so the missing rule did no harm.");
         return;
     }
     part.say("Only now may the [[coordinator]] add or remove another node.");

@@ -2,7 +2,7 @@
 
 use super::{WAIT_STEP, stopped, with_row};
 use crate::engine::algorithm::Line;
-use crate::engine::message::contents;
+use crate::engine::message::{Note, contents};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::kit::words::{capitalize, pluralize};
 use crate::lesson::telling::Outcome;
@@ -47,7 +47,8 @@ fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -
     let mut cause = why_unanswered(run, visit);
     if let Some(Move { from, to, .. }) = Move::of(run, cart) {
         let has_left = asked == from && Progress::after(run, visit.began).sent.contains(&cart);
-        if asked == to && run.stoppage(APP, visit.ended).is_none() {
+        let is_owner_out = barrier(run, APP, to, visit.ended).is_some();
+        if asked == to && is_owner_out && run.stoppage(APP, visit.ended).is_none() {
             cause = format!("The join has made {} her cart’s owner. {cause}", name(to));
         } else if has_left && barrier(run, APP, to, visit.ended).is_none() {
             cause = format!("The old map still points to {}. {cause}", name(asked));
@@ -110,11 +111,23 @@ fn why_answered(run: &Run, order: &Order, visit: &Visit, answer: Answer) -> Stri
         causes.extend(why_slow(run, visit));
     }
     if answer.missing.is_some() {
+        let changes = run.events(|note| matches!(note, Note::Published(_)));
+        let arrival = visit.arrival(run, visit.asked).unwrap_or(visit.began);
+        if visit.asked != answer.by && changes.iter().any(|at| (visit.began..arrival).contains(at))
+        {
+            causes.push("Her request arrives only after the cart’s owner has changed.".into());
+        }
         causes.extend(why_missing(run, visit));
     } else if is_old_owner && !run.settings.is_on(Line::HandOff) {
         causes.push(format!(
             "By luck, the app server has not heard of a new node, and still asks {node}."
         ));
+    }
+    let was_held = run.notes(visit.began).iter().any(|(at, _, note)| {
+        *at < visit.ended && matches!(note, Note::Held { key, .. } if *key == visit.request.key)
+    });
+    if causes.is_empty() && was_held {
+        return format!("{node} holds the request until the cart arrives, and then answers.");
     }
     if causes.is_empty() {
         return format!("{node} has the cart, so it can answer without any other node.");

@@ -5,6 +5,7 @@ use crate::checks::guarantees::blocking_outage;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Change, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, Map};
+use crate::engine::protocol::{coordinator, shards};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace;
 use crate::sim::Span;
@@ -106,7 +107,7 @@ fn why_finished(run: &Run, order: &Order, began: u32, event: u32) -> String {
 fn why_unfinished(run: &Run, began: u32) -> String {
     let end = run.trace.last();
     if run.notes(began + 1).iter().any(|(.., note)| matches!(note, Note::Published(_))) {
-        return "With the rule “one-at-a-time” off, the next change overtakes it.".to_string();
+        return "The next change does not wait for this one, and overtakes it.".to_string();
     }
     let obstacle = match obstacle(run, began, end) {
         Some(it @ (Obstacle::Down(node) | Obstacle::Paused(node)))
@@ -119,5 +120,15 @@ fn why_unfinished(run: &Run, began: u32) -> String {
     let obstacle = obstacle.map(|it| format!(", but {it}")).unwrap_or_default();
     let rule =
         if run.settings.is_on(Line::Resend) { "" } else { " No lost message is sent again." };
+    if has_moved_all_carts(run) {
+        return format!("The carts have moved. Each node must also report that{obstacle}.{rule}");
+    }
     format!("Every node has to do its part and report back{obstacle}.{rule}")
+}
+
+/// Whether every node has the latest map and has ended its handoffs.
+fn has_moved_all_carts(run: &Run) -> bool {
+    let map = coordinator(run.end.world).map;
+    let mut involved = shards(run.end.world).filter(|(id, _)| map.involved().contains(*id));
+    run.settings.is_on(Line::HandOff) && involved.all(|(_, it)| it.map == map && it.is_done())
 }

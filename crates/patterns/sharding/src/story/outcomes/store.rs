@@ -82,6 +82,9 @@ fn explain(run: &Run, flaw: &Flaw, lost: Option<(Key, &str)>) -> String {
         (Flaw::Incomplete, Some((cart, item))) => {
             format!("The {item} in cart {cart} is lost for good.")
         }
+        (Flaw::Incomplete, None) if !run.settings.is_on(Line::HandOff) => {
+            "Nobody hands carts over, so those with a new owner stay on the wrong node.".into()
+        }
         (Flaw::Incomplete, None) => {
             "Some carts are not where the app server looks for them.".into()
         }

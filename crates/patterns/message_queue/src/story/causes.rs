@@ -67,7 +67,7 @@ pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<St
     match partition.owner {
         Some(owner) if is_heard(&owner) => packers_obstacle(run, owner),
         Some(owner) if !run.settings.is_on(Line::Rebalance) => {
-            Some(format!("{}, and the rule “rebalance” is off", packers_obstacle(run, owner)?))
+            Some(format!("{}, and the broker never replaces it", packers_obstacle(run, owner)?))
         }
         // Any working packer will take over.
         _ => {

@@ -4,7 +4,7 @@ use super::Run;
 use super::facts::{
     ANA_1, PACKER_1, Removal, appended, broker_at, crash, event_of, is_down, packer_of, shipped,
 };
-use super::wording::{COMMIT_FIRST, ONE_PACKER, focus_on, tell_in_order, without};
+use super::wording::{COMMIT_FIRST, ONE_PACKER, focus_on, tell_in_order};
 use crate::MessageQueue;
 use crate::engine::algorithm::Line;
 use crate::engine::broker::Broker;
@@ -103,7 +103,7 @@ fn by_key(run: &Run, story: &mut Telling) -> Option<()> {
         return Some(());
     }
     if !run.settings.is_on(Line::ByKey) {
-        part.say(format!("{}, the partitions take turns.", without("by-key")));
+        part.say("The customer is ignored here, and the partitions take turns.");
         part.say(if partition == 0 {
             "Only by luck does [[Ana]]’s second order line up behind her first."
         } else {
@@ -188,9 +188,9 @@ fn silence(run: &Run, story: &mut Telling) -> Option<()> {
     let whose = if run.settings.partitions == 1 { "the only" } else { "[[Ana]]’s" };
     part.say(format!("gives {whose} partition to [[{successor}]]. This is called a rebalance."));
     if run.stoppage(run.settings.node_of(successor), removal.at).is_some() {
-        part.say("That packer has stopped too.");
+        part.say(format!("But [[{successor}]] has stopped."));
     } else if run.is_cut_off(BROKER, run.settings.node_of(successor), removal.at) {
-        part.say("That packer is cut off.");
+        part.say(format!("But [[{successor}]] is unreachable."));
     }
     part.focus(focus_on(successor, &["inset"])).detail(
         "The broker waits for a session timeout first. Each rebalance starts a new generation of \
@@ -208,11 +208,10 @@ fn keeps_its_partition(run: &Run, story: &mut Telling) -> Option<()> {
         );
     } else {
         let part = story.part("silence", restart.unwrap_or(run.trace.last()), "A long silence");
-        part.focus(&["packer-1"]).say(format!(
-            "{}, the [[broker]] never replaces a silent packer. So [[Ana]]’s partition stays with \
+        part.focus(&["packer-1"]).say(
+            "Here the [[broker]] never replaces a silent packer. So [[Ana]]’s partition stays with \
              [[Packer 1]], however long that is down.",
-            without("rebalance")
-        ));
+        );
     }
     Some(())
 }

@@ -2,9 +2,7 @@
 
 use super::facts::{ANA_1, PACKER_1, Pause, Removal, Repeat, event_of, packer_of, shipped};
 use super::further_runs::{AT_LEAST_ONCE, AT_MOST_ONCE, FURTHER_RUNS, IDEMPOTENT};
-use super::wording::{
-    COMMIT_FIRST, ONE_PACKER, anas, focus_on, tell_in_order, why_not_replaced, without,
-};
+use super::wording::{COMMIT_FIRST, ONE_PACKER, anas, focus_on, tell_in_order, why_not_replaced};
 use super::{Run, poison};
 use crate::MessageQueue;
 use crate::engine::algorithm::Line;
@@ -189,10 +187,7 @@ fn accepted_commit(run: &Run, story: &mut Telling, pause: &Pause) -> Option<u32>
         Repeat::Skipped => "finished work is repeated, which the [[dock]] must skip",
     };
     story.part("resumes", at, RESUMES).focus(&["packer-1", "inset"]).say(zombie(pause)).say(
-        format!(
-            "{}, the [[broker]] accepts its old commit. The flag moves back, and {effect}.",
-            without("fence")
-        ),
+        format!("Here the [[broker]] accepts its old commit. The flag moves back, and {effect}."),
     );
     Some(at)
 }

@@ -2,18 +2,18 @@
 
 use super::Run;
 use super::causes::obstacle;
-use super::facts::{PACKER_1, appended, event_of, packer_of, shipped};
+use super::facts::{PACKER_1, appended, broker_at, event_of, packer_of, shipped};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
-use crate::engine::protocol::{BROKER, Cluster, DELAY, SHOP};
+use crate::engine::protocol::{BROKER, Cluster, DELAY, RESEND, SHOP};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
 use crate::live::duration;
 use crate::run::trace::{Ending, StretchKind};
 use crate::sim::NodeId;
 use crate::sim::simulation::Loss;
-use pieces::causes::noun;
+use pieces::causes::{barrier, noun};
 
 /// The way of one customer's orders. Numbers are events.
 struct Journey {
@@ -28,12 +28,8 @@ struct Journey {
 
 /// Explains the time at which `parcels` ship, each of them once.
 pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
-    let order = *parcels.last()?;
-    let shipped = shipped(run, order)?;
-    let packer = packer_of(run, shipped)?;
-    let began = event_of(run, 0, Note::Ordered(parcels[0]))?;
-    let taken = run.events(|it| *it == Note::Took(order)).into_iter().rfind(|it| *it < shipped)?;
-    let journey = Journey { order, packer, began, taken, shipped };
+    let journey = Journey::of(run, parcels)?;
+    let Journey { order, packer, began, shipped, .. } = journey;
     let holdup = journey.outage(run).or_else(|| journey.mishap(run));
     let luck = stranded_copy(run, parcels).or_else(|| idle_packer(run, order));
     let luck = luck.filter(|_| !run.settings.is_on(Line::Dedup));
@@ -44,17 +40,52 @@ pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
     }
     let partition = |order| appended(run, order).map(|(_, partition)| partition);
     if parcels.iter().any(|other| partition(*other) != partition(order)) {
-        return Some("Without a key, the orders are spread over several partitions.".to_string());
+        return Some(
+            "The orders are in different partitions, so they do not share one line.".into(),
+        );
     }
     let is_shared = run.notes(began).iter().any(|(at, _, note)| {
         let is_other = matches!(note, Note::Shipped(it) if it.customer != order.customer);
         is_other && *at < shipped && packer_of(run, *at) == Some(packer)
     });
-    let turn = if is_shared { " after another customer’s order" } else { "" };
-    Some(format!("{packer} packs {order}{turn}, and gets it to the dock."))
+    if is_shared {
+        return Some(format!("{packer} has to ship another customer’s order before {order}."));
+    }
+    Some(journey.spared(run))
 }
 
 impl Journey {
+    fn of(run: &Run, parcels: &[Order]) -> Option<Journey> {
+        let order = *parcels.last()?;
+        let shipped = shipped(run, order)?;
+        let packer = packer_of(run, shipped)?;
+        let began = event_of(run, 0, Note::Ordered(parcels[0]))?;
+        let takes = run.events(|it| *it == Note::Took(order));
+        let taken = takes.into_iter().rfind(|it| *it < shipped)?;
+        Some(Journey { order, packer, began, taken, shipped })
+    }
+
+    /// Says why the faults of the run do not hold up the order.
+    fn spared(&self, run: &Run) -> String {
+        let Journey { order, packer, shipped, .. } = *self;
+        if !run.settings.queue {
+            return format!("{packer} is running when the call arrives.");
+        }
+        if barrier(run, BROKER, run.settings.node_of(packer), shipped).is_some() {
+            return format!(
+                "{packer} has already fetched {order}, and ships it without the broker."
+            );
+        }
+        if barrier(run, SHOP, BROKER, shipped).is_some() {
+            return format!("The log already has {order}, so {packer} ships it without the shop.");
+        }
+        format!(
+            "{}’s partition is with {packer}, which reaches the broker and the dock, and needs no \
+             other packer.",
+            order.customer.name()
+        )
+    }
+
     /// Returns the last event at which the order needs `node`.
     fn needs_until(&self, run: &Run, node: NodeId) -> Option<u32> {
         if node == SHOP {
@@ -82,7 +113,14 @@ impl Journey {
             if is_packer && !run.settings.queue {
                 return Some("By luck, the call arrives only after Packer 1 has restarted.".into());
             }
-            let span = duration(run.span(stretch.from, end));
+            let span = duration(Some(run.span(stretch.from, end)).filter(|it| it.0 > 0)?);
+            if node == run.settings.node_of(self.packer) && !run.settings.is_on(Line::Rebalance) {
+                return Some(format!(
+                    "Nobody replaces {}, so no other packer gets its orders. They wait until it \
+                     {verb} after {span}.",
+                    self.packer
+                ));
+            }
             Some(format!(
                 "{} {verb} after {span}, and the work goes on.",
                 capitalize(&noun(run, node))
@@ -101,13 +139,22 @@ impl Journey {
             let (at, fate) = match message.ending {
                 Ending::Lost(at, Loss::Cut) => (at, "is repeated until the cut heals"),
                 Ending::Open(_) if message.held.is_some() => {
-                    (message.sent_by, "is held back, and needs a retry")
+                    (message.sent_by, "is held back, so the work waits for a retry")
                 }
                 Ending::Lost(_, Loss::Down) | Ending::Open(_) => return None,
-                Ending::Lost(at, _) => (at, "is lost, and needs a retry"),
-                Ending::Arrived(at) if run.span(message.sent_by, at) > DELAY => (at, "is delayed"),
+                Ending::Lost(at, _) => (at, "is lost, so the work waits for a retry"),
+                Ending::Arrived(at) if run.span(message.sent_by, at) > DELAY => {
+                    // After a retry, nobody waits for the original.
+                    let retry = run.trace.event_at(message.sent.after(RESEND));
+                    (at.min(retry), "is delayed, which holds up the work")
+                }
                 Ending::Arrived(_) => return None,
             };
+            // The broker keeps a packer's earlier poll, so a repeated one may not be needed.
+            if matches!(content, Message::Poll { .. }) && has_open_poll(run, from, message.sent_by)
+            {
+                return None;
+            }
             let blocks = matches!(content, Message::Order(it) if self.waits_behind(run, *it, at));
             let is_on_way = (blocks || at >= self.began) && message.sent_by < until;
             let sequel = if blocks { " Later orders wait for it." } else { "" };
@@ -160,6 +207,10 @@ impl Journey {
     }
 }
 
+fn has_open_poll(run: &Run, node: NodeId, event: u32) -> bool {
+    broker_at(run, event).is_some_and(|it| it.polls.contains_key(&run.settings.packer_at(node)))
+}
+
 /// Tells that Packer 1, the first owner of the partition of `order`, has nothing to repeat.
 fn idle_packer(run: &Run, order: Order) -> Option<String> {
     appended(run, order).filter(|(_, partition)| *partition == 0)?;
@@ -182,7 +233,7 @@ fn stranded_copy(run: &Run, parcels: &[Order]) -> Option<String> {
 
 pub(super) fn why_repeated(run: &Run, order: Order) -> String {
     if run.end.world.history().moved_back.is_some() {
-        return "An old commit moves the flag back, and the dock does not check for repeats."
+        return "The broker accepts an old commit, which moves the flag back, so orders ship again."
             .into();
     }
     if !run.settings.queue {
@@ -193,13 +244,27 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> String {
         [.., previous, last] => interruption(run, previous, last),
         _ => None,
     };
+    let reason = reason.unwrap_or("The work was interrupted".to_string());
+    if let Some(mishap) = setback_before_repeat(run, order) {
+        return format!("{mishap} {reason} before {order} was committed, so it ships twice.");
+    }
     let repeat = run.events(|note| *note == Note::ShippedAgain(order)).pop();
     let packer = repeat.and_then(|at| packer_of(run, at)).unwrap_or(PACKER_1);
     format!(
-        "{} before {order} was committed, so the broker handed it out again. {packer} brings the \
-         extra parcel, and the dock does not check for repeats.",
-        reason.unwrap_or("The work was interrupted".to_string())
+        "{reason} before {order} was committed, so the broker handed it out again. {packer} \
+         brings the extra parcel, and the dock does not check for repeats."
     )
+}
+
+/// Tells the message that holds up the commit of `order`, if that is not the first order to repeat.
+fn setback_before_repeat(run: &Run, order: Order) -> Option<String> {
+    let (_, first) = run.first(0, |note| match *note {
+        Note::ShippedAgain(it) => Some(it),
+        _ => None,
+    })?;
+    let journey = Journey::of(run, &[order]).filter(|_| first != order)?;
+    let retaken = run.events(|note| *note == Note::Took(order)).pop()?;
+    Journey { taken: retaken, shipped: retaken, ..journey }.mishap(run)
 }
 
 /// Returns a clause about the first rebalance that can interrupt the work begun at `from`.
@@ -223,7 +288,7 @@ pub(super) fn why_overtaken(run: &Run, order: Order, later: Order) -> String {
     } else if partition(order) == partition(later) {
         "the flag moves on before the work is done"
     } else {
-        "the two are in different partitions"
+        "the broker has put them in different partitions"
     };
     format!("Order {later} ships before {order}, because {reason}.")
 }

@@ -4,7 +4,7 @@
 use super::Run;
 use super::facts::{ANA_1, PACKER_1, Pause, Repeat, crash, job_before, packer_of, shipped};
 use super::outcomes::lost;
-use super::wording::{COMMIT_FIRST, anas, why_not_replaced, without};
+use super::wording::{COMMIT_FIRST, anas, why_not_replaced};
 use crate::MessageQueue;
 use crate::engine::algorithm::Line;
 use crate::engine::packer::Stage;
@@ -71,8 +71,7 @@ fn idempotent(run: &Run, story: &mut Telling) -> Option<()> {
              makes shipping idempotent.",
         ),
         Repeat::Shipped => part.say(format!(
-            "{}, the [[dock]] does not recognize the repeat, so {} ships twice.",
-            without("dedup"),
+            "Here the [[dock]] does not recognize the repeat, so {} ships twice.",
             anas(order)
         )),
     };

@@ -1,8 +1,11 @@
 //! The meaning of the reader's faults for the shop, the broker, the packers and the dock.
 
 use super::Run;
+use crate::engine::algorithm::Line;
+use crate::engine::message::Message;
 use crate::engine::protocol::{BROKER, Node};
 use crate::lesson::telling::Disturbance;
+use crate::sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let is_unheard = |packer| run.is_cut_off(run.settings.node_of(packer), BROKER, event);
@@ -34,7 +37,75 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "No order can cross the cut. Its sender keeps it, and tries again every second."
         }
         Disturbance::Split(_) => "Messages across the cut are lost, and the shop calls only once.",
+        Disturbance::Message(_, MessageFault::Deliver) => return None,
+        Disturbance::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
+        Disturbance::Message(index, _) => missing_message(run, index)?,
         _ => return None,
     };
     Some(text.to_string())
+}
+
+/// Says how the warehouse deals with a message that is lost or late.
+fn missing_message(run: &Run, index: usize) -> Option<&'static str> {
+    Some(match run.end.payloads.get(index)? {
+        Message::Order(_) if !run.settings.queue => {
+            "The shop calls only once, so the order depends on this one message reaching a running \
+             packer."
+        }
+        Message::Order(_) => {
+            "The shop resends an order every second until the broker confirms it. The broker \
+             stores no later order before this one."
+        }
+        Message::Stored(_) => {
+            "The shop resends unconfirmed orders every second. The broker knows them by their \
+             numbers, so it stores none twice."
+        }
+        Message::Poll { .. } => {
+            "A packer without work asks again every second, and the broker keeps its orders in the \
+             log meanwhile."
+        }
+        Message::Record { .. } => {
+            "The order stays in the log until it is committed. A packer that gets nothing asks \
+             again after a second."
+        }
+        Message::Ship { .. } | Message::Ack { .. } => {
+            "The packer repeats its request every second until the dock confirms, and takes no new \
+             order meanwhile. Such a retry ships no extra parcel."
+        }
+        Message::Commit { .. } | Message::Result { .. } => {
+            "The packer repeats its commit every second until the broker answers, and packs \
+             nothing meanwhile."
+        }
+        Message::Heartbeat if !run.settings.is_on(Line::Rebalance) => return None,
+        Message::Heartbeat => {
+            "A running packer sends two heartbeats a second. The broker replaces it only after \
+             hearing nothing for a whole session timeout."
+        }
+    })
+}
+
+/// Says how the warehouse deals with a duplicate.
+fn second_copy(run: &Run, index: usize) -> Option<&'static str> {
+    Some(match run.end.payloads.get(index)? {
+        Message::Order(_) if !run.settings.queue => {
+            "A running packer packs every order that reaches it, even twice. One that is down gets \
+             neither copy."
+        }
+        Message::Order(_) => "Orders are numbered, so the broker stores this one only once.",
+        Message::Poll { .. } | Message::Record { .. } => {
+            "A packer numbers its requests for work, and takes only one order for each number."
+        }
+        Message::Ship { .. } => {
+            "Both copies carry the same request number, so the dock acts only on the first."
+        }
+        Message::Commit { .. } => {
+            "A commit names the flag’s new position, so a second copy moves it no further."
+        }
+        Message::Stored(_) | Message::Ack { .. } | Message::Result { .. } => {
+            "The receiver acts on the first reply, and the second tells it nothing new."
+        }
+        Message::Heartbeat => {
+            "A heartbeat only says that the packer is alive, so hearing it twice does no harm."
+        }
+    })
 }

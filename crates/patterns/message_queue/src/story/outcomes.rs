@@ -12,8 +12,8 @@ use crate::engine::protocol::Cluster;
 use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::Shot;
 use crate::lesson::telling::Outcome;
-use crate::run::trace::PlannedIntervention;
 use crate::sim::Span;
+use pieces::causes::Order as Request;
 
 /// One way in which a customer's orders go wrong.
 struct Harm {
@@ -149,18 +149,15 @@ fn refusal(run: &Run, name: &str) -> Option<Harm> {
     })
 }
 
-fn why_missed(command: &PlannedIntervention) -> String {
+fn why_missed(command: &Request) -> String {
     let state = if command.event.is_some() { "down" } else { "paused" };
     format!("The shop is {state} at that time, and only it can take an order.")
 }
 
-/// Returns the commands with these `words` that the shop never took. No node has seen them, so the
-/// run has only their descriptions.
-fn missed_commands<'r>(run: &Run<'r>, words: &str) -> Vec<&'r PlannedIntervention> {
-    let is_missed = |request: &&PlannedIntervention| {
-        let is_order = request.text.contains(": take ") && request.text.contains(words);
-        let is_due = request.time.is_some() && !request.skipped;
-        is_order && (request.void.is_some() || (is_due && request.event.is_none()))
-    };
-    run.trace.acts.iter().filter(is_missed).collect()
+/// Returns the commands with these `words` that are due, but that the shop never takes.
+fn missed_commands<'r>(run: &Run<'r>, words: &str) -> Vec<Request<'r>> {
+    let mut all = Request::all(run.trace);
+    all.retain(|it| it.time.is_some() && it.command.contains(words));
+    all.retain(|it| it.act.void.is_some() || it.event.is_none());
+    all
 }

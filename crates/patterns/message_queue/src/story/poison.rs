@@ -2,7 +2,7 @@
 
 use super::Run;
 use super::facts::{appended, broker_at, event_of, packer_of, shipped};
-use super::wording::{COMMIT_FIRST, focus_on, without};
+use super::wording::{COMMIT_FIRST, focus_on};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
@@ -57,9 +57,8 @@ fn endless_retries(run: &Run, story: &mut Telling) -> Option<()> {
     let at = appended(run, BEN_2).and(event_of(run, 0, Note::Failed(POISON, TRIES)))?;
     let packer = packer_of(run, at).filter(|_| shipped(run, BEN_2).is_none())?;
     story.part("third-try", at, "The third try").focus(&["broker"]).say(format!(
-        "{}, [[{packer}]] never gives up on the order. The flag cannot pass it, so [[Ben]]’s \
+        "Here [[{packer}]] never gives up on the order. The flag cannot pass it, so [[Ben]]’s \
          other orders never ship.",
-        without("dead-letter")
     ));
     Some(())
 }

@@ -10,7 +10,7 @@ use crate::lesson::telling::Outcome;
 pub(super) fn new_orders(run: &Run) -> Outcome {
     let (fate, cause) = first_obstacle(run).unwrap_or((
         "would ship",
-        "in the end, an order can get from the shop to a packer and on to the dock".to_string(),
+        "the way from the shop to a working packer and on to the dock is open".to_string(),
     ));
     Outcome::new(run.trace.last(), format!("From now on, new orders {fate}."))
         .because(format!("{}.", capitalize(&cause)))

@@ -11,10 +11,6 @@ use crate::sim::sorted::sort_by_key;
 pub(super) const COMMIT_FIRST: &str = "With “Commit” set to before work";
 pub(super) const ONE_PACKER: &str = "With “Packers” set to 1";
 
-pub(super) fn without(rule: &str) -> String {
-    format!("With the rule “{rule}” switched off")
-}
-
 /// Names one of the two orders that Ana places in chapter 3.
 pub(super) fn anas(order: Order) -> &'static str {
     if order.nth == 1 { "[[Ana]]’s first order" } else { "[[Ana]]’s second order" }
@@ -45,7 +41,7 @@ pub(super) fn tell_in_order(
 pub(super) fn why_not_replaced(run: &Run, pause: &Pause) -> Option<String> {
     let session = run.settings.session;
     let reason = if !run.settings.is_on(Line::Rebalance) {
-        format!("{},", without("rebalance"))
+        "With rebalancing switched off,".to_string()
     } else if pause.removal.is_none() && run.span(pause.from, pause.to) < session {
         format!("The session timeout of {session} outlasts the pause, so")
     } else {

@@ -96,6 +96,26 @@ const OTHER_RUNS: &[&str] = &[
     changed!(1, "queue=off", "~2s.crash.P1"),
     changed!(3, "off=dedup", "~3s.crash.P1"),
     changed!(3, "off=dedup&queue=off", "~0.dup.S-P1.1"),
+    // Message faults, and the causes that they lead to
+    "partitions=1&do=100ms.restart.P1&note=chapter.2",
+    "do=2.8s.delay.P2-D.2.1334ms&note=chapter.2",
+    "do=650ms.split.S&note=chapter.2",
+    "do=650ms.crash.B&note=chapter.2",
+    "do=0.drop.B-S.1&note=chapter.2",
+    "do=0.drop.P2-B.1&note=chapter.2",
+    "do=0.drop.P2-B.2&note=chapter.2",
+    "do=0.drop.B-P2.1&note=chapter.2",
+    "do=0.drop.B-P2.2&note=chapter.2",
+    "do=0.dup.S-B.1&note=chapter.2",
+    "do=0.dup.B-S.1&note=chapter.2",
+    "do=0.dup.P2-B.1&note=chapter.2",
+    "do=0.dup.P2-B.2&note=chapter.2",
+    "do=0.dup.P2-B.4&note=chapter.2",
+    "do=0.dup.P2-D.1&note=chapter.2",
+    changed!(1, "queue=off", "~0.dup.S-P1.1"),
+    changed!(1, "queue=off", "~2s.order.S.Ben"),
+    changed!(3, "off=dedup", "~3.45s.drop.B-P2.2"),
+    changed!(3, "off=dedup,rebalance", ""),
 ];
 
 const SUBJECT: Subject = Subject {

@@ -11,7 +11,7 @@ const CASES: &[[&str; 4]] = &[
     ["do=5s.crash.B", "New orders", "Would wait", "broker is down"],
     ["do=5s.restart.P1~6s.crash.P2", "New orders", "Would ship", "on to the dock"],
     ["packers=3&do=1s.split.P2", "Ana’s orders", "2 parcels by 5\u{a0}s", "Packer 2 is cut off"],
-    ["off=rebalance", "Ana’s orders", "2 stuck", "“rebalance”"],
+    ["off=rebalance", "Ana’s orders", "2 stuck", "never replaces it"],
     [
         "off=dedup&skip=all&do=0.split.P1~100ms.order.S.Ana",
         "Ana’s orders",
@@ -30,6 +30,15 @@ const CASES: &[[&str; 4]] = &[
         "Ana’s orders",
         "1 parcel by 2\u{a0}s",
         "By luck",
+    ],
+    ["do=650ms.split.S", "Ben’s orders", "1 parcel by 2\u{a0}s", "without the shop"],
+    ["do=650ms.crash.B", "Ben’s orders", "1 parcel by 2\u{a0}s", "without the broker"],
+    [
+        "off=dedup&skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1\
+         ~3.45s.drop.B-P2.2",
+        "Ana’s orders",
+        "4 shipped, 2 extra",
+        "from the broker is lost",
     ],
     ["do=200ms.drop.S-B.1", "Ben’s orders", "1 parcel by 3\u{a0}s", "Later orders wait"],
 ];

@@ -80,6 +80,18 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "replicas=1&do=5s.crash.FB1"),
     changed!(2, "workload=burst&workers=1&work=100ms"),
     changed!(3, "~5s.crash.FB1"),
+    // Message faults, and the causes that they lead to
+    changed!(2, "do=0.drop.M-E.1"),
+    changed!(2, "do=0.drop.M-FB1.1"),
+    changed!(2, "do=0.drop.E-P2.1"),
+    changed!(2, "do=0.dup.M-E.1"),
+    changed!(2, "do=0.dup.E-P2.1"),
+    changed!(2, "do=0.dup.P2-E.1"),
+    changed!(2, "do=0.dup.FB1-FB2.2"),
+    changed!(2, "do=0.dup.M-FB1.1"),
+    changed!(3, "~0.drop.E-FB1.1"),
+    changed!(2, "off=one-moment"),
+    changed!(3, "~0.delay.M-FB1.1.3s"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -192,6 +204,11 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("do=5s.crash.FB2", "The sale", "As expected", "primary of Feed B"),
         (changed!(1, "do=0.drop.FA1-E.1"), "The first query", "Correct", "asks its source"),
         ("do=1s.split.P1,P2", "The first query", "Empty", "and to the primary"),
+        ("off=time-at-source", "The second query", "Old, looks fresh", "time of the reply"),
+        ("off=one-moment", "The second query", "Old, mix not noted", "Nobody compares"),
+        (changed!(3, "&off=say-missing"), "The third query", "Partial, no warning", "no longer"),
+        (changed!(3, "~0.delay.M-FB1.1.3s"), "The sale", "No sale", "held up on its way"),
+        ("do=0.hold.P2-E.1", "The first query", "Correct, late", "held back"),
         ("do=3s.pause.M", "The sale", "No sale", "paused"),
         (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Old Feed B data", "central copy"),
         (changed!(3, "~2s.split.E"), "The second query", "Partial, late", "retry"),

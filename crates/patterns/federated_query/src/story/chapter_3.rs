@@ -150,7 +150,7 @@ fn replicas_reply(run: &Run, feed: &Feed, query: &Query) -> Option<(u32, String)
     let cause = match run.settings.freshness {
         None => "no bound rules out its old data",
         Some(_) if run.settings.is_enabled(Line::RejectOld) => "its data is still within the bound",
-        Some(_) => "the rule “reject-old” is switched off",
+        Some(_) => "it no longer checks its age",
     };
     let text = format!(
         "The {replica} answers, because {cause}. So the engine never asks the primary of \
@@ -272,7 +272,7 @@ fn partial_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) ->
         holdings
     ));
     if query.answer.missing.is_empty() {
-        part.say("The rule “say-missing” is off, so the total looks complete but is too low.");
+        part.say("It names no missing source, so the total looks complete but is too low.");
         return Some(());
     }
     let reason = "The bound rules out the replica, and a timeout ends the wait for the primary. \

@@ -147,7 +147,7 @@ fn why_stale(run: &Run, price: &Price) -> Option<String> {
             format!("With “Cache” on, the engine reuses a price that is {age} old.")
         }
         (Origin::Replica, _) if !run.settings.is_enabled(Line::TimeAtSource) => format!(
-            "With the rule “time-at-source” switched off, the stale replica's price even seems \
+            "The stale replica stamps its rows as new, so its price even seems \
              only {age} old."
         ),
         (Origin::Replica, None) => format!(

@@ -2,8 +2,11 @@
 
 use super::Run;
 use super::facts::is_central;
+use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
+use crate::engine::message::Message;
 use crate::lesson::telling::Disturbance;
+use crate::sim::fault::MessageFault;
 
 pub(super) const LAPTOP: &str = "the manager's laptop";
 
@@ -70,7 +73,74 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "This machine now serves sub-queries at another speed. A join has to wait for its \
              slowest source."
         }
+        Disturbance::Message(_, MessageFault::Deliver) => return None,
+        Disturbance::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
+        Disturbance::Message(index, _) => missing_message(run, index)?,
         _ => return None,
     };
     Some(text.to_string())
+}
+
+/// Says how the federation deals with a message that is lost or late.
+fn missing_message(run: &Run, index: usize) -> Option<&'static str> {
+    let name = run.trace.letters.get(index)?.name;
+    let machine = if name.from == ENGINE { name.to } else { name.from };
+    let has_next =
+        || run.settings.replica_of(machine) > 0 && run.settings.is_enabled(Line::NextReplica);
+    Some(match run.end.payloads.get(index)? {
+        Message::Ask { .. } | Message::Answer(_) => {
+            "If no result comes before its timeout, the laptop sends the query again, up to three \
+             times. Until then, her screen gets nothing new from it."
+        }
+        Message::Replicate { .. } => {
+            "Nobody resends an update, but each one carries all changes so far. The replica keeps \
+             its older data until any newer update arrives."
+        }
+        Message::Sell { .. } => {
+            "The manager sends a sell order only once. Her shares are sold only if it arrives, at \
+             the price of that moment."
+        }
+        Message::Sold { .. } => {
+            "The shares are already sold. Nobody repeats this confirmation, so the manager learns \
+             the price only if it arrives."
+        }
+        _ if has_next() => {
+            "If the replica's reply does not come before the timeout, the engine asks the next \
+             machine of that source, and the primary last."
+        }
+        Message::Query { id, .. } | Message::Rows { id, .. } if id.query == 0 => {
+            "If the table misses the timeout, this copy goes without it. Queries then read an \
+             earlier copy of it, or ask its source if there is none."
+        }
+        _ => {
+            "No further machine of this source is asked. If no rows come before the timeout, the \
+             result goes without that source."
+        }
+    })
+}
+
+/// Says how the federation deals with a duplicate.
+fn second_copy(run: &Run, index: usize) -> Option<&'static str> {
+    Some(match run.end.payloads.get(index)? {
+        Message::Ask { .. } | Message::Answer(_) => {
+            "Queries are numbered, so the laptop takes the first result for this one, and ignores \
+             any other."
+        }
+        Message::Query { .. } => {
+            "A machine that gets both copies handles both, but only its first reply counts."
+        }
+        Message::Rows { .. } | Message::TooOld { .. } => {
+            "Each reply names the request that it answers, so the second copy is recognized and \
+             ignored."
+        }
+        Message::Replicate { .. } => {
+            "An update carries the data itself, so getting the same one twice adds nothing to the \
+             replica."
+        }
+        Message::Sell { .. } if !run.settings.is_enabled(Line::SellOnce) => return None,
+        Message::Sell { .. } | Message::Sold { .. } => {
+            "The order has a number, so the feed sells the shares only once, and the manager \
+             counts only one confirmation."
+        }
+    })
 }

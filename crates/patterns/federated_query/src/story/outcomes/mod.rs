@@ -13,9 +13,9 @@ use crate::engine::cast::MANAGER;
 use crate::engine::message::{Command, Note};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::PlannedIntervention;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Span, Time};
+use pieces::causes::Order;
 
 /// The shortest wait that the manager notices.
 const LONG_WAIT: Span = Span::ms(400);
@@ -43,26 +43,26 @@ impl Told {
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();
-    let key = |act: &PlannedIntervention| format!("{:?}", act.source);
+    let key = |order: &Order| format!("{:?}", order.act.source);
     let asks = commands(run, &Command::Ask);
     if run.settings.workload == Workload::Story && asks.len() <= ORDINALS.len() {
-        for ((due, act), ordinal) in asks.into_iter().zip(ORDINALS) {
-            let told = match taken(run, due, act) {
+        for ((due, order), ordinal) in asks.into_iter().zip(ORDINALS) {
+            let told = match taken(run, &order) {
                 Ok((event, Note::Asked { op })) => queries::tell(run, op.number, event, due),
                 Ok((event, limit)) => queries::no_result(event, &limit.to_string()),
                 Err((event, cause)) => queries::no_result(event, &cause),
             };
-            all.push((due, told.outcome(&key(act), &format!("The {ordinal} query"))));
+            all.push((due, told.outcome(&key(&order), &format!("The {ordinal} query"))));
         }
     } else {
         all.push((Time(0), summary(run)));
     }
-    for (due, act) in commands(run, &Command::Sell(MANAGER)) {
-        let told = match taken(run, due, act) {
+    for (due, order) in commands(run, &Command::Sell(MANAGER)) {
+        let told = match taken(run, &order) {
             Ok((event, note)) => sales::tell(run, note, event, due),
             Err((event, cause)) => sales::no_sale(event, &cause),
         };
-        all.push((due, told.outcome(&key(act), "The sale")));
+        all.push((due, told.outcome(&key(&order), "The sale")));
     }
     sort_by_key(&mut all, |(due, _)| *due);
     let mut all: Vec<Outcome> = all.into_iter().map(|(_, outcome)| outcome).collect();
@@ -70,27 +70,20 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     all
 }
 
-/// Returns each time at which `command` is due, in order. It goes by the description, because a
-/// command that no node takes leaves no note.
-fn commands<'r>(run: &Run<'r>, command: &Command) -> Vec<(Time, &'r PlannedIntervention)> {
+/// Returns the orders of `command` that become due, each with its time.
+fn commands<'r>(run: &Run<'r>, command: &Command) -> Vec<(Time, Order<'r>)> {
     let text = command.to_string();
-    let acts = run.trace.acts.iter().filter(|act| !act.skipped && act.text.ends_with(&text));
-    let mut all: Vec<_> = acts.filter_map(|act| Some((act.time?, act))).collect();
-    sort_by_key(&mut all, |(due, _)| *due);
-    all
+    let orders = Order::all(run.trace).into_iter().filter(|order| order.command == text);
+    orders.filter_map(|order| Some((order.time?, order))).collect()
 }
 
-/// Returns the event and the note with which the manager takes `act`, or else when and why not.
-fn taken<'r>(
-    run: &Run<'r>,
-    due: Time,
-    act: &PlannedIntervention,
-) -> Result<(u32, &'r Note), (u32, String)> {
-    let start = act.event.filter(|_| act.void.is_none());
+/// Returns the event and the note with which the manager takes `order`, or else when and why not.
+fn taken<'r>(run: &Run<'r>, order: &Order) -> Result<(u32, &'r Note), (u32, String)> {
+    let start = order.event.filter(|_| order.act.void.is_none());
     start.and_then(|event| first_note(run, event, &|_| true)).ok_or_else(|| {
-        let state = if act.void.is_some() { Obstacle::Down } else { Obstacle::Paused };
+        let state = if order.act.void.is_some() { Obstacle::Down } else { Obstacle::Paused };
         let cause = format!("{}, so she cannot send it.", obstacles::clause(run, state(MANAGER)));
-        (act.event.unwrap_or(run.trace.event_at(due)), cause)
+        (order.event.unwrap_or(order.due), cause)
     })
 }
 

@@ -28,11 +28,16 @@ pub(super) fn clause(run: &Run, obstacle: Obstacle) -> String {
         let direction = if from < to { "to" } else { "from" };
         format!("a message {direction} {} is {fate}", name(run, from.max(to)))
     };
+    let has_held = |from, to| {
+        let mut held = run.trace.letters.iter().filter(|it| it.held.is_some());
+        held.any(|it| (it.name.from, it.name.to) == (from, to))
+    };
     match obstacle {
         Obstacle::Down(id) => format!("{} is down", name(run, id)),
         Obstacle::Paused(id) => format!("{} is paused", name(run, id)),
         Obstacle::Cut(from, to) => format!("{CUT_BLOCKS}to {}", name(run, from.max(to))),
         Obstacle::Lost(from, to) => message(from, to, "lost"),
+        Obstacle::Late(from, to) if has_held(from, to) => message(from, to, "held back"),
         Obstacle::Late(from, to) => message(from, to, "delayed"),
     }
 }

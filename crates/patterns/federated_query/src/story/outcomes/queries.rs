@@ -4,6 +4,7 @@ use super::obstacles::{CUT_BLOCKS, clause, failed_attempts, hindered, name, why_
 use super::{LONG_WAIT, Told, commands};
 use crate::Asked;
 use crate::engine::algorithm::Line;
+use crate::engine::answer::Consistency;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::{Command, Message, Why};
 use crate::kit::words::{capitalize, listed};
@@ -131,7 +132,11 @@ fn quality(run: &Run, query: &Query) -> Told {
             [only] => (partial, format!("Without {}", it.short_source_name(only))),
             _ => (partial, format!("Without {} sources", answer.missing.len())),
         };
-        return told(result, &cell, &why_partial(run, query));
+        let mut cause = why_partial(run, query);
+        if answer.missing.is_empty() {
+            cause += " The result no longer names what is missing.";
+        }
+        return told(result, &cell, cause.trim_start());
     }
     if !query.is_sound(run) {
         let cause = match it.misread_feed() {
@@ -155,13 +160,31 @@ fn quality(run: &Run, query: &Query) -> Told {
         Origin::Snapshot => earlier("the common moment"),
         Origin::Replica | Origin::Primary => {
             let why = why_behind(run, read.from, query.planned);
-            format!("{} answers with old prices, because {why}.", name(run, read.from))
+            let ignores_bound = it.freshness.is_some() && !it.is_enabled(Line::RejectOld);
+            let check = if ignores_bound { " It no longer checks the bound." } else { "" };
+            format!("{} answers with old prices, because {why}.{check}", name(run, read.from))
         }
     };
     if answer.stale.contains(&read.source) {
         return told(format!("a stale {noun} with a warning"), "Old, flagged", &cause);
     }
+    if read.as_of.since(read.true_as_of) >= LONG_WAIT {
+        let cause = format!("{cause} The prices are stamped with the time of the reply.");
+        return told(format!("a stale {noun} that looks fresh"), "Old, looks fresh", &cause);
+    }
+    if hides_skew(run, query) {
+        let cause = format!("{cause} Nobody compares the times of the feeds' prices.");
+        let result = format!("a stale {noun} that claims prices of one moment");
+        return told(result, "Old, mix not noted", &cause);
+    }
     told(format!("a stale {noun} without a warning"), "Old prices", &cause)
+}
+
+/// Whether the result claims that its prices are from one moment, although they are not.
+fn hides_skew(run: &Run, query: &Query) -> bool {
+    let prices = query.answer.reads.iter().filter(|read| run.settings.is_feed(read.source));
+    let intervals: Vec<_> = prices.map(|read| (read.since, read.as_of)).collect();
+    query.answer.consistency != Consistency::of(&intervals)
 }
 
 fn why_partial(run: &Run, query: &Query) -> String {
@@ -174,7 +197,7 @@ fn why_partial(run: &Run, query: &Query) -> String {
         [] => String::new(),
         [only] if it.replicas == 1 => format!("{only}, and that source has no replica."),
         [only] if !it.is_enabled(Line::NextReplica) => {
-            format!("{only}, and with a rule off the engine asks no other node.")
+            format!("{only}, and the engine no longer tries another machine.")
         }
         [only] => format!("{only}."),
         [first, .., last] => {
@@ -186,8 +209,8 @@ fn why_partial(run: &Run, query: &Query) -> String {
 
 /// Says that a fault has kept the script's prices from falling by `event`, if it has.
 pub(super) fn no_fall(run: &Run, event: u32) -> Option<&'static str> {
-    let &(due, fall) = commands(run, &Command::Tick(FALL)).first()?;
-    let has_fallen = fall.void.is_none() && fall.event.is_some_and(|at| at < event);
+    let (due, fall) = commands(run, &Command::Tick(FALL)).into_iter().next()?;
+    let has_fallen = fall.act.void.is_none() && fall.event.is_some_and(|at| at < event);
     let is_overdue = !has_fallen && due < run.trace.record(event).time;
     is_overdue.then_some(
         "That is luck: prices were due to fall, but their feed was not running then. So the \

@@ -41,7 +41,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     let replies: Vec<_> = messages.filter(|(_, it)| is_reply(it)).map(|(it, _)| it).collect();
     let repeats = run.events(|note| matches!(note, Note::SoldAgain { .. }));
     if let Some(again) = replies.iter().find(|reply| repeats.contains(&reply.sent_by)) {
-        let cause = "The order arrives twice, and with a rule off its number is not checked.";
+        let cause = "The order arrives twice, and the feed does not check its number.";
         return Told::new(again.sent_by, "is carried out twice", "Sold twice", cause);
     }
     if let Some(mut told) = replies.iter().find_map(|reply| proceeds(run, start, reply.ending)) {
@@ -58,6 +58,10 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     // If every message arrives, only a crash can have made the laptop forget the order.
     let (event, obstacle) = hindrance.unwrap_or((start, Obstacle::Down(MANAGER)));
     let why = clause(run, obstacle);
+    let is_overtaken = matches!(obstacle, Obstacle::Down(id) if run.stoppage(id, start).is_none());
+    if replies.is_empty() && is_overtaken && run.span(start, event) >= LONG_WAIT {
+        return no_sale(event, &format!("Her order is held up on its way, and by then {why}."));
+    }
     if replies.is_empty() {
         return no_sale(
             event,

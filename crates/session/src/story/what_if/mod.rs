@@ -18,11 +18,11 @@ use super::changed::edits::Edits;
 use super::changed::fault_texts::FaultTexts;
 use super::changed::first_use;
 use super::origin::Origin;
+use crate::Session;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
-use crate::{Session, first_difference};
 
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).
 pub struct WhatIf {
@@ -104,15 +104,12 @@ impl Session {
 
     fn luck(&self, rule: &Rule, baseline: &Trace) -> Luck {
         let is_broken = broken(&self.trace).any(|verdict| verdict.name == rule.breaks);
-        let is_same_run = first_difference(&self.trace, baseline).is_none();
         let text = if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
             "The case that this rule guards against never occurs in this run."
         } else if is_broken {
             "Every guarantee that this run breaks is also broken with the rule."
-        } else if is_same_run {
-            "The missing rule breaks no guarantee in this run, but it can in others."
         } else {
-            "This run is lucky: the missing rule breaks no guarantee in it."
+            "The missing rule breaks no guarantee in this run, but it can in others."
         };
         let example = Link::parse(&format!("{}?{}", self.link.pattern, rule.run));
         Luck { text, counterexample: self.switched_in(example, rule.line, false) }

@@ -140,7 +140,11 @@
   const LIKELY = ['later', 'drawer', 'trade-offs', 'guide'];
   const turns = new Map();
   let beginPrefetch;
-  let prefetched = new Promise((resolve) => (beginPrefetch = resolve));
+  // The open pattern's adaptive story comes first, because a changed chapter may wait for it.
+  let prefetched = new Promise((resolve) => (beginPrefetch = resolve))
+    .then(() => chunkOf(location.hash))
+    .then((name) => isPattern(name) && bring(`${name}-adaptive`))
+    .catch(() => {});
   for (const name of LIKELY) {
     turns.set(name, prefetched);
     prefetched = prefetched.then(() => bring(name)).catch(() => {});

@@ -8,6 +8,7 @@
 //! The scene is therefore drawn at once, and the other regions wait. The playback loop redraws at
 //! most one waiting region per frame, and none in a frame that starts a new event.
 
+use crate::after_paint::use_after_scene;
 use crate::panel::Panel;
 use patternscope::session::Session;
 use std::cell::{Cell, RefCell};
@@ -111,7 +112,8 @@ pub struct Props {
 /// Renders a view with the session that its region should show.
 #[component]
 pub fn Deferred(props: &Props) -> Html {
-    let session = use_deferred(&props.panel.session, props.region);
+    let session = use_after_scene(&props.panel.session);
+    let session = use_deferred(&session, props.region);
     html! { <Shown panel={Panel { session, ..props.panel.clone() }} ..props.clone() /> }
 }
 

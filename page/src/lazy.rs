@@ -86,8 +86,8 @@ pub enum LazyView {
     CutMenu(Rc<CutMenu>),
     /// The keyboard shortcuts.
     Shortcuts,
-    /// Saves the reader's progress. While the reader works on a worksheet, also shows the
-    /// worksheet's bar.
+    /// Saves the reader's progress, and starts the warm-up. While the reader works on a worksheet,
+    /// also shows the worksheet's bar.
     Progress(Rc<Session>),
     /// Content that is only printed.
     Print(Panel),

@@ -16,6 +16,7 @@
 //! 3. `App` applies each action with `Session::update` and writes the result to the address.
 #![cfg(target_arch = "wasm32")]
 
+mod after_paint;
 mod algorithm;
 mod app;
 mod break_it;
@@ -66,6 +67,7 @@ mod text;
 mod text_lesson;
 mod theme;
 mod trade_offs;
+mod warm_up;
 mod what_if;
 mod widgets;
 mod workers;

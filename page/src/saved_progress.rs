@@ -2,6 +2,7 @@
 //! decides what is recorded, and `session::ownership` for whom. `app/mod.rs` turns off saving in an
 //! embedded run.
 
+use crate::after_paint::use_after_scene;
 use crate::chunks::{LATER, is_loaded};
 use crate::context::PlayContext;
 use crate::owner::tab;
@@ -47,6 +48,7 @@ pub struct Props {
 /// tasks that they complete in free play.
 #[component]
 pub fn SaveProgress(Props { session }: &Props) -> Html {
+    let session = use_after_scene(session);
     let position = (session.link.experiment(), session.page().number, session.is_closed());
     let first = use_context::<PlayContext>().and_then(|context| context.authors.learner);
     let (session, played) = (session.clone(), session.clone());

@@ -34,6 +34,7 @@ mod mangled_links;
 mod patterns;
 mod presenting;
 mod questions;
+mod rehearsal;
 mod released;
 mod run_end;
 mod screen_reader;

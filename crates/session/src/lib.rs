@@ -57,7 +57,7 @@ pub use settings::change;
 pub use story::{predictions, tour};
 pub use teaching::{draft, notes};
 #[doc(hidden)]
-pub use {settings::showing, teaching::code_grading};
+pub use {settings::rehearsal, settings::showing, teaching::code_grading};
 
 #[doc(hidden)]
 pub use acting::announcements::Announcements;

@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub(super) const SLICE_MS: f64 = 8.0;
 /// The first slice after an action, in ms. It is longer, so that the run of a story is ready before
 /// the browser draws another frame of the old one.
-const FIRST_SLICE_MS: f64 = 20.0;
+const FIRST_SLICE_MS: f64 = 30.0;
 /// Interval between progress bar updates, in ms. Rendering also takes time.
 const BAR_MS: f64 = 100.0;
 

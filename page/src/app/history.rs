@@ -3,13 +3,14 @@
 
 use super::address::{self, Arrival, Origin};
 use super::{App, Msg};
+use crate::after_paint::after_paint;
 use crate::browser::{read_in_tab, write_in_tab};
 use crate::chunks::{LATER, are_loaded, is_loaded};
 use crate::owner::tab;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
 use patternscope::chunk;
-use patternscope::lesson::Catalog;
+use patternscope::session::rehearsal::Reducer;
 use patternscope::session::{Action, Credit, Route, Session, Undo};
 use patternscope::split::Chunk;
 use std::cell::Cell;
@@ -19,10 +20,9 @@ use yew::Context;
 const UNDO_KEY: &str = "patternscope-undo";
 const CREDIT_KEY: &str = "patternscope-credit";
 
-type Update = fn(&Session, &Catalog, Action) -> Session;
-
 /// The reducer that keeps a fault in its chapter. Every edit of a run waits for its chunk.
-const UPDATE: Chunk<Update> = chunk!("later__update", Update, Session::update_keeping_chapter);
+pub const UPDATE: Chunk<Reducer> =
+    chunk!("later__update", Reducer, Session::update_keeping_chapter);
 
 thread_local! {
     /// Whether the stored memory was deleted, and the one in use has yet to follow.
@@ -158,10 +158,11 @@ impl App {
             return;
         }
         address::follow(next);
-        let is_dragged = matches!(action, Action::SetParam(..) | Action::SetParams(_))
-            && memory.undo.is_dragging();
+        let is_setting = super::changes_setting(action);
         let is_pause = next.live.is_some() && *action == Action::TogglePlay && !next.playing;
-        if is_other_run && !is_dragged || is_pause {
+        if is_other_run && is_setting && !memory.undo.is_dragging() {
+            after_paint(Box::new(address::write));
+        } else if is_other_run && !is_setting || is_pause {
             address::write();
         } else {
             address::write_soon();

@@ -38,6 +38,7 @@ use crate::story::definition::definition;
 use crate::story::end;
 use crate::story::experiments::experiments;
 use crate::trade_offs;
+use crate::warm_up::WarmUp;
 use crate::what_if;
 use crate::worksheet::{self, BarIfActive};
 use crate::{replay, text_lesson};
@@ -180,7 +181,13 @@ fn later(view: &LazyView) -> Html {
         LazyView::WhatIf(panel) => html! { <what_if::Card ..panel.clone() /> },
         LazyView::Shortcuts => help::shortcut_table(),
         LazyView::Progress(session) => html! {
-            <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>
+            <>
+                if session.live.is_none() && !session.key_settings().is_empty() {
+                    <WarmUp session={session.clone()} />
+                }
+                <SaveProgress session={session.clone()} />
+                <BarIfActive session={session.clone()} />
+            </>
         },
         LazyView::Share(panel, open_editor) => {
             html! { <Share panel={panel.clone()} {open_editor} /> }

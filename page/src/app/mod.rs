@@ -24,12 +24,13 @@ use patternscope::run::Trace;
 use patternscope::session::{Action, Route};
 use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 pub use background_run::derive;
 pub use events::{navigate, redraw, reopen};
 
-pub use history::forget_work;
+pub use history::{UPDATE, forget_work};
 
 /// Mounts the page in the document.
 pub fn mount() {
@@ -65,7 +66,7 @@ pub enum Msg {
     Download,
     /// Give up loading the pattern.
     GiveUp,
-    /// Render again, because a download has failed or is no longer needed.
+    /// Render again, because a setting or the state of a download has changed.
     Redraw,
 }
 
@@ -107,6 +108,10 @@ impl App {
         let wait = Wait::new(needed, self.send.reform(move |()| action.clone()));
         self.postponed.push((self.moment(), wait));
     }
+}
+
+fn changes_setting(action: &Action) -> bool {
+    matches!(action, Action::SetParam(..) | Action::SetParams(_))
 }
 
 impl Component for App {
@@ -153,6 +158,14 @@ impl Component for App {
             Msg::Do(Action::Advance(_)) if self.pending.is_some() || self.is_clock_stale => false,
             Msg::Do(action) if !chunks::are_loaded(&chunks::of_action(&self.catalog, &action)) => {
                 self.postpone(chunks::of_action(&self.catalog, &action), action);
+                false
+            }
+            Msg::Do(action) if changes_setting(&action) => {
+                // Yew yields after 16 ms, and the browser would then paint the old scene again. A
+                // microtask gives the rendering its own 16 ms, still before that paint.
+                if !self.is_ready(ctx, &action) || self.apply(action) {
+                    spawn_local(async { redraw() });
+                }
                 false
             }
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),

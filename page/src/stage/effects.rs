@@ -7,6 +7,7 @@ use super::choices::{Effect, perform};
 use super::clicks::{Acting, part_name};
 use super::scene::handles;
 use super::scene_patch::{Handle, Handled};
+use crate::after_paint::use_after_scene;
 use crate::app::derive;
 use crate::browser::find;
 use crate::chunks::Wait;
@@ -38,7 +39,8 @@ pub struct Props {
 /// An invisible component that computes the twin of each run.
 #[component]
 pub fn Twin(Props { session, notify }: &Props) -> Html {
-    let (session, notify) = (session.clone(), notify.clone());
+    let session = use_after_scene(session);
+    let notify = notify.clone();
     use_effect_with(Rc::as_ptr(&session.trace), move |_| {
         let is_wanted = Rc::new(Cell::new(session.trace.last() <= EVENTS_MAX));
         let (wanted, link) = (is_wanted.clone(), session.live_until(session.trace.last()));

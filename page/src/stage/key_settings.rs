@@ -23,11 +23,7 @@ const VERDICT_CHARS_MAX: usize = 48;
 
 pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     let session = &panel.session;
-    let hidden = session.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
-    let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
-    // Hide these settings during an exercise, which has its own list of changeable settings.
-    let shown = all.iter().filter(|(name, _)| session.exercise.is_none() && !hidden.contains(name));
-    let shown: Vec<_> = shown.copied().collect();
+    let shown = session.key_settings();
     let verdict = verdict.map(|(text, color)| qualified(text, *color, warning(session)));
     let declared = &session.declared;
     let params = shown.iter().filter_map(|(name, _)| declared.params.get(name));

@@ -58,6 +58,12 @@ impl Fitted {
         Fitted { scene, scale, frame }
     }
 
+    /// Returns the `viewBox` of an `<svg>` that covers the stage.
+    pub fn view_box(&self) -> String {
+        let Rect { x, y, width, height } = self.frame;
+        [x, y, width, height].map(number).join(" ")
+    }
+
     /// Returns the nodes on either side of a line that the user draws to split the network. The
     /// line's ends are in scene units, but relative to the top left corner of the stage.
     pub fn sides(&self, from: Point, to: Point) -> (Vec<NodeId>, Vec<NodeId>) {
@@ -90,7 +96,7 @@ pub fn SceneView(Props { session, fitted, gestures, acting }: &Props) -> Html {
     let Fitted { scene, frame, .. } = fitted;
     let handlers = use_handlers(&root, frame.width, gestures.clone());
     let listeners = use_listeners(&handlers, &gestures.pick, &acting.act);
-    let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
+    let view_box = fitted.view_box();
     let duration_ms = use_duration_ms(session);
     html! {
         <svg ref={root} class="scene" role="group" aria-label={scene.summary.clone()}

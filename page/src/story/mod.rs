@@ -17,6 +17,7 @@ mod scrolling;
 mod step_buttons;
 mod try_it_yourself;
 
+use crate::after_paint::use_after_scene;
 use crate::break_it::{change_card, found_banner, risk_line};
 use crate::deferred_redraw::{Region, use_deferred};
 use crate::lazy::{LazyView, lazy};
@@ -38,7 +39,8 @@ pub use try_it_yourself::end;
 /// The story column.
 #[component]
 pub fn Column(panel: &Panel) -> Html {
-    let session = use_deferred(&panel.session, Region::Story);
+    let session = use_after_scene(&panel.session);
+    let session = use_deferred(&session, Region::Story);
     html! { <Story {session} send={panel.send.clone()} /> }
 }
 

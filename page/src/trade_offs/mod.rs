@@ -18,6 +18,8 @@ pub enum Part {
     /// **All values** in a presentation.
     AllValues,
     Measure,
+    /// The invisible rehearsal of changes.
+    WarmUp,
 }
 
 fn declared(session: &Session) -> TradeOffs {
@@ -30,5 +32,6 @@ pub fn render(part: Part, panel: Panel) -> Html {
         Part::ShowMe => html! { <show_me::ShowMe ..panel /> },
         Part::AllValues => html! { <Presented ..panel /> },
         Part::Measure => html! { <Measure ..panel /> },
+        Part::WarmUp => crate::warm_up::render(panel.session),
     }
 }

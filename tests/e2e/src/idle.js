@@ -30,7 +30,7 @@ const { pending, sleep } = (window.e2eTimers ??= trackTimers());
 const box = () => css && JSON.stringify(document.querySelector(css)?.getBoundingClientRect());
 
 function work() {
-  if (pending.size > 0) return 'it is still rendering';
+  if (pending.size > 0 || document.querySelector('[data-behind]')) return 'it is still rendering';
   if (css && !document.querySelector(css)) return `there is no ${css}`;
   const busy = '.later[role=status], .coming[role=status], .effect[aria-busy=true]';
   const loading = document.querySelector(busy);

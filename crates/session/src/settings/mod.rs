@@ -4,6 +4,7 @@
 //! `change/` remembers the run before a change, and `showing.rs` has the link of **Show me**.
 
 pub mod change;
+pub mod rehearsal;
 pub mod showing;
 
 use super::{Declarations, Session};
@@ -32,6 +33,17 @@ pub(super) struct Choices {
 type Changes<'c> = [(&'static str, Option<&'c str>)];
 
 impl Session {
+    /// Returns the names and labels of the settings above the scene. An exercise has none, because
+    /// it has its own list of changeable settings.
+    #[doc(hidden)]
+    pub fn key_settings(&self) -> Vec<(&'static str, &'static str)> {
+        let hidden = self.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
+        let all = self.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
+        let shown =
+            all.iter().filter(|(name, _)| self.exercise.is_none() && !hidden.contains(name));
+        shown.copied().collect()
+    }
+
     /// Returns the reason why the value that the learner typed last was not used as it was typed.
     #[doc(hidden)]
     pub fn setting_note(&self) -> Option<&str> {

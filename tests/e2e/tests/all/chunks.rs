@@ -376,7 +376,10 @@ fn the_likeliest_chunks_are_prefetched_in_turn() {
     assert_eq!(site.loaded(), "common quorum");
     site.page.exec("goIdle()");
     site.page.wait_until("the last chunk", "patternscope.has('guide')");
-    assert_eq!(site.requested()[2..], ["later", "drawer", "trade-offs", "guide"]);
+    assert_eq!(
+        site.requested()[2..],
+        ["quorum-adaptive", "later", "drawer", "trade-offs", "guide"]
+    );
 }
 
 #[test]

@@ -57,6 +57,7 @@ mod sweeps;
 mod text_lesson;
 mod translation;
 mod physical_clocks;
+mod warm_up;
 mod webkit;
 mod what_if;
 mod workers;

@@ -18,7 +18,7 @@
 
 mod outcome;
 mod table;
-mod values;
+pub(crate) mod values;
 
 use crate::lesson::statement::violation_by_title;
 use crate::lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values};

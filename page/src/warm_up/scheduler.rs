@@ -1,0 +1,109 @@
+//! Runs the warm-up one short step at a time. It waits after every action, and while anything
+//! plays, moves, loads or is pressed. A click begins with a press, so it finds the page free.
+//!
+//! It uses timers, because Safari has no idle callbacks.
+
+use super::Props;
+use super::offscreen::Offscreen;
+use crate::app::UPDATE;
+use crate::browser::{find, is_present, is_visible};
+use gloo_timers::callback::Timeout;
+use patternscope::patterns::catalog;
+use patternscope::session::Session;
+use patternscope::session::rehearsal::{Rehearsal, Step};
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// Time without an action after which the page counts as idle, in ms.
+const QUIET_MS: u32 = 250;
+/// The pause between two steps, in ms.
+const PAUSE_MS: u32 = 4;
+/// The time slice of a simulation, in ms.
+const SLICE_MS: f64 = 4.0;
+/// The signs of something that the warm-up must not delay.
+const BUSY: &str = ":active, [data-moving], [aria-busy=true], .coming, dialog[open], .tab-measure";
+
+pub enum Msg {
+    Step,
+    /// Render the offscreen drawing again.
+    Redraw,
+}
+
+pub struct Scheduler {
+    rehearsal: Rehearsal,
+    offscreen: Offscreen,
+    /// The timer of the next step, or `None` after the last.
+    timer: Option<Timeout>,
+}
+
+impl Component for Scheduler {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Scheduler {
+        let rehearsal = Rehearsal::new(ctx.props().session.clone(), catalog(), UPDATE.require());
+        Scheduler { rehearsal, offscreen: Offscreen::new(), timer: Some(step_in(ctx, QUIET_MS)) }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        if self.timer.is_some() {
+            self.timer = Some(step_in(ctx, QUIET_MS));
+        }
+        false
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Step => self.step(ctx),
+            Msg::Redraw => true,
+        }
+    }
+
+    fn view(&self, _: &Context<Self>) -> Html {
+        self.offscreen.view()
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        if self.offscreen.finish_card() {
+            ctx.link().send_message(Msg::Redraw);
+        }
+    }
+}
+
+impl Scheduler {
+    /// Takes the next step if the page is idle. Returns whether to re-render.
+    fn step(&mut self, ctx: &Context<Self>) -> bool {
+        let Some(stage) = idle_stage(&ctx.props().session) else {
+            self.timer = Some(step_in(ctx, QUIET_MS));
+            return false;
+        };
+        self.timer = Some(step_in(ctx, PAUSE_MS));
+        if self.offscreen.step(&stage) {
+            return true;
+        }
+        let until = js_sys::Date::now() + SLICE_MS;
+        match self.rehearsal.step(|| js_sys::Date::now() < until) {
+            Step::Working => {}
+            Step::Changed(session) => self.offscreen.start(session),
+            Step::Done => {
+                self.timer = None;
+                // For tests to wait on.
+                let _ = stage.set_attribute("data-warm", ctx.props().session.trace.pattern);
+            }
+        }
+        false
+    }
+}
+
+fn step_in(ctx: &Context<Scheduler>, delay_ms: u32) -> Timeout {
+    let link = ctx.link().clone();
+    Timeout::new(delay_ms, move || link.send_message(Msg::Step))
+}
+
+/// Returns the stage, if it is shown and the page is idle.
+fn idle_stage(session: &Session) -> Option<HtmlElement> {
+    if session.playing || session.showing().is_some() || !is_visible() || is_present(BUSY) {
+        return None;
+    }
+    find(".stage")
+}

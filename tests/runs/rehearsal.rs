@@ -76,7 +76,10 @@ fn every_chapter_with_settings_is_rehearsed_with_the_prefetched_chunks() {
         for chapter in lesson.storyboard().expect("a story").chapters {
             let session = open(chapter.link(name));
             let (changed, _) = with_only(chunks.clone(), || rehearse(&session, || true));
-            assert_eq!(changed.is_empty(), session.key_settings().is_empty(), "{}", session.link);
+            let mut applying = session.declared.params.applying(&session.declared.values);
+            let shown = session.key_settings();
+            let has_settings = applying.any(|param| shown.iter().any(|it| it.0 == param.name));
+            assert_eq!(!changed.is_empty(), has_settings, "{}", session.link);
             assert!(changed.iter().all(|it| it.has_changed_setting()), "{}", session.link);
         }
     }

@@ -28,7 +28,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 pub use background_run::derive;
-pub use events::{navigate, redraw, reopen};
+pub use events::{navigate, redraw, redraw_all, reopen};
 
 pub use history::{UPDATE, forget_work};
 
@@ -68,6 +68,8 @@ pub enum Msg {
     GiveUp,
     /// Render again, because a setting or the state of a download has changed.
     Redraw,
+    /// Render every view of the session again, though nothing has changed.
+    RedrawAll,
 }
 
 /// The root component.
@@ -83,7 +85,7 @@ pub struct App {
     /// still reports the time of the run before.
     is_clock_stale: bool,
     player: Player,
-    /// Created once, so that components with unchanged properties are not re-rendered.
+    /// Kept between renders, so that components with unchanged properties are not re-rendered.
     send: Callback<Action>,
     go_history: Callback<i32>,
     /// The run that is being computed in response to an action.
@@ -174,6 +176,10 @@ impl Component for App {
             Msg::Download => self.on_download(ctx),
             Msg::GiveUp => self.give_up(),
             Msg::Redraw => true,
+            Msg::RedrawAll => {
+                self.send = ctx.link().callback(Msg::Do);
+                true
+            }
             Msg::Address => self.follow_address(ctx),
             Msg::Open(link) => {
                 self.go_to(ctx, *link);

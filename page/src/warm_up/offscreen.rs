@@ -13,6 +13,7 @@ use crate::stage::scene::{Fitted, handles, rooms};
 use crate::trade_offs::Part;
 use patternscope::session::Session;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -33,13 +34,21 @@ pub struct Offscreen {
     /// The latest scene and settings. They stay, so that the next change patches them.
     drawing: Html,
     card: Option<Html>,
+    /// The texts of scenes that have been laid out.
+    known_texts: Vec<String>,
 }
 
 impl Offscreen {
     pub fn new() -> Offscreen {
         let document = window().document().expect("a page has a document");
         let host = document.create_element("div").expect("a valid tag");
-        Offscreen { host, phase: None, drawing: Html::default(), card: None }
+        Offscreen {
+            host,
+            phase: None,
+            drawing: Html::default(),
+            card: None,
+            known_texts: Vec::new(),
+        }
     }
 
     /// Makes `session` the subject of the next steps.
@@ -59,7 +68,7 @@ impl Offscreen {
                 self.phase = Some(Phase::LayOut(panel));
             }
             Phase::LayOut(panel) => {
-                lay_out(self.host.first_element_child(), stage);
+                self.lay_out(self.host.first_element_child(), stage);
                 self.phase = Some(Phase::Card(panel));
             }
             Phase::Card(panel) => self.card = Some(trade_off(Part::Card, &panel)),
@@ -74,9 +83,33 @@ impl Offscreen {
             return false;
         }
         if let Some(stage) = find(".stage") {
-            lay_out(self.host.last_element_child(), &stage);
+            self.lay_out(self.host.last_element_child(), &stage);
         }
         true
+    }
+
+    /// Lays out a copy of `layer` on the stage.
+    fn lay_out(&mut self, layer: Option<Element>, stage: &Element) {
+        let Some(copy) = layer.and_then(|it| it.clone_node_with_deep(true).ok()) else { return };
+        self.keep_new_texts(copy.unchecked_ref());
+        let _ = stage.append_child(&copy);
+        stage.get_bounding_client_rect();
+        let _ = stage.remove_child(&copy);
+    }
+
+    /// Reduces the scene in `layer` to its new texts, because a whole one takes a frame to lay out.
+    fn keep_new_texts(&mut self, layer: &Element) -> Option<()> {
+        let scene = layer.query_selector(".scene").ok()??;
+        let texts = scene.query_selector_all("text").ok()?;
+        scene.set_text_content(None);
+        for node in (0..texts.length()).filter_map(|index| texts.item(index)) {
+            let text = node.text_content()?;
+            if !self.known_texts.contains(&text) {
+                self.known_texts.push(text);
+                scene.append_child(&node).ok()?;
+            }
+        }
+        Some(())
     }
 
     pub fn view(&self) -> Html {
@@ -108,12 +141,4 @@ fn draw(panel: &Panel, fitted: &Fitted) -> Html {
             </svg>
         </>
     }
-}
-
-/// Lays out a copy of `layer` on the stage.
-fn lay_out(layer: Option<Element>, stage: &Element) {
-    let Some(copy) = layer.and_then(|it| it.clone_node_with_deep(true).ok()) else { return };
-    let _ = stage.append_child(&copy);
-    stage.get_bounding_client_rect();
-    let _ = stage.remove_child(&copy);
 }

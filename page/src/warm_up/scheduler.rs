@@ -5,7 +5,7 @@
 
 use super::Props;
 use super::offscreen::Offscreen;
-use crate::app::UPDATE;
+use crate::app::{UPDATE, redraw_all};
 use crate::browser::{find, is_present, is_visible};
 use gloo_timers::callback::Timeout;
 use patternscope::patterns::catalog;
@@ -32,6 +32,8 @@ pub enum Msg {
 pub struct Scheduler {
     rehearsal: Rehearsal,
     offscreen: Offscreen,
+    /// Whether the page has been rendered again, which compiles the code that updates its views.
+    has_redrawn: bool,
     /// The timer of the next step, or `None` after the last.
     timer: Option<Timeout>,
 }
@@ -42,7 +44,12 @@ impl Component for Scheduler {
 
     fn create(ctx: &Context<Self>) -> Scheduler {
         let rehearsal = Rehearsal::new(ctx.props().session.clone(), catalog(), UPDATE.require());
-        Scheduler { rehearsal, offscreen: Offscreen::new(), timer: Some(step_in(ctx, QUIET_MS)) }
+        Scheduler {
+            rehearsal,
+            offscreen: Offscreen::new(),
+            has_redrawn: false,
+            timer: Some(step_in(ctx, QUIET_MS)),
+        }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
@@ -78,6 +85,12 @@ impl Scheduler {
             return false;
         };
         self.timer = Some(step_in(ctx, PAUSE_MS));
+        // A render could reset text that is being typed.
+        if !self.has_redrawn && !is_present("input:focus, textarea:focus, select:focus") {
+            self.has_redrawn = true;
+            redraw_all();
+            return false;
+        }
         if self.offscreen.step(&stage) {
             return true;
         }

@@ -175,6 +175,59 @@ fn consecutive_steps_of_one_setting_are_one_change() {
 }
 
 #[test]
+fn steps_that_pass_the_starting_value_are_still_compared_with_it() {
+    let mut session = open(Link::parse("quorum?at=20"));
+    for (to, from) in [("4", "5"), ("3", "5"), ("4", "5"), ("5", "4"), ("6", "5"), ("7", "5")] {
+        session = set(&session, "n", to);
+        let changed = session.change().unwrap().settings.remove(0);
+        assert_eq!((changed.name, &*changed.from, &*changed.to), ("n", from, to));
+    }
+    assert_eq!(session.change().unwrap().undo.params, []);
+}
+
+#[test]
+fn an_alert_that_only_comes_sooner_is_not_called_new() {
+    let told = own_run(&set(&open(Link::parse("failure-detector?at=41")), "phi", "1.6")).unwrap();
+    assert!(told.contains("suspected a live service"), "{told}");
+}
+
+/// Checks what the card of `next` calls new or gone against both whole runs, at each event.
+fn check_news(earlier: &Session, next: &Session) {
+    let declared = trade_offs(&next.link.pattern);
+    let Some(run) = next.own_run(declared) else { return };
+    let moments = (0..=next.trace.last()).map(|event| next.update(&catalog(), Action::Go(event)));
+    let told: Vec<String> = moments.filter_map(|moment| run.sentence(&moment)).collect();
+    for happening in declared.happenings {
+        let occurs =
+            |it: &Session| (0..=it.trace.last()).any(|at| (happening.is_at)(&it.trace, at));
+        let found = [earlier, next].map(occurs);
+        for (words, claimed) in
+            [(happening.happens, [false, true]), (happening.absent, [true, false])]
+        {
+            if told.iter().any(|sentence| sentence.starts_with(&format!("now {words}"))) {
+                assert_eq!(found, claimed, "{words}: {}", next.link);
+            }
+        }
+    }
+}
+
+#[test]
+fn only_what_one_run_lacks_is_called_new_or_gone() {
+    for lesson in catalog().iter() {
+        let storyboard = lesson.storyboard().unwrap();
+        for chapter in storyboard.chapters {
+            let session = open(chapter.link(lesson.about().name));
+            let (params, values) = (&session.declared.params, &session.declared.values);
+            for (name, _) in effort::thin(2, storyboard.settings.to_vec()) {
+                let param = params.get(name).filter(|it| it.applies(values));
+                let Some(text) = param.and_then(|it| neighbor(it, values)) else { continue };
+                check_news(&session, &set(&session, name, &text));
+            }
+        }
+    }
+}
+
+#[test]
 fn a_change_lasts_while_the_run_plays_and_returns_with_redo() {
     let visit =
         |from: &Session, to: &Link| from.update(&catalog(), Action::Open(to.clone().into()));

@@ -8,8 +8,12 @@ use crate::lesson::text::capitalize;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, RecordKind, Source};
+use crate::settings::change::REACH_MS;
 use crate::sim::time::Time;
 use std::rc::Rc;
+
+/// A time after the end of any run.
+const END: Time = Time(u64::MAX);
 
 /// Something bad, and its events in the run before and in the run now.
 struct Finding {
@@ -40,6 +44,8 @@ impl OwnRun {
             }
         };
         let mut verdicts: Vec<_> = traces.iter().flat_map(|trace| &trace.verdicts).collect();
+        // A guarantee that this run does not judge has not begun to hold.
+        verdicts.retain(|verdict| is_judged(&traces[1], verdict.name));
         crate::sim::sorted::sort_by_key(&mut verdicts, |it| statements.rank(it.name));
         let guarantees = verdicts.iter().map(|verdict| Finding {
             happens: statements.violation(verdict.name, verdict.title),
@@ -59,24 +65,41 @@ impl OwnRun {
         OwnRun { traces, findings, until }
     }
 
-    fn difference(&self, time: Time) -> Option<(&Finding, [usize; 2])> {
-        self.differences(time).next()
+    /// Keeps the findings that are as frequent in `seen`, the run that the learner had before, as
+    /// in the run that stands for it. They differ if the change has adapted the script.
+    fn agreeing_with(mut self, declared: TradeOffs, seen: &Rc<Trace>) -> OwnRun {
+        if !Rc::ptr_eq(seen, &self.traces[0]) {
+            let scripts = OwnRun::new(declared, [seen.clone(), self.traces[0].clone()], None);
+            for (differing, _) in scripts.differences(END) {
+                self.findings.retain(|finding| finding.happens != differing.happens);
+            }
+        }
+        self
     }
 
-    /// Returns the findings whose numbers differ up to `time`, with those numbers. In a story, they
-    /// must also differ at the end, or one run has merely got there sooner.
+    /// Returns the main difference. Something new or gone matters more than another number.
+    fn difference(&self, time: Time) -> Option<(&Finding, [usize; 2])> {
+        self.differences(time).min_by_key(|(_, counts)| !counts.contains(&0))
+    }
+
+    /// Returns the findings whose numbers differ up to `time`, with those numbers. The lower number
+    /// must be final, or one run has merely got there sooner.
     fn differences(&self, time: Time) -> impl Iterator<Item = (&Finding, [usize; 2])> {
         let time = self.until.map_or(time, |until| until.min(time));
-        let counts = move |finding: &Finding| {
-            let count = |side: usize| {
-                let is_past = |at: &&u32| self.traces[side].record(**at).time <= time;
-                finding.events[side].iter().filter(is_past).count()
-            };
-            let ([before, now], [all_before, all_now]) = ([0, 1].map(count), &finding.events);
-            let is_lasting = before.cmp(&now) == all_before.len().cmp(&all_now.len());
-            (before != now && (is_lasting || self.until.is_some())).then_some([before, now])
-        };
-        self.findings.iter().filter_map(move |finding| Some((finding, counts(finding)?)))
+        // Free play has no end, so there a number is final once it lasts for a moment.
+        let end =
+            self.traces[1].live().map_or(END, |run| time.after(run.setup.screen_ms(REACH_MS)));
+        self.findings.iter().filter_map(move |finding| {
+            let counts = [0, 1].map(|side| self.count(finding, side, time));
+            let better = usize::from(counts[1] < counts[0]);
+            let is_final = counts[better] == self.count(finding, better, end);
+            (counts[0] != counts[1] && is_final).then_some((finding, counts))
+        })
+    }
+
+    fn count(&self, finding: &Finding, side: usize, until: Time) -> usize {
+        let is_past = |at: &&u32| self.traces[side].record(**at).time <= until;
+        finding.events[side].iter().filter(is_past).count()
     }
 
     /// Returns the words after "Your run:" at the moment that `session` shows, if the outcome has
@@ -116,6 +139,11 @@ impl OwnRun {
     }
 }
 
+fn is_judged(trace: &Trace, guarantee: &str) -> bool {
+    let verdict = trace.verdicts.iter().find(|verdict| verdict.name == guarantee);
+    verdict.is_some_and(|it| !matches!(it.standing, PropertyStatus::Unjudged(_)))
+}
+
 fn times(count: usize) -> String {
     match count {
         1 => "once".to_string(),
@@ -130,7 +158,8 @@ impl Session {
     pub fn own_run(&self, declared: TradeOffs) -> Option<OwnRun> {
         let before = self.before().filter(|before| before.removed.is_empty())?;
         let until = self.live.map(|_| before.changed_at);
-        Some(OwnRun::new(declared, [self.comparable_run(before), self.trace.clone()], until))
+        let traces = [self.comparable_run(before), self.trace.clone()];
+        Some(OwnRun::new(declared, traces, until).agreeing_with(declared, &before.trace))
     }
 
     /// Says that the latest change has replayed free play, unless there was nothing to replay.
@@ -155,7 +184,7 @@ impl Session {
     /// the other run too.
     fn compared_time(&self) -> Time {
         let is_over = self.live.is_none() && self.cursor == self.trace.last();
-        if is_over { Time(u64::MAX) } else { self.act_time() }
+        if is_over { END } else { self.act_time() }
     }
 
     pub(super) fn own_demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
@@ -169,7 +198,8 @@ impl Session {
             timed.skips.extend(script_times(&run.traces[0], &self.trace));
             let traces = [Rc::new(self.lesson?.run(&timed)), self.trace.clone()];
             let other = OwnRun::new(declared, traces, None);
-            if other.traces[0].complaints.is_empty() && other.difference(time).is_some() {
+            let subject = |run: &OwnRun| run.difference(time).map(|(it, _)| it.happens.clone());
+            if other.traces[0].complaints.is_empty() && subject(&other) == subject(&run) {
                 (link, run) = (timed, other);
             }
         }

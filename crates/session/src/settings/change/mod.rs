@@ -17,7 +17,7 @@ use course::catalog::Catalog;
 use std::rc::Rc;
 
 /// In free play, the run before a change reaches this many milliseconds on the screen beyond it.
-const REACH_MS: u64 = 1_000;
+pub(crate) const REACH_MS: u64 = 1_000;
 
 /// The run before a setting was changed.
 #[derive(Clone)]
@@ -39,6 +39,8 @@ pub(crate) struct Before {
     interrupted_at: Option<u32>,
     /// Whether the reader has edited the faults since.
     is_older: bool,
+    /// Whether the latest change led back to the value at which a series of changes began.
+    has_returned: bool,
 }
 
 /// A change of settings, in words.
@@ -70,6 +72,17 @@ pub struct Changed {
 }
 
 impl Before {
+    /// Whether changing the settings `names` is a further step of this change.
+    fn is_continued_by(&self, names: &[&'static str]) -> bool {
+        !self.has_returned && names.iter().any(|name| self.typed.contains(name))
+    }
+
+    /// Whether `next` has the earlier value of `names`, and of all else that the learner changed.
+    fn is_restored_by(&self, names: &[&'static str], next: &Session) -> bool {
+        let (typed, moved) = next.changed_settings(self);
+        typed.is_empty() && moved.iter().all(|param| !names.contains(&param.name))
+    }
+
     /// Says what became of the learner's actions, unless they are unchanged.
     fn actions_sentence(&self) -> Option<String> {
         let adapted = match self.adapted {
@@ -88,7 +101,8 @@ impl Before {
 
 impl Session {
     /// Returns this session, which resulted from changing a setting in `earlier`. Consecutive
-    /// changes of one setting are all compared with the run before the first.
+    /// changes of one setting are all compared with the run before the first. One that
+    /// returns to that run ends the series, so that the next is compared with it too.
     pub(crate) fn with_change_from(
         mut self,
         catalog: &Catalog,
@@ -107,10 +121,9 @@ impl Session {
         self = self.with_place_of(earlier);
         let is_interrupted = earlier.is_asking() || earlier.withholds_outcome();
         let interrupted_at = is_interrupted.then_some(self.cursor);
-        let first = earlier.before().filter(|before| {
-            before.values != self.declared.values
-                && names.iter().any(|it| before.typed.contains(it))
-        });
+        let series = earlier.before().filter(|before| before.is_continued_by(names));
+        let has_returned = series.is_some_and(|it| it.is_restored_by(names, &self));
+        let first = series.filter(|_| !has_returned);
         let (mut link, values, mut trace) = match first {
             Some(first) => (first.link.clone(), first.values.clone(), first.trace.clone()),
             None => (earlier.link.clone(), earlier.declared.values.clone(), earlier.trace.clone()),
@@ -143,6 +156,7 @@ impl Session {
             changed_at,
             interrupted_at,
             is_older: false,
+            has_returned,
         };
         self.before = Some(Rc::new(before));
         self
@@ -168,6 +182,7 @@ impl Session {
             changed_at: self.act_time(),
             interrupted_at: None,
             is_older: false,
+            has_returned: false,
         }));
         self
     }

@@ -20,8 +20,9 @@ impl Session {
         let Some(undone) = self.applied(&reverted) else { return self };
         let link = self.with_own_origin(undone.link);
         let mut next = self.with_before(link, before.typed.clone());
-        if let Some(before) = &mut next.before {
-            Rc::make_mut(before).is_older = true;
+        if let Some(older) = next.before.as_mut().map(Rc::make_mut) {
+            older.is_older = true;
+            older.has_returned = before.has_returned;
         }
         next
     }

@@ -23,6 +23,9 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
+const LOADING: &str =
+    r#"<label class="scene-loading">Loading the scene…<progress></progress></label>"#;
+
 thread_local! {
     /// The markup of the pictures that were drawn here, by name: each pattern's poster, and the
     /// animated scene (`LIVE`).
@@ -56,6 +59,15 @@ fn picture_names() -> impl Iterator<Item = (&'static str, &'static str)> {
     posters.chain([(LIVE, LIVE_PATTERN)])
 }
 
+fn can_draw(pattern: &str) -> bool {
+    !cfg!(feature = "chunks") || is_loaded(pattern)
+}
+
+/// Returns the markup that stands for a picture until it is drawn.
+fn placeholder(name: &str) -> String {
+    if name == LIVE && can_draw(LIVE_PATTERN) { LOADING.to_string() } else { String::new() }
+}
+
 fn draw(catalog: &Catalog, name: &'static str) {
     let picture = match name {
         LIVE => live_scene(catalog),
@@ -74,7 +86,7 @@ fn cached_picture(wanted: &str) -> Option<String> {
 fn story_progress(pattern: &str) -> StoryProgress {
     let progress = tab().progress();
     match (progress.story(pattern), progress.bookmark(pattern)) {
-        (Some(story), _) if story.done => StoryProgress::Done,
+        _ if progress.has_finished(pattern) => StoryProgress::Done,
         (_, Some(bookmark)) => StoryProgress::Begun(bookmark.part, bookmark.of),
         (Some(story), None) => StoryProgress::Begun(story.part, story.of),
         (None, None) => StoryProgress::New,
@@ -99,10 +111,8 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
         // all of them.
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
-            let missing = picture_names().find(|(name, pattern)| {
-                let has_code = !cfg!(feature = "chunks") || is_loaded(pattern);
-                cached_picture(name).is_none() && has_code
-            });
+            let missing = picture_names()
+                .find(|(name, pattern)| cached_picture(name).is_none() && can_draw(pattern));
             let timeout = missing.map(|(name, _)| {
                 Timeout::new(0, move || {
                     with_all_code(|| draw(&catalog, name));
@@ -112,7 +122,7 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
             move || drop(timeout)
         });
     }
-    let picture = |name: &str| cached_picture(name).unwrap_or_default();
+    let picture = |name: &str| cached_picture(name).unwrap_or_else(|| placeholder(name));
     let (listed, standings) = (catalog_with_exercises(), Standings::of(&tab().progress()));
     let shown = home_with_challenges(&listed, story_progress, bookmark, picture, &standings);
     let mut markup = shown.into_string();

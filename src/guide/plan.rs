@@ -51,7 +51,7 @@ pub(super) fn order() -> Vec<&'static str> {
 }
 
 fn story(catalog: &Catalog, progress: &Progress, name: &str) -> Option<Task> {
-    let is_done = progress.story(name).is_some_and(|story| story.done);
+    let is_done = progress.has_finished(name);
     let entry = entries().into_iter().find(|entry| entry.pattern == name);
     let start = entry.map(|entry| entry.start()).or_else(|| Some(page(name)?.link))?;
     let link = furthest_part(progress, name).filter(|_| !is_done).unwrap_or(start);

@@ -62,6 +62,9 @@ pub fn announcement(outcome: &Outcome) -> String {
 }
 
 pub fn result(view: &View) -> Html {
+    if let Some(text) = pending::in_place_of_run() {
+        return text;
+    }
     html! {
         <>
             { verdict(view, Some(fold_button(view))) }

@@ -3,6 +3,7 @@
 
 use super::icons::{CODE, LEFT, RIGHT, outline};
 use super::outcome::Outcome;
+use super::pending;
 use super::playback::is_case;
 use super::result::banner;
 use super::screen::{Command, Tab, View};
@@ -97,6 +98,9 @@ pub fn RunColumn(Props { view, run, clock }: &Props) -> Html {
     let is_held = use_state_eq(|| false);
     let set_held = use_callback(is_held.setter(), |is_held, state| state.set(is_held));
     let shows_diagram = use_state(|| false);
+    if let Some(text) = pending::in_place_of_run() {
+        return html! { <section class="write-run" aria-label="Run">{ text }</section> };
+    }
     let framing = Some(Framing { fit, adjust: show_selected_server, labels: node_labels });
     let (run, clock) = (run.clone(), clock.clone());
     let stage = StageProps { run: run.clone(), clock, set_held, is_covered: false, framing };

@@ -105,5 +105,8 @@ impl TextLesson {
         if is_reached && self.ends_chapter(number) {
             progress.record_chapter(self.name, part.chapter);
         }
+        if number == self.parts.len() && progress.story(self.name).is_some() {
+            progress.record_part(self.name, (count, count), true);
+        }
     }
 }

@@ -90,6 +90,9 @@ fn progress_follows_the_reader_but_not_a_link_into_a_chapter() {
     let read = [0, 1, 2].map(|it| Progress::lists_chapter(&progress.text(), lesson.name, it));
     assert_eq!(read, [false, true, false]);
     assert_eq!(progress.story(lesson.name).map(|it| (it.part, it.done)), Some((10, false)));
-    lesson.record(&mut progress, 15);
-    assert!(progress.story(lesson.name).is_some_and(|story| story.done));
+    for last in [lesson.parts.len(), lesson.parts.len() + 1] {
+        let mut progress = progress.clone();
+        lesson.record(&mut progress, last);
+        assert!(progress.story(lesson.name).is_some_and(|story| story.done));
+    }
 }

@@ -4,6 +4,7 @@
 use super::open;
 use super::walk::{changed_links, set};
 use patternscope::link::Link;
+use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Guess, Session};
 use test_catalog::{catalog, has_quotas};
 
@@ -151,4 +152,26 @@ fn a_question_is_answered_after_a_harmless_fault_between_it_and_its_answer() {
     session = next_part(&session);
     let judged = &session.page().judged[0].question;
     assert_eq!((judged.told.name, judged.verdict()), (name, Some(true)));
+}
+
+#[test]
+fn reading_the_last_part_finishes_a_story() {
+    for lesson in catalog().iter() {
+        let pattern = lesson.about().name;
+        let chapter = lesson.storyboard().unwrap().chapters.last().unwrap();
+        let mut session = open(chapter.link(pattern));
+        let mut progress = Progress::default();
+        progress.record_position(&session);
+        for _ in 1..chapter.parts.len() {
+            assert!(!progress.has_finished(pattern), "{}", session.link);
+            session = after(&session, Action::Beat(1));
+            progress.record_position(&session);
+        }
+        assert!(progress.story(pattern).is_some_and(|story| story.done), "{}", session.link);
+        progress.stories.clear();
+        assert!(progress.has_finished(pattern), "earlier versions saved only the bookmark");
+        let mut visitor = Progress::default();
+        visitor.record_position(&session);
+        assert!(!visitor.has_finished(pattern), "a mere link to {}", session.link);
+    }
 }

@@ -186,6 +186,18 @@ impl Progress {
         self.stories.iter().find(|story| story.pattern == pattern)
     }
 
+    /// Whether the learner has read the last part of the story of `pattern`, or its closing page.
+    /// Earlier versions set `done` only on that page.
+    #[doc(hidden)]
+    pub fn has_finished(&self, pattern: &str) -> bool {
+        let story = self.story(pattern);
+        let is_at_end = match self.bookmark(pattern) {
+            Some(bookmark) => bookmark.part == bookmark.of,
+            None => story.is_some_and(|story| story.part == story.of),
+        };
+        is_at_end || story.is_some_and(|story| story.done)
+    }
+
     /// Records that the learner has reached `part` in the story of `pattern`. `of` is the total
     /// number of parts. `done` means that the story was played to its end. Progress advances one
     /// part at a time: a jump past the next unread part is ignored, unless `done` is set.

@@ -59,6 +59,9 @@ impl Position<'_> {
 
     fn in_chapter(session: &Session) -> Option<Position<'static>> {
         let (part, of) = session.place_in_story().filter(|_| !session.is_closed())?;
+        // A changed chapter may end before its last written part.
+        let ends_story = session.ends_chapter() && session.next_chapter().is_none();
+        let part = if ends_story { of } else { part };
         let kind = if session.place.has_changed_parts() {
             Kind::Changed
         } else if session.parts_shown() == 1 {
@@ -141,7 +144,8 @@ impl Progress {
     pub(super) fn reach(&mut self, position: &Position<'_>) {
         let Position { pattern, part, of, kind, ends, ref link } = *position;
         if matches!(kind, Kind::Story | Kind::End) {
-            return self.record_part(pattern, (part, of), kind == Kind::End);
+            let is_done = kind == Kind::End || part == of && self.story(pattern).is_some();
+            return self.record_part(pattern, (part, of), is_done);
         }
         let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part);
         // Following a link into the middle of a chapter does not count as reading up to there.
@@ -151,6 +155,10 @@ impl Progress {
         }
         if let Some(index) = ends.filter(|_| is_next) {
             self.record_chapter(pattern, index);
+        }
+        // The last part finishes a story that was begun, even if the reader has skipped parts.
+        if part == of && known > 0 {
+            self.record_part(pattern, (part, of), true);
         }
     }
 

@@ -442,5 +442,7 @@ fn the_ladder_and_a_challenge_say_that_the_engine_is_still_being_built() {
     page.click("[data-test=open-challenge]");
     page.wait_gone(".ladder");
     page.wait_for("[data-test=code-pending]");
+    page.wait_for(".write-run [data-test=run-pending]");
+    assert!(!page.text("body").contains("not loaded"));
     assert_eq!(page.count("[data-test=no-engine]"), 0);
 }

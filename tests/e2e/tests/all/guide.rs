@@ -196,3 +196,20 @@ fn pages_are_read_in_the_lab_and_as_documents() {
     page.wait_count("iframe", 2);
     page.assert_no_console_errors();
 }
+
+#[test]
+fn the_home_page_says_that_it_is_loading_while_it_draws_its_scene() {
+    let page = Page::open("#/two-phase-commit");
+    page.wait_for("[data-test=share]");
+    // A development build has no file of pictures.
+    page.exec(
+        "Object.assign(homePictures, { load() {}, get() {} });
+         new MutationObserver(() => {
+             window.firstText ??= document.querySelector('[data-test=live]')?.textContent;
+         }).observe(document.body, { childList: true, subtree: true });
+         location.hash = '#/'",
+    );
+    page.wait_for("[data-test=live-crash]");
+    assert_eq!(page.exec("return firstText"), "Loading the scene…");
+    assert_eq!(page.count("[data-test=live] progress"), 0);
+}

@@ -35,11 +35,11 @@ pub fn playback_bar(panel: &Panel) -> Html {
     }
 }
 
-/// Whether the bar has Undo. After a changed setting or a fault a card has it, and in a chapter as
-/// it is written, the last step was only the move to that chapter.
+/// Whether the bar has Undo. After a changed setting or a fault a card has it, and in a run as
+/// the story opens it, the last step was only the move to that run.
 fn offers_undo(session: &Session) -> bool {
-    let is_written = !session.is_further_run()
-        && session.written_part_link().is_some_and(|it| it.same_experiment(&session.link));
+    let is_offered = session.detour_origin().is_some() && !session.is_changed();
+    let is_written = session.is_prepared() || is_offered;
     !session.has_changed_setting() && !session.has_what_if() && !is_written
 }
 
@@ -65,18 +65,20 @@ pub fn play_button(panel: &Panel) -> Html {
     }
 }
 
-fn buttons(panel: &Panel) -> Html {
-    let (cursor, last) = (panel.session.cursor, panel.session.trace.last());
+/// The buttons that play, pause and step.
+pub fn buttons(panel: &Panel) -> Html {
+    let has_earlier = panel.session.can_step_back();
+    let has_later = panel.session.can_step_forward();
     html! {
         <div class="buttons">
             { play_button(panel) }
             <button class="button back" aria-label="Step back" title="One event back: ←"
-                data-test="back" aria-disabled={(cursor == 0).then_some("true")}
-                onclick={(cursor != 0).then(|| panel.on(Action::Step(-1)))}>
+                data-test="back" aria-disabled={(!has_earlier).then_some("true")}
+                onclick={has_earlier.then(|| panel.on(Action::Step(-1)))}>
                 { icon("previous") }</button>
             <button class="button forward" aria-label="Step forward" title="One event on: →"
-                data-test="forward" aria-disabled={(cursor == last).then_some("true")}
-                onclick={(cursor != last).then(|| panel.on(Action::Step(1)))}>
+                data-test="forward" aria-disabled={(!has_later).then_some("true")}
+                onclick={has_later.then(|| panel.on(Action::Step(1)))}>
                 <span>{ "Step" }</span>{ icon("next") }</button>
         </div>
     }

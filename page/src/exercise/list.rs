@@ -34,17 +34,26 @@ pub fn of_pattern(panel: &Panel) -> Html {
             </div>
             { listed.map(|listed| items(listed, current_id)).unwrap_or_default() }
             { to_challenges() }
-            <h3>{ "For a course" }</h3>
+            <p><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></p>
+            { for_a_course(panel) }
+        </div>
+    }
+}
+
+/// The links and instructions for teachers, which are folded.
+fn for_a_course(panel: &Panel) -> Html {
+    html! {
+        <details class="assign">
+            <summary data-test="course-links">{ "For a course" }</summary>
             <ul class="links">
                 <li>{ page_link(Page::WORKSHEET) }</li>
                 <li><a href={href(&offered_links::grading(&panel.session))} data-test="to-marking">
                     { Page::Mark.title() }
                 </a></li>
-                <li><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></li>
             </ul>
             <p class="hint assigning">{ ASSIGNMENT_HINT }</p>
             <p class="hint">{ "To make an exercise of your own from this run, choose Share." }</p>
-        </div>
+        </details>
     }
 }
 

@@ -4,6 +4,7 @@
 use super::icons::{glyph, tone};
 use super::scoreboard::scoreboard;
 use super::tasks::tasks;
+use super::timeline::play_hint;
 use crate::break_it::{change_card, found_banner, risk_line};
 use crate::browser::href;
 use crate::panel::Panel;
@@ -36,6 +37,8 @@ pub fn column(panel: &Panel, ticks: &[bool]) -> Html {
                     { tasks(session, run, ticks) }
                 }
                 <div class="live-notices">{ all_notices(panel) }</div>
+                // A phone has no room for the hint in the playback bar.
+                { play_hint(session, "column-play-hint") }
                 <Entries {items} {now} send={panel.send.clone()} />
                 if is_fresh {
                     <p class="live-hint">{ HINT }</p>

@@ -1,12 +1,14 @@
-//! The controls of free play's playback bar: pause, the clock's state and speed, and a timeline
-//! that rewinds the run and marks the feed's entries.
+//! The controls of free play's playback bar: pause and step, the clock's state and speed, and a
+//! timeline that rewinds the run and marks the feed's entries.
 
 use super::icons::{glyph, tone};
 use crate::panel::Panel;
-use crate::playback_controls::play_button;
+use crate::playback_controls::{buttons, play_button};
+use crate::text::prose;
 use crate::widgets::size::use_size;
 use patternscope::live::{LiveRun, Style, duration};
-use patternscope::session::{Action, CRAWL, LiveClock, SPEEDS, Span, Time};
+use patternscope::run::trace::RecordKind;
+use patternscope::session::{Action, CRAWL, LiveClock, SPEEDS, Session, Span, Time};
 use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -32,23 +34,61 @@ pub enum State {
 pub fn compact(panel: &Panel, special: Option<State>, last: Html) -> Html {
     let class = classes!("live-timeline", (!panel.session.playing).then_some("paused"));
     html! {
-        <footer {class} aria-label="Playback">{ controls(panel, special, None) }{ last }</footer>
+        <footer {class} aria-label="Playback">
+            <div class="buttons">{ play_button(panel) }</div>
+            { clock_controls(panel, special, Html::default()) }
+            { last }
+        </footer>
     }
 }
 
-/// The controls. `news` takes the place of the rule about replays.
+/// The controls of the page. `news` takes the place of the usual sentence.
 pub fn controls(panel: &Panel, special: Option<State>, news: Option<Html>) -> Html {
-    let session = &panel.session;
-    let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
-    let rule = html! { <span data-test="replay-rule">{ REPLAY_RULE }</span> };
+    let sentence = news.unwrap_or_else(|| usual_sentence(&panel.session));
+    html! { <>{ buttons(panel) }{ clock_controls(panel, special, sentence) }</> }
+}
+
+/// Says how a paused run goes on. `test` is the hint's test id.
+pub fn play_hint(session: &Session, test: &'static str) -> Html {
+    html! {
+        if !session.playing && !session.is_full() {
+            <b class="play-hint" data-test={test}>{ "Press Play, or step to the next event. " }</b>
+        }
+    }
+}
+
+/// The event that a step has reached, or else the hint and the rule about replays.
+fn usual_sentence(session: &Session) -> Html {
+    let event = stepped_event(session);
     html! {
         <>
-            <div class="buttons">{ play_button(panel) }</div>
+            <span aria-live="polite" data-test="stepped-event">{ event.map(prose) }</span>
+            if event.is_none() {
+                { play_hint(session, "play-hint") }
+                <span data-test="replay-rule">{ REPLAY_RULE }</span>
+            }
+        </>
+    }
+}
+
+/// Describes the event at which the clock is paused, unless it is an action, which the feed tells.
+fn stepped_event(session: &Session) -> Option<&str> {
+    let record = session.trace.record(session.cursor);
+    let is_action = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
+    let is_reached = record.time == session.act_time() && record.time > session.live_start();
+    (!session.playing && is_reached && !is_action).then_some(record.text.as_str())
+}
+
+fn clock_controls(panel: &Panel, special: Option<State>, sentence: Html) -> Html {
+    let session = &panel.session;
+    let (Some(run), Some(clock)) = (session.trace.live(), session.live) else { return html! {} };
+    html! {
+        <>
             <div class="caption">
                 <p class="time" data-test="time" data-us={clock.now.0.to_string()}>
                     { duration(Span(clock.now.0)) }</p>
                 { state(panel, clock, special) }
-                <p class="sentence">{ news.unwrap_or(rule) }</p>
+                <p class="sentence">{ sentence }</p>
             </div>
             { speed(panel, "speed") }
             { scrubber(panel, run, clock) }

@@ -8,14 +8,14 @@ use crate::widgets::icon::icon;
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
-/// The ways on from a chapter's text: a hint that a phone has no other room for, and in the last
-/// chapter the list of experiments.
+/// The ways on from a chapter's text: a hint that a phone has no other room for, and in the
+/// story's last part the list of experiments.
 pub fn ways_on(session: &Session) -> Html {
     let chapters = session.storyboard().map_or(0, |storyboard| storyboard.chapters.len());
     let chapter = session.chapter().filter(|_| session.question().is_none());
     html! {
         if let Some((index, _)) = chapter {
-            if index + 1 == chapters {
+            if index + 1 == chapters && session.ends_chapter() {
                 <AllExperiments />
             }
             if session.page().number == 1 && !session.has_what_if() {

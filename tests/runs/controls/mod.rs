@@ -11,6 +11,7 @@ mod isolation;
 mod leader_follower;
 mod lease;
 mod message_queue;
+mod paused;
 mod paxos;
 mod quorum;
 mod settings;

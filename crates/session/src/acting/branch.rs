@@ -4,6 +4,7 @@
 
 use super::free_play::time_text;
 use crate::link::Link;
+use crate::link::intervention::split_time;
 use crate::live::{self, FeedItem, MODE, Outcome, Style};
 use crate::run::trace::Source;
 use crate::sim::time::Time;
@@ -86,7 +87,9 @@ impl Session {
         if self.found_verdict().is_some() {
             return self.credit_others(feed(most));
         }
-        let Some(inherited) = self.inherited else { return feed(most) };
+        // A link with nothing of a story but its settings may have begun in free play.
+        let is_certain = self.has_story_past() || self.left_part.is_some();
+        let Some(inherited) = self.inherited.filter(|_| is_certain) else { return feed(most) };
         let mut items = feed(usize::MAX);
         items.retain(|item| item.id > 0);
         let actions = items.iter_mut().rev().filter(|item| item.is_own());
@@ -110,25 +113,52 @@ impl Session {
         items
     }
 
-    /// Returns how many of a live link's interventions come from a chapter or an experiment with
-    /// the same settings. Returns `None` if there is no such run, or if nothing has been done.
+    /// Whether this is a branch in which the story has made a request or a fault.
+    fn has_story_past(&self) -> bool {
+        let plays_script = self.link.skips.iter().all(|skip| skip != "all");
+        self.inherited.is_some_and(|count| count > 0 || plays_script)
+    }
+
+    /// Returns how many of a live link's interventions come from a story, if it is a branch.
     pub(crate) fn count_inherited(&self) -> Option<usize> {
+        let count = self.count_shared()?;
+        let start = self.trace.live()?.setup.opens_at;
+        // Before the clock has started, a button can repeat a story's request to the microsecond.
+        let is_at_start = |act: &String| split_time(act).is_some_and(|(time, _)| time == start);
+        let may_be_own = self.link.acts[..count].iter().all(is_at_start);
+        (!may_be_own || !self.has_setup_of_free_play()).then_some(count)
+    }
+
+    /// Returns how many of a live link's interventions are those of a chapter or experiment with
+    /// the same settings. Returns `None` if there is no such run, or if nothing has been done.
+    fn count_shared(&self) -> Option<usize> {
         let Link { pattern, acts, .. } = &self.link;
         self.live.filter(|_| !acts.is_empty())?;
         let chapters = self.storyboard.iter().flat_map(|storyboard| storyboard.chapters);
         let experiments = self.declared.presets.iter().map(|preset| preset.opening(pattern));
         let prepared = chapters.map(|chapter| chapter.link(pattern)).chain(experiments);
         let shared = |story: Link| acts.iter().take_while(|act| story.acts.contains(act)).count();
-        let count = prepared.filter(|story| has_settings_of(&self.link, story)).map(shared).max();
-        count.filter(|count| *count > 0 || !self.has_setup_of_free_play())
+        prepared.filter(|story| has_settings_of(&self.link, story)).map(shared).max()
     }
 
-    /// Whether this run starts as free play opens. A pattern's story may have the same settings.
+    /// Whether this run starts as free play opens, with any further settings. A pattern's story
+    /// may have the same ones.
     fn has_setup_of_free_play(&self) -> bool {
         let Some(run) = self.trace.live() else { return false };
         let opening = live::opening_link(&self.link.pattern, run.setup.query);
         self.link.skips == opening.skips
-            && has_settings_of(&self.link, &opening.with_param(MODE.0, None))
+            && opening.params.iter().all(|param| self.link.params.contains(param))
+    }
+
+    /// Whether this live run continues `story`, the session before it.
+    fn branches_from(&self, story: &Session) -> bool {
+        let acts = &self.link.acts;
+        if !story.can_branch() || acts.is_empty() || !has_settings_of(&self.link, &story.link) {
+            return false;
+        }
+        let is_continued =
+            story.has_what_if() && acts.iter().all(|act| story.link.acts.contains(act));
+        is_continued || self.has_story_past() || self.before_branch_from(story).is_some()
     }
 
     /// Returns this session, which follows `before`, with the ways back to the story and to free
@@ -142,13 +172,16 @@ impl Session {
             (None, Some(_)) => {
                 let is_own = before.can_branch() && !before.is_prepared();
                 self.left_story = is_own.then(|| Rc::new(before.moment_link()));
-                if before.can_branch() && has_actions && has_settings_of(&self.link, &before.link) {
-                    self.inherited.get_or_insert(0);
+                let left = before.left_play.as_deref();
+                let left = left.filter(|(link, _)| link.same_experiment(&self.link));
+                if self.branches_from(before) {
+                    self.inherited = self.count_shared().or(Some(0));
                     self.left_part = Some(Rc::new(before.moment_link()));
                     self.speed = self.speed_to_follow(before);
+                } else if left.is_none() && !self.has_story_past() {
+                    self.inherited = None;
                 }
-                let left = before.left_play.as_deref();
-                if let Some((_, speed)) = left.filter(|(it, _)| it.same_experiment(&self.link)) {
+                if let Some((_, speed)) = left {
                     self.speed = *speed;
                 }
             }

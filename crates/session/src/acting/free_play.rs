@@ -14,6 +14,9 @@ use crate::{Action, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
 
+/// With no event ahead, a step lets this many milliseconds pass on the screen.
+const IDLE_STEP_MS: u64 = 1_000;
+
 /// The position in a live run.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct LiveClock {
@@ -69,6 +72,7 @@ impl Session {
         Some(match action {
             Action::Advance(time) if self.playing => self.clone().at_time((*time).max(clock.now)),
             Action::Seek(time) => paused().at_time((*time).min(clock.present)),
+            Action::Step(by) => paused().stepped(*by)?,
             Action::Home => paused().at_time(self.live_start()),
             Action::End => self.clone().at_time(clock.present),
             Action::TogglePlay | Action::Onward => {
@@ -82,6 +86,35 @@ impl Session {
             Action::AddAct(text) => Session { cue: None, ..self.acted(catalog, clock, text) },
             _ => return None,
         })
+    }
+
+    /// Whether a step forward would change the moment.
+    #[doc(hidden)]
+    pub fn can_step_forward(&self) -> bool {
+        self.cursor < self.trace.last() || self.live.is_some() && !self.is_full()
+    }
+
+    /// Whether a step back would change the moment.
+    #[doc(hidden)]
+    pub fn can_step_back(&self) -> bool {
+        let start = self.live_start();
+        let has_event = self.cursor > 0 && self.trace.record(self.cursor).time >= start;
+        has_event || self.live.is_some_and(|clock| clock.now > start)
+    }
+
+    /// Moves by this many events, but not into the warm-up before free play's start.
+    fn stepped(self, by: i32) -> Option<Session> {
+        if by > 0 && self.cursor == self.trace.last() {
+            // A timer may be due beyond the end of the trace.
+            let later = self.act_time().after(self.trace.live()?.setup.screen_ms(IDLE_STEP_MS));
+            return Some(self.at_time(later));
+        }
+        let start = self.live_start();
+        let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
+        let event = self.cursor.saturating_add_signed(by).max(warm_up.saturating_sub(1));
+        let next = self.seek(event);
+        let now = next.act_time().max(start);
+        Some(next.with_clock(now))
     }
 
     /// Returns the time of the feed's next entry (`by` is 1) or of its previous one (−1).

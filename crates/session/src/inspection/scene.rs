@@ -4,6 +4,7 @@
 use crate::Session;
 use crate::draw::{Room, Scene, SettingLine};
 use crate::lesson::Direction;
+use crate::reducer::on_demand;
 use view::{Sheet, TopologyOptions, stage, svg, topology};
 
 impl Session {
@@ -11,7 +12,11 @@ impl Session {
     pub fn scene(&self, room: Room) -> Option<Scene> {
         match self.live {
             Some(clock) => {
-                let scene = self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue)?;
+                let mut scene =
+                    self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue)?;
+                if !self.playing {
+                    (on_demand::later().label_messages)(&mut scene, &self.trace, self.cursor);
+                }
                 Some(stage::with_faults(scene, &self.trace, self.cursor))
             }
             None => {

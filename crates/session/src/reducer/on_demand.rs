@@ -8,6 +8,7 @@
 
 use crate::chunk;
 use crate::compat::placement::{Placed, place};
+use crate::draw::Scene;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::live::is_live;
@@ -141,6 +142,7 @@ pub(crate) struct Later {
     pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
     pub with_live_stop: fn(Session, &Session, &Action) -> Session,
     pub with_clock: fn(Session, Time) -> Session,
+    pub label_messages: fn(&mut Scene, &Trace, u32),
     pub restored: fn(&Session, &str) -> Result<Session, &'static str>,
     pub live_until_now: fn(&Session) -> Link,
     pub challenge_name: fn(&Link) -> &'static str,
@@ -162,6 +164,7 @@ const LATER: Chunk<Later> = chunk!(
         update_live: Session::update_live,
         with_live_stop: Session::with_live_stop,
         with_clock: Session::with_live_clock,
+        label_messages: view::stage::label_messages,
         restored: Session::restored,
         live_until_now: |session| session.live_until(session.cursor),
         challenge_name: |link| challenges::challenge_of(link).name(),

@@ -12,6 +12,7 @@ mod motion;
 #[doc(hidden)]
 pub mod obstacles;
 mod partition_text;
+mod paused;
 mod placement;
 mod signs;
 mod spacing;
@@ -30,6 +31,8 @@ pub use markup::to_svg;
 pub use markup::{code_attributes, element, group_element, opacity_attribute};
 pub use motion::frame;
 pub use partition_text::describe_cuts;
+#[doc(hidden)]
+pub use paused::label_messages;
 #[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
 

@@ -134,6 +134,30 @@ fn outside_a_chapter_a_crash_after_a_changed_setting_replaces_the_card() {
 }
 
 #[test]
+fn a_run_that_the_story_opened_offers_no_undo() {
+    let page = Page::open("#/message-queue");
+    page.click("[data-test=chapter-3]");
+    page.wait_for("[data-test=chapter-3][aria-current]");
+    let run = || page.exec("return location.hash.replace(/[?&]at=[^&]*/, '')");
+    let first = run();
+    page.click(".chapters [data-test=beat]:last-child");
+    page.wait_for(".chapters .now:last-child");
+    assert_ne!(run(), first, "the last part has a run of its own");
+    assert_eq!(page.count("[data-test=undo]"), 0);
+}
+
+#[test]
+fn the_list_of_exercises_folds_the_instructions_for_teachers() {
+    let is_shown = "document.querySelector('[data-test=to-marking]').checkVisibility()";
+    let page = Page::open("#/quorum");
+    page.click_text("Exercises");
+    page.wait_for("[data-test=exercise-link]");
+    assert_eq!(page.exec(&format!("return {is_shown}")), false);
+    page.click("[data-test=course-links]");
+    page.wait_until("the link to grading", is_shown);
+}
+
+#[test]
 fn undo_appears_once_there_is_something_to_undo() {
     let page = Page::open("#/quorum?seed=77&at=5");
     panels::unfold(&page, "faults");

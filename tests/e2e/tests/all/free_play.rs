@@ -168,6 +168,23 @@ fn with_reduced_motion_the_clock_waits_for_play() {
 }
 
 #[test]
+fn a_paused_run_has_a_hint_and_labeled_messages_and_can_be_stepped() {
+    for (width, hint) in [(1440, "play-hint"), (390, "column-play-hint")] {
+        let page = Page::open_sized("#/paxos?live=on&skip=all", width, 750);
+        let hint = format!("[data-test={hint}]");
+        page.click(".live-action");
+        page.wait_text("[data-test=stage] .letter", "Prepare");
+        assert!(page.rect(&hint).3 > 0.0, "{width}");
+        page.click("[data-test=forward]");
+        page.wait_text("[data-test=stage] .scene", "Promise");
+        page.wait_text("[data-test=state]", "Paused");
+        page.click("[data-test=back]");
+        page.click("[data-test=back-to-live]");
+        page.wait_gone(&hint);
+    }
+}
+
+#[test]
 fn the_drawer_opens_below_the_scores_and_its_state_has_the_others() {
     let page = open("quorum");
     for tab in ["settings", "guarantees", "state"] {
@@ -244,7 +261,7 @@ const OUT_OF_SIGHT: &str = "
         return [left + 4, right - 4].every((x) =>
             one.contains(document.elementFromPoint(x, (top + bottom) / 2)));
     };
-    const controls = all(`.live-action, .live-switches input, [data-test=play], .steps .button,
+    const controls = all(`.live-action, .live-switches input, .buttons .button, .steps .button,
         .top .button:not(.skip), .modes button, [data-test=drawer], [data-test=live-verdict]`);
     // Beside the text, the scene keeps its wide drawing, which is smaller in the narrowest window.
     const least = innerWidth == 1024 ? 10.95 : 11.95;

@@ -146,6 +146,7 @@ fn back_to_the_story_returns_to_the_part_that_was_left() {
     let page = Page::open("#/quorum");
     page.click("[data-test=chapter-3]");
     page.wait_for("[data-test=chapter-3][aria-current]");
+    assert_eq!(page.count("[data-test=to-experiments]"), 0, "only the last part offers them");
     page.click(".chapters [data-test=beat]:last-child");
     page.wait_for(".chapters .now:last-child");
     let part = page.text(".telling h2");

@@ -7,14 +7,22 @@ use patternscope::session::Embed;
 use patternscope::view::svg::Escaped;
 use yew::prelude::*;
 
+/// The frame's size in pixels, at which a scene's smallest labels are about 12 pixels high.
+const WIDTH: u32 = 800;
+const HEIGHT: u32 = 640;
+/// The height with a chart or an exercise's task, which leave less of it to the scene.
+const TALL_HEIGHT: u32 = 740;
+
 /// Returns the iframe code for embedding the run. The link omits the digest, because an embed does
 /// not report whether the run was reproduced exactly.
 fn iframe(shared: &Shared, part: Embed) -> String {
     let link = Link { run: None, embed: Some(part.word().to_string()), ..shared.link() };
     let address = url(&link.address());
     let (address, title) = (Escaped(&address), Escaped(shared.session.declared.about.title));
+    let is_tall = part == Embed::Chart || shared.session.exercise.is_some();
+    let height = if is_tall { TALL_HEIGHT } else { HEIGHT };
     format!(
-        "<iframe src=\"{address}\" width=\"600\" height=\"400\" \
+        "<iframe src=\"{address}\" width=\"{WIDTH}\" height=\"{height}\" style=\"max-width:100%\" \
          title=\"{title}, played by patternscope\"></iframe>"
     )
 }

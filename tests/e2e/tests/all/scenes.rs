@@ -25,7 +25,7 @@ const QUESTIONS: &[(&str, u32)] = &[
 ];
 
 /// Returns the height of the scene's smallest text, in CSS pixels.
-fn smallest_text(page: &Page) -> f64 {
+pub fn smallest_text(page: &Page) -> f64 {
     page.wait_for(".scene text");
     let script = "return Math.min(...[...document.querySelectorAll('.scene text')]
         .map((text) => text.getAttribute('font-size') * text.getScreenCTM().a))";

@@ -135,7 +135,7 @@ fn the_embed_code_is_a_frame_of_the_right_size() {
     );
     let frame = page.exec(&frame);
     assert_eq!(frame[0], "IFRAME");
-    assert_eq!((&frame[1], &frame[2]), (&"600".into(), &"400".into()));
+    assert_eq!((&frame[1], &frame[2]), (&"800".into(), &"640".into()));
     assert!(frame[3].as_str().is_some_and(|title| title.contains("Quorum")), "{frame}");
     assert_eq!(frame[4], "#/quorum?n=4&at=6&embed=1");
     page.visit("#/quorum");
@@ -145,6 +145,28 @@ fn the_embed_code_is_a_frame_of_the_right_size() {
     page.click("[data-test=embed-fold]");
     page.click("[data-test=embed-story]");
     assert!(copied(&page, "copy-embed").contains("#/quorum?embed=story\""));
+}
+
+#[test]
+fn the_scene_is_legible_in_every_offered_frame() {
+    for (link, part) in [
+        ("quorum?r=1&note=chapter.2&at=25", "story"),
+        ("quorum?at=12", "1"),
+        ("failure-detector?at=12", "chart"),
+        ("isolation?exercise=lose-a-sale", "code"),
+    ] {
+        let page = open(&format!("#/{link}"));
+        page.click("[data-test=embed-fold]");
+        page.click(&format!("[data-test=embed-{part}]"));
+        let code = copied(&page, "copy-embed");
+        let values: Vec<&str> = code.split('"').collect();
+        let [width, height] = [values[3], values[5]].map(|it| it.parse().expect("a length"));
+        page.set_viewport(width, height);
+        page.visit(&format!("#/{link}&embed={part}"));
+        page.wait_for(".embedded .scene text");
+        let size = crate::scenes::smallest_text(&page);
+        assert!(size >= 11.0, "{link}: {size}");
+    }
 }
 
 #[test]

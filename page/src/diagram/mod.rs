@@ -22,7 +22,7 @@ use patternscope::view::SpacetimeOptions;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub use viewport::{Viewport, is_studied};
+pub use viewport::{Viewport, asks_for_delay, is_studied};
 
 /// The state shared by the event handlers of one render.
 #[derive(Clone)]

@@ -21,6 +21,9 @@ const EVENT_WIDTH: f64 = 20.0;
 const LABELED_WIDTH: f64 = 48.0;
 /// A diagram below this width has no room for the default number of events.
 const NARROW_WIDTH: f64 = 520.0;
+/// A delay is read off the time axis, so its exercise keeps that axis although the events are this
+/// many times closer than usual.
+const DELAY_CROWDING: f64 = 4.0;
 
 /// The visible range of the axis, as fractions of its length.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -159,6 +162,7 @@ impl Viewport {
         };
         // A part is judged with the events that it has yet to reveal, so that it stays in place.
         let last = self.part.map_or(last, |(_, to)| to.max(last));
+        let width = if asks_for_delay(session) { width * DELAY_CROWDING } else { width };
         let is_piled =
             |it: &Viewport| it.axis == Axis::Time && fit::is_piled(trace, it.window(), last, width);
         let next = events.map_or(self, |events| on(self.axis, events));
@@ -275,6 +279,11 @@ fn recent_action(session: &Session) -> Option<u32> {
     let events = session.trace.acts.iter().filter_map(|act| act.event);
     let latest = events.filter(|event| *event <= session.cursor).max()?;
     (session.is_presented() && session.cursor - latest <= 2 * PAGE_EVENTS).then_some(latest)
+}
+
+/// Whether an exercise lets the user delay a message.
+pub fn asks_for_delay(session: &Session) -> bool {
+    session.exercise.iter().flat_map(|exercise| &exercise.may).any(|it| it.verb == "delay")
 }
 
 /// Whether the user studies an event or a cut across the lanes.

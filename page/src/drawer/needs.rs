@@ -3,8 +3,8 @@
 
 use super::{Change, Drawer, LinkedPlace, Place, Tab, use_drawer};
 use crate::browser::{is_phone, is_present};
-use crate::diagram::is_studied;
 use crate::diagram::shortcuts::Shortcut;
+use crate::diagram::{asks_for_delay, is_studied};
 use crate::shortcuts::use_keys;
 use patternscope::patterns::evidence_tab;
 use patternscope::session::Session;
@@ -76,9 +76,8 @@ fn needed_place(session: &Session) -> Option<Place> {
     if is_phone() || session.live.is_some() {
         return None;
     }
-    if let Some(exercise) = &session.exercise {
-        let can_drag_arrows = exercise.may.iter().any(|allowed| allowed.verb == "delay");
-        return can_drag_arrows.then(|| Tab::Diagram.into());
+    if session.exercise.is_some() {
+        return asks_for_delay(session).then(|| Tab::Diagram.into());
     }
     // A chapter's text is about the scene alone.
     if session.chapter().is_some() {

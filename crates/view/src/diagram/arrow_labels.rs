@@ -27,13 +27,15 @@ const MARKER_SIZE: f64 = 10.0;
 
 /// A message with the visible part of its arrow.
 struct Arrow<'t> {
+    id: u32,
     message: &'t Message,
     /// Messages with the same key share a label.
     key: (u32, &'t str),
     paths: Vec<Vec<Point>>,
 }
 
-/// Labels the messages that were sent in `events`, where there is room.
+/// Labels the messages that were sent in `events`, and then those that arrived there from earlier
+/// events, where there is room.
 ///
 /// A crowded diagram gets at most `CROWDED_LABELS_MAX` labels. The most recent messages are labeled
 /// first there, and no title is shown twice.
@@ -55,6 +57,10 @@ pub(super) fn labels(
     if plot.is_crowded() {
         wanted.reverse();
     }
+    let arrivals = (events.start() + 1..=plot.cursor.min(*events.end())).rev().take(ATTEMPTS_MAX);
+    let arrived = arrivals.filter_map(|event| plot.trace.record(event).message);
+    let arrived = arrived.filter_map(|id| arrows.iter().find(|arrow| arrow.id == id));
+    wanted.extend(arrived.filter(|arrow| !is_wanted(arrow)));
     let (mut labeled, mut shapes) = (Vec::new(), Vec::new());
     for arrow in wanted.into_iter().take(ATTEMPTS_MAX) {
         let is_full = plot.is_crowded() && labeled.len() == CROWDED_LABELS_MAX;
@@ -103,7 +109,7 @@ fn arrow<'t>(plot: &Plot<'t>, id: u32) -> Arrow<'t> {
     let route = route(plot, message);
     let paths = route.paths.into_iter().chain(route.wait.map(Vec::from));
     let paths = paths.map(|path| clip(&path, plot.scale.left, plot.revealed_x)).collect();
-    Arrow { message, key: (event, plot.trace.message_title(message)), paths }
+    Arrow { id, message, key: (event, plot.trace.message_title(message)), paths }
 }
 
 /// Returns the boxes that a label may take, best first: between two lanes, and on the part of the
@@ -115,7 +121,10 @@ fn candidates(plot: &Plot<'_>, arrow: &Arrow<'_>, text: &str) -> Vec<BoundingBox
     let aside = (width + MARKER_SIZE) / 2.0 + 1.0;
     // A label on an arrow that is flat or short would hide all of it.
     let is_long = (to.y - from.y).abs() >= 2.0 * TEXT_SIZE;
-    let shifts = [0.0, -aside, aside].into_iter().skip(usize::from(!is_long));
+    // A long label may fit only with one of its ends on the arrow.
+    let end = width / 3.0;
+    let shifts = [0.0, -aside, aside, -end, end].into_iter();
+    let shifts = shifts.filter(|shift| is_long || shift.abs() >= aside);
     let points = POSITIONS.iter().flat_map(|fraction| off_lanes(plot, from.toward(*to, *fraction)));
     let centers = shifts.flat_map(|shift| points.clone().map(move |at| at.offset(shift, 0.0)));
     let is_inside = |it: &BoundingBox| {

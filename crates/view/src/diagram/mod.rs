@@ -64,7 +64,7 @@ pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scen
     with_labels(trace, cursor, options, None, None)
 }
 
-/// Like [`spacetime`], but also labels the messages sent in an inclusive range of events. With
+/// Like [`spacetime`], but also labels the messages of an inclusive range of events. With
 /// `only`, it leaves out the messages that are not in that set.
 #[doc(hidden)]
 pub fn with_labels(

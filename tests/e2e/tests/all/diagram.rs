@@ -310,3 +310,32 @@ fn a_label_covers_no_event_and_no_other_label() {
         assert_eq!(page.exec(COVERED), serde_json::json!([]), "{link}");
     }
 }
+
+#[test]
+fn a_reply_that_was_sent_before_the_part_has_its_label() {
+    let page = Page::open_sized("#/paxos?at=21.1", 1280, 720);
+    page.wait_for("[data-test=stage] .node");
+    page.press('f');
+    page.wait_for("[data-test=lecture] .scene .node");
+    page.press('d');
+    page.wait_for("[data-test=diagram] .event");
+    page.press('d');
+    page.wait_until(
+        "B's promise",
+        "[...document.querySelectorAll('.arrow-label')]
+            .some((it) => it.textContent == 'Promise 2 (gold in ballot 1)')",
+    );
+}
+
+#[test]
+fn an_exercise_about_a_delay_shows_times_on_either_axis() {
+    let page = Page::open_sized("#/isolation?exercise=lose-a-sale", 1280, 720);
+    page.wait_text("[data-test=diagram] .axis-name", "time");
+    page.press('t');
+    page.wait_text("[data-test=diagram] .axis-name", "event");
+    // Ana's Read is sent at 100 ms, and takes 10 ms.
+    page.wait_until(
+        "the time of event 2",
+        r"[...document.querySelectorAll('.tick')].some((it) => /^2 .110\sms/.test(it.textContent))",
+    );
+}

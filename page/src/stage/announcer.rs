@@ -10,11 +10,14 @@ use patternscope::session::tour::{GradedAnswer, Page};
 use patternscope::session::{Guess, Session};
 use yew::prelude::*;
 
+/// The pattern, and the task of the open exercise.
+type Subject = (&'static str, Option<String>);
+
 /// The state of the page at the last announcement.
 struct Heard {
     passages: Vec<String>,
     event: String,
-    exercise: Option<String>,
+    subject: Subject,
     /// The content of the live region.
     text: String,
 }
@@ -25,14 +28,15 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
     let heard = use_mut_ref(|| Heard {
         passages: passages(session, &session.page()),
         event: spoken_event(session),
-        exercise: session.link.exercise.clone(),
+        subject: subject(session),
         text: String::new(),
     });
     let mut heard = heard.borrow_mut();
     let page = session.page();
-    if heard.exercise != session.link.exercise {
+    if heard.subject != subject(session) {
         // An exercise begins with its task, which has the focus, and not with an event.
-        (heard.exercise, heard.event) = (session.link.exercise.clone(), spoken_event(session));
+        (heard.subject, heard.event) = (subject(session), spoken_event(session));
+        heard.text.clear();
     }
     if session.playing {
         // An answer may start playback, and must be confirmed all the same.
@@ -56,6 +60,10 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
         <p class="hidden" aria-live="polite" aria-atomic="true" data-test="announcement">
             { &heard.text }</p>
     }
+}
+
+fn subject(session: &Session) -> Subject {
+    (session.trace.pattern, session.exercise.as_ref().map(|exercise| exercise.task.clone()))
 }
 
 /// Returns the texts of the story column, in reading order.

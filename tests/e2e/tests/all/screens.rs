@@ -130,6 +130,19 @@ fn a_part_of_a_story_is_announced_once() {
 }
 
 #[test]
+fn an_exercise_keeps_no_announcement_of_the_run_before() {
+    let page = Page::open("#/isolation");
+    for link in ["#/paxos", "#/isolation"] {
+        page.visit(link);
+        page.click(NEXT);
+        page.wait_until("news", "document.querySelector('[data-test=announcement]').textContent");
+        page.visit("#/isolation?exercise=lose-a-sale");
+        page.wait_for("[data-test=task]");
+        assert_eq!(page.prop("[data-test=announcement]", "textContent").as_deref(), Some(""));
+    }
+}
+
+#[test]
 fn an_exercise_and_free_play_announce_only_the_outcomes_of_actions() {
     let page = Page::open(EXERCISE);
     page.wait_for("[data-test=task]");

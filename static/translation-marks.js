@@ -8,11 +8,11 @@
  * @property {(node: Node) => Node[] | string} originalOf
  * @property {(change: () => unknown) => unknown} asEngine
  * @property {(node: Node) => void} restoreParagraph
- * @property {(node: Node) => void} restoreIfMoved
+ * @property {(element: Element) => void} restoreIfCloned
  */
 
 const VERBATIM = 'code, pre, kbd, .listing .code, .write-drawer dt, .on-paper.mono, .brand';
-const CONTROLS = 'a, button';
+const CONTROLS = 'a, button, span[role=button]';
 // A symbol or a formula such as R + W > N, or a text that is one letter, such as a node's name.
 const SYMBOLS = /(\b(?:[NRW]|Q[12])\b(?:\s[-+−=<>≤≥]\s(?:[NRW]|Q[12]|\d+)\b)*|[φσ]|^[A-Z]$)/;
 // A message in a scene that is labeled with its SQL keyword.
@@ -22,8 +22,8 @@ const WORD = /\p{L}{2}/u;
 const BUSY = ':focus-within, :active, [role], [aria-live]';
 // A browser drops a click whose target is removed while the button is down.
 const STYLE = `font { pointer-events: none }
-  font :is(a, button, input, select) { pointer-events: auto }
-  font var { font: inherit }`;
+  font :is(${CONTROLS}, input, select) { pointer-events: auto }
+  .for-translator { all: unset !important; pointer-events: none !important }`;
 
 /** @type {Page} */
 let page;
@@ -41,8 +41,12 @@ export function start(functions) {
   sheet.replaceSync(STYLE);
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   addEventListener('click', forwardClick, { capture: true });
-  page.asEngine(() => [...walk(document.body)].forEach(restoreUnmarked));
-  [...walk(document.body)].forEach(mark);
+  // Wait until the listener is in place, so that restored paragraphs are offered whole.
+  queueMicrotask(() => {
+    page.asEngine(() => [...walk(document.body)].forEach(restoreUnmarked));
+    prepareChanges();
+    [...walk(document.body)].forEach(mark);
+  });
   return (records) => {
     if (pending.length === 0 && records.length > 0) queueMicrotask(prepareChanges);
     pending.push(...records);
@@ -63,7 +67,7 @@ function restoreUnmarked(node) {
     texts.forEach(page.restoreParagraph);
     texts.forEach(insertAgain);
   }
-  if (node.matches?.(CONTROLS)) page.restoreIfMoved(node);
+  if (node.matches?.(CONTROLS)) page.restoreIfCloned(node);
 }
 
 function prepareChanges() {
@@ -77,12 +81,34 @@ function prepareChanges() {
 
 /** @type {(text: Text) => ChildNode} Returns the node to offer when this text has changed. */
 function unitOf(text) {
-  const paragraph = text.parentElement.closest('p');
-  if (!paragraph || paragraph.matches(BUSY)) return text;
+  const sentence = sentenceOf(text);
   const isOriginal = (node) => !(node instanceof Text) || isUntouched(node);
-  const isStill = getComputedStyle(paragraph).animationName === 'none';
-  return isStill && [...walk(paragraph)].every(isOriginal) ? paragraph : text;
+  return [...walk(sentence)].every(isOriginal) ? sentence : text;
 }
+
+/**
+ * Firefox takes an element whole only if everything in it is inline. In any other element, it skips
+ * the children that it has translated before, even if their text has changed.
+ * @param {Text} text
+ * @returns {ChildNode} the largest such element around `text` that can be inserted again, or `text`
+ *   itself if it has all the words
+ */
+function sentenceOf(text) {
+  let sentence = text;
+  for (let it = text.parentElement; isRunningText(it); it = it.parentElement) {
+    const isStill = !it.matches(BUSY) && getComputedStyle(it).animationName === 'none';
+    if (isStill && it.textContent !== sentence.textContent) sentence = it;
+  }
+  return sentence;
+}
+
+/** @type {(element: Element) => boolean} */
+const isInline = (element) => ['inline', 'none'].includes(getComputedStyle(element).display);
+
+/** @type {(element: Element) => boolean} */
+const isRunningText = (element) =>
+  element instanceof HTMLElement &&
+  [...element.children].every((child) => isInline(child) && isRunningText(child));
 
 /**
  * Firefox translates each inserted node by itself. It also cancels the pending translation of a
@@ -117,13 +143,25 @@ function markSymbols(text) {
     return;
   }
   if (!SYMBOLS.test(text.data) || !parent.translate || parent.matches('option, textarea')) return;
-  // One wrapper keeps the text a single item of a flex or grid container.
-  const wrapper = document.createElement('font');
-  const symbol = (textContent) =>
-    Object.assign(document.createElement('var'), { textContent, translate: false });
+  const symbol = (piece) => Object.assign(span(piece), { translate: false });
   const pieces = text.data.split(SYMBOLS).map((piece, at) => (at % 2 ? symbol(piece) : piece));
-  wrapper.append(...pieces.filter(Boolean));
-  text.replaceWith(wrapper);
+  const nodes = pieces.filter(Boolean);
+  // A wrapper keeps the text in one piece, for a translator and in a flex or grid container. But
+  // Firefox splits a longer sentence with symbols if wrappers hold all of its text.
+  const isAlone = sentenceOf(text) === text || /flex|grid/.test(getComputedStyle(parent).display);
+  if (isAlone) text.replaceWith(span(...nodes));
+  else text.replaceWith(...nodes);
+}
+
+/**
+ * Firefox hides a <var> from its language model, and ends a sentence at a <font>.
+ * @param {...(Node | string)} content
+ */
+function span(...content) {
+  const element = document.createElement('span');
+  element.className = 'for-translator';
+  element.append(...content);
+  return element;
 }
 
 /** @param {MouseEvent} event A click, perhaps on a clone, which has none of Yew's listeners. */

@@ -74,7 +74,7 @@
 
   /** @param {typeof import('./translation-marks.js')} marks */
   function startMarking(marks) {
-    onOwnChanges = marks.start({ originalOf, asEngine, restoreParagraph, restoreIfMoved });
+    onOwnChanges = marks.start({ originalOf, asEngine, restoreParagraph, restoreIfCloned });
   }
 
   /**
@@ -119,11 +119,14 @@
     if (changedParagraphs.delete(paragraph)) restore(paragraph, isInline);
   }
 
-  /** @param {Node} node */
-  function restoreIfMoved(node) {
-    let part = node;
+  /** @param {Element} element An element that was only moved keeps its translation. */
+  function restoreIfCloned(element) {
+    let part = element;
     while (part && !homes.has(part)) part = part.parentNode;
-    restoreParagraph(part);
+    if (!part) return;
+    const isClone = (it) => it !== element && it.cloneNode().isEqualNode(element.cloneNode());
+    const others = [...paragraphOf(part).querySelectorAll(element.localName)];
+    if (!element.isConnected || others.some(isClone)) restoreParagraph(part);
   }
 
   /**
@@ -193,7 +196,7 @@
   function preparation(name) {
     if (CONTENT.test(name) || TEXT.test(name)) return restoreContent;
     if (PLACE.test(name)) return (node) => restoreParagraph(parentOf(node));
-    if (STATE.test(name)) return restoreIfMoved;
+    if (STATE.test(name)) return restoreIfCloned;
     // A getter of a string takes the address for its result first.
     if (/_textContent_/.test(name)) return (_, node) => restore(paragraphOf(node), () => true);
   }

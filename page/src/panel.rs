@@ -56,14 +56,14 @@ impl Panel {
     }
 }
 
-/// A small button that goes to an event.
+/// A button within a sentence, which goes to an event. `static/inline-buttons.js` handles its keys.
 pub fn event_button(panel: &Panel, event: u32) -> Html {
     let Highlight { enter, leave, class } = panel.highlight(Some(Target::Event(event)));
     html! {
-        <button class={classes!("inline", "mono", class)} onclick={panel.on(Action::Go(event))}
-            onpointerenter={enter} onpointerleave={leave}>
+        <span class={classes!("inline", "mono", class)} role="button" tabindex="0"
+            onclick={panel.on(Action::Go(event))} onpointerenter={enter} onpointerleave={leave}>
             { format!("event {event}") }
-        </button>
+        </span>
     }
 }
 

@@ -13,6 +13,7 @@
 //! - `trade_offs/show_me/player.rs`: all keys of a run, while a demonstration hides it
 //! - `story/question.rs`: the keys that answer a question
 //! - `help.rs`: `?`
+//! - `static/inline-buttons.js`: Enter and Space on a button within a sentence
 //! - `static/search-button.js`: Ctrl+K
 
 use crate::browser::{focus, is_present, read_preference, window, write_preference};

@@ -106,7 +106,6 @@ pub struct Punctuated<'t> {
 }
 
 /// Splits `text` like [`pieces`], and attaches to each term the punctuation that touches it.
-/// A term is shown as a button, so a comma after it could otherwise wrap to the next line.
 ///
 /// These terms have only their names, so that a story can load without the glossary's definitions.
 pub fn punctuated(text: &str) -> Vec<Punctuated<'_>> {

@@ -242,7 +242,7 @@ fn faults(view: &View) -> Html {
                 <button class="write-link" title="Go to this step" data-test="go-to-fault"
                     onclick={view.on(Command::GoToStep(event))}>
                     { format!("Fault at {}:", duration(Span(time.0))) }</button>
-                { " " }{ before }<code>{ code }</code>{ after }
+                { " " }<span>{ before }<code>{ code }</code>{ after }</span>
             </p>
         }
     };

@@ -93,7 +93,7 @@ pub fn identity(session: &Session) -> Html {
     let Some(student) = student_of(id) else { return html! {} };
     html! {
         <p class="student" data-test="student">
-            { "Variant for " }<b translate="no">{ student }</b>{ " " }
+            <span>{ "Variant for " }<b translate="no">{ student }</b></span>{ " " }
             <a href={href(&offered_links::change_id(session))} data-test="change-id">
                 { "Change ID" }</a>
         </p>

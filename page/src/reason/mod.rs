@@ -74,8 +74,8 @@ fn moment(panel: &Panel, event: u32) -> Html {
     html! {
         <>
             { if session.cursor < event { "The run stops at " } else { "The run showed it at " } }
-            <button class="inline" onclick={panel.on(Action::Go(event))}>
-                { time(session.trace.record(event).time) }</button>
+            <span class="inline" role="button" tabindex="0" onclick={panel.on(Action::Go(event))}>
+                { time(session.trace.record(event).time) }</span>
             { if session.cursor < event { ", where it shows this." } else { "." } }
         </>
     }

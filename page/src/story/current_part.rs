@@ -39,7 +39,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
     let part = |part: &&NarratedPart| {
         html! {
             <>
-                <h2>{ part.title }</h2>
+                <h2 key={part.title}>{ part.title }</h2>
                 <Paragraph text={part.text.clone()} panel={panel.clone()} />
             </>
         }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub fn definition(name: &str) -> Html {
     let Some(term) = defined(name) else { return html! {} };
     html! {
-        <p class="meaning" role="status" data-test="meaning">
+        <p class="meaning" data-test="meaning">
             <b>{ term.name }</b>{ ": " }{ term.meaning }
             if let Some(href) = example(term).filter(|href| *href != hash()) {
                 { " " }<a {href}>{ "See it happen" }</a>

@@ -35,8 +35,8 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
             html! {
                 <span class="unbroken">
                     { before }
-                    <button class="term" data-test="term" aria-expanded={is_open.to_string()}
-                        {onclick}>{ words }</button>
+                    <span class="term" role="button" tabindex="0" data-test="term"
+                        aria-expanded={is_open.to_string()} {onclick}>{ words }</span>
                     { after }
                 </span>
             }
@@ -53,10 +53,14 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
     };
     html! {
         <>
-            <p data-test="beat-text">{ body }</p>
-            if let Some(term) = *open {
-                <Lazy view={LazyView::Definition(term.name)} />
-            }
+            // A new text gets a new element, without anything that a translator has left there.
+            <p key={text.as_str()} data-test="beat-text">{ body }</p>
+            // A live region is silent about the text that it is created with.
+            <div class="definition" role="status">
+                if let Some(term) = *open {
+                    <Lazy view={LazyView::Definition(term.name)} />
+                }
+            </div>
         </>
     }
 }

@@ -64,8 +64,8 @@ pub(super) fn telling(reader: &Reader, part: &Part) -> Html {
     html! {
         <section class={classes!("telling", is_told.then_some("ended"))} aria-live="polite"
             aria-label="The story so far">
-            <h2>{ part.title }</h2>
-            <p class="setup">{ part.setup }</p>
+            <h2 key={part.title}>{ part.title }</h2>
+            <p key={part.setup} class="setup">{ part.setup }</p>
             if is_told {
                 <Paragraph text={part.text} />
             }

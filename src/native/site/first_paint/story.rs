@@ -91,7 +91,8 @@ fn paragraph(session: &Session, part: &ToldPart) -> Markup {
                             Piece::Term(words, _) => {
                                 span.unbroken {
                                     (before)
-                                    button.term data-live=(live_selector("term")) { (words) }
+                                    span.term role="button" tabindex="0"
+                                        data-live=(live_selector("term")) { (words) }
                                     (after)
                                 }
                             }

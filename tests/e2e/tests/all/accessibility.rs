@@ -86,9 +86,10 @@ fn axe_finds_nothing_on_a_phone_in_dark_mode() {
 const SMALL_TARGETS: &str = "
     const all = document.querySelectorAll(
         'a[href], button, input, select, textarea, summary, [tabindex=\"0\"]');
-    const inText = (one) => one.matches('.inline.mono, p > a, li > a')
+    const inText = (one) => one.matches('span[role=button], .see, p > a, li > a')
         && getComputedStyle(one).display.startsWith('inline')
-        && one.parentElement.textContent.trim() !== one.textContent.trim();
+        && one.parentElement.closest(':not(.unbroken)').textContent.trim()
+            !== one.textContent.trim();
     return [...all].filter((one) => one.checkVisibility() && !inText(one)).flatMap((one) => {
         const { width, height } = one.getBoundingClientRect();
         const name = one.dataset.test ?? one.getAttribute('class') ?? one.tagName;

@@ -222,7 +222,7 @@ fn a_violation_is_reported_at_its_event() {
     assert_eq!(page.count("[data-test=guarantee].broken"), 0, "not before it happens");
     page.press(Key::End);
     page.wait_for("[data-test=guarantee].broken");
-    page.click("[data-test=guarantee].broken button");
+    page.click("[data-test=guarantee].broken [role=button]");
     page.wait_text("[data-test=caption]", "A doctor saw an outdated chart");
     assert!(position(&page) > 0);
 }

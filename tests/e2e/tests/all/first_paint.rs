@@ -168,6 +168,20 @@ fn an_early_click_on_next_leads_to_the_second_part() {
 }
 
 #[test]
+fn an_early_key_on_a_term_opens_its_definition() {
+    let site = Site::with_first_paint("#/quorum");
+    let display = site.page.exec(
+        "const term = document.querySelector('.first-paint .term');
+         term.focus();
+         return getComputedStyle(term).display",
+    );
+    assert_eq!(display, "inline", "anything else splits the sentence for a translator");
+    site.page.press(' ');
+    site.release();
+    site.page.wait_for("[data-test=meaning]");
+}
+
+#[test]
 fn an_early_key_is_carried_out_once() {
     let site = Site::with_first_paint("#/quorum");
     site.page.press(Key::Right);

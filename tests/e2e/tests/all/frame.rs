@@ -10,7 +10,7 @@ const CONTROLS_MAX: u64 = 28;
 
 /// A script that counts the controls in the window.
 const COUNT_CONTROLS: &str = "
-    return [...document.querySelectorAll('button, a, input, select, summary')]
+    return [...document.querySelectorAll('button, span[role=button], a, input, select, summary')]
         .filter((one) => one.checkVisibility() && one.getBoundingClientRect().bottom > 0).length";
 
 /// A script that lists the scene's items and their labels.

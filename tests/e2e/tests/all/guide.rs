@@ -176,6 +176,21 @@ fn a_term_is_explained_inline() {
 }
 
 #[test]
+fn keys_open_a_definition_in_a_live_region_that_was_there_before() {
+    let page = Page::open("#/lease?at=2");
+    page.wait_for("[data-test=term]");
+    page.exec(
+        "document.querySelector('.definition[role=status]:empty').id = 'earlier';
+         document.querySelector('[data-test=term]').focus()",
+    );
+    page.press(' ');
+    page.wait_for("#earlier > [data-test=meaning]");
+    page.press(e2e::Key::Enter);
+    page.wait_for("#earlier:empty");
+    page.wait_event(2);
+}
+
+#[test]
 fn pages_are_read_in_the_lab_and_as_documents() {
     let page = Page::open("#/which-pattern");
     page.wait_text("article h1", "Which pattern when?");

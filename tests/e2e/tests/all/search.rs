@@ -126,7 +126,7 @@ fn a_run_for_a_problem_waits_with_reduced_motion_and_its_reason_can_be_closed() 
     page.click("#which-quorum-1 .see");
     page.wait_text("[data-test=reason] h2", "Our replicas must stay writable");
     page.wait_event(0);
-    page.click("[data-test=moment] button");
+    page.click("[data-test=moment] [role=button]");
     page.wait_event(10);
     page.click("[data-test=close-reason]");
     page.wait_for("[data-test=beat-text]");

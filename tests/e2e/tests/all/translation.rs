@@ -2,16 +2,27 @@
 
 use crate::worksheets::{choose_file, copy_link, open_builder};
 use e2e::{Key, Page};
+use serde_json::json;
 
 const STYLES: [&str; 3] = ["chrome", "firefox", "safari"];
 const CLICKS: u64 = 15;
-const SCRIPTS: [&str; 3] = [
+const SCRIPTS: [&str; 4] = [
+    include_str!("translation/firefox.js"),
     include_str!("translation/translator.js"),
     include_str!("translation/untouched.js"),
     include_str!("translation/clicks.js"),
 ];
 /// Leaves out the scene, because acting there ends the story.
 const STORY: &str = ".column, .key-settings";
+/// A script that translates what is new, and lists the story's fragments and English words.
+const FLAWS_IN_FIREFOX: &str = "
+    translator.translate('firefox');
+    const sentences = '[data-test=beat-text], .reason, .meaning, .notice > span';
+    const fragments = firefox.pieces.filter((piece) => {
+        const sentence = piece.parentElement.closest(sentences);
+        return sentence && sentence.textContent != piece.textContent;
+    });
+    return [...fragments.map((it) => it.textContent), ...translator.untranslated('.column')]";
 
 /// Translates the page, and waits until it has marked its code and symbols.
 fn translate(page: &Page, style: &str) {
@@ -92,4 +103,68 @@ fn code_and_symbols_stay_and_a_cloned_button_works() {
     page.click("[data-test=more-settings]");
     page.wait_for(".tab-settings");
     page.assert_no_console_errors();
+}
+
+#[test]
+fn the_emulated_firefox_splits_at_a_button_and_skips_what_it_has_translated() {
+    let page = Page::open("glossary.html");
+    page.wait_for("dd");
+    page.exec("document.body.innerHTML = '<p>A <button>quorum</button> replies.</p>'");
+    page.exec(SCRIPTS[0]);
+    let pieces =
+        "firefox.forEachPiece(() => {}); return firefox.pieces.map((it) => it.textContent)";
+    assert_eq!(page.exec(pieces), json!(["A ", "quorum", " replies."]));
+    page.exec(
+        "const paragraph = document.querySelector('p');
+         paragraph.firstChild.data = 'The ';
+         paragraph.children[0].firstChild.data = 'leader';
+         document.body.append(paragraph)",
+    );
+    assert_eq!(page.exec(pieces), json!(["The "]));
+}
+
+#[test]
+fn firefox_gets_each_part_of_a_story_whole() {
+    for link in ["#/quorum", "#/quorum?r=1&note=chapter.2", "#/2pc"] {
+        let page = Page::open(link);
+        page.wait_for("[data-test=term]");
+        translate(&page, "firefox");
+        for press in 0..8 {
+            assert_eq!(page.exec(FLAWS_IN_FIREFOX), json!([]), "{link}, after {press} presses");
+            page.click("[data-test=beat-next]");
+            page.wait_until("the next part", &format!("!({})", crate::PLAYING));
+        }
+    }
+}
+
+#[test]
+fn a_translated_term_opens_by_key_and_firefox_keeps_its_sentence() {
+    for style in STYLES {
+        let page = Page::open("#/quorum");
+        page.wait_for("[data-test=term]");
+        translate(&page, style);
+        page.exec(&format!("translator.translate('{style}')"));
+        page.exec("document.querySelector('[data-test=term]').focus()");
+        page.press(Key::Enter);
+        page.wait_for("[data-test=meaning]");
+        page.wait_for("[data-test=term][aria-expanded=true]:focus");
+        if style == "firefox" {
+            assert_eq!(page.exec(FLAWS_IN_FIREFOX), json!([]));
+            assert_eq!(page.count("var, font"), 0, "its model mishandles both");
+        }
+    }
+}
+
+#[test]
+fn an_appended_translation_leaves_with_its_part() {
+    let page = Page::open("#/quorum");
+    page.wait_for("[data-test=beat-text]");
+    page.exec(
+        "for (const text of document.querySelectorAll('.telling > :is(h2, p)'))
+            text.insertAdjacentHTML('beforeend', '<font>Fünf Kliniken</font>')",
+    );
+    assert_eq!(page.count("font"), 2);
+    page.click("[data-test=beat-next]");
+    page.wait_text("[data-test=beat-count]", "Part 2 of");
+    assert_eq!(page.count("font"), 0);
 }

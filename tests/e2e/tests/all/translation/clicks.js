@@ -22,6 +22,8 @@ window.clickAtRandom = async (style, scope, seed, count) => {
   let changes = 0;
   while (clicked.length < count) {
     window.translator.translate(style);
+    const [english] = window.translator.untranslated(scope);
+    if (english) throw new Error(`${style}, after ${clicked.join(', ')}: "${english}" is English`);
     const before = document.body.textContent;
     const all = [...document.querySelectorAll(`:is(${scope}) ${CONTROLS}`)].filter(isUsable);
     const forward = all.filter((control) => control.matches(FORWARD));

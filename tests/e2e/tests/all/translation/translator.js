@@ -69,13 +69,31 @@ function translateBlock(block, style) {
   if (isSentence) block.append(block.firstChild);
 }
 
+/** @type {(root: Element, style: string) => void} */
+function translateAll(root, style) {
+  const blocks = [...root.querySelectorAll('*')].filter((it) => !isPhrase(it));
+  for (const block of [root, ...blocks]) translateBlock(block, style);
+}
+
+/** @param {Node} piece A piece that Firefox has chosen. */
+function translatePiece(piece) {
+  if (isText(piece)) piece.data = swap(piece.data, PLAIN, ACCENTED);
+  else translateAll(piece, 'firefox');
+}
+
 window.translator = {
   BLOCKS,
   /** @param {string} style A key of `STYLES`. */
   translate(style) {
-    const blocks = [...document.body.querySelectorAll('*')].filter((it) => !isPhrase(it));
-    for (const block of blocks) translateBlock(block, style);
+    if (style === 'firefox') window.firefox.forEachPiece(translatePiece);
+    else translateAll(document.body, style);
   },
+  /** @type {(scope: string) => string[]} Returns the texts that are still in English. */
+  untranslated: (scope) =>
+    [...document.querySelectorAll(`:is(${scope}) *`)]
+      .filter((element) => !element.closest(window.firefox.EXCLUDED))
+      .flatMap((element) => [...element.childNodes].filter(isText).map(({ data }) => data))
+      .filter((text) => /[aeiou]/.test(text)),
   /** @type {(text: string) => string} Returns what a text and its translation have in common. */
   letters: (text) => [...swap(text, ACCENTED, PLAIN)].sort().join(''),
 };

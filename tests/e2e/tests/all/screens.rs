@@ -131,12 +131,11 @@ fn a_part_of_a_story_is_announced_once() {
 
 #[test]
 fn an_exercise_keeps_no_announcement_of_the_run_before() {
-    let page = Page::open("#/isolation");
     for link in ["#/paxos", "#/isolation"] {
-        page.visit(link);
+        let page = Page::open(link);
         page.click(NEXT);
         page.wait_until("news", "document.querySelector('[data-test=announcement]').textContent");
-        page.visit("#/isolation?exercise=lose-a-sale");
+        page.exec("location.hash = '#/isolation?exercise=lose-a-sale'");
         page.wait_for("[data-test=task]");
         assert_eq!(page.prop("[data-test=announcement]", "textContent").as_deref(), Some(""));
     }

@@ -53,7 +53,8 @@ pub fn use_step(session: &Session, failure: &Rc<Option<Failure>>) -> Rc<Option<S
         let blamed = blamed.map(|(event, call)| Step { event, call });
         let own = || Some(Step { event: *cursor, call: handled(&trace.0, *cursor)? });
         let chosen = blamed.or_else(|| (!is_playing).then(own)?);
-        chosen.or_else(|| latest_step(session))
+        // Without an engine, no handler has run, and the code is not at fault.
+        chosen.or_else(|| latest_step(session)).filter(|_| super::engine_error().is_none())
     })
 }
 

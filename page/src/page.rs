@@ -193,7 +193,9 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
         </>
     };
     let has_verdict = session.exercise.is_none() && session.showing().is_none();
-    let left = html! { <>{ left } if has_verdict { <VerdictBanner ..panel.clone() /> }</> };
+    let banner = Callback::from(|panel: Panel| html! { <VerdictBanner ..panel /> });
+    let verdict = html! { <Deferred panel={panel.clone()} region={Region::Story} view={banner} /> };
+    let left = html! { <>{ left } if has_verdict { { verdict } }</> };
     let label = if is_preparing { "Prepare" } else { "Story" };
     frame(&run, drawer, Regions { class, top, label, left, scene, playback: playback_bar(&panel) })
 }

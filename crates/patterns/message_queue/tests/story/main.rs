@@ -135,8 +135,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let stops_parcel = !later.iter().any(|it| it.text.contains("Ship Ana 1 from Packer 1"));
     let stops_commit = count(later, "rejected") > 0;
     match option {
-        "It ships a little later" => count(later, "shipped") > 0,
-        "It never ships" => count(&trace.records, "shipped") == 0,
+        "It ships a little later" => ships_to_ana(later),
+        "It never ships" => !ships_to_ana(&trace.records),
         "The one with her first order" => is_same_partition,
         "The one whose packer is running" => !is_same_partition,
         "Its parcel" => stops_parcel && !stops_commit,
@@ -157,6 +157,11 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
 
 fn count(records: &[Record], fact: &str) -> usize {
     records.iter().flat_map(|record| &record.notes).filter(|note| note.fact == fact).count()
+}
+
+fn ships_to_ana(records: &[Record]) -> bool {
+    let mut notes = records.iter().flat_map(|record| &record.notes);
+    notes.any(|note| note.fact == "shipped" && note.text.contains("Ana"))
 }
 
 fn partition_of<'t>(trace: &'t Trace, order: &str) -> Option<&'t str> {

@@ -7,6 +7,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, acceptors, codes, is_robot, person};
 use crate::engine::message::Note;
+use crate::engine::proposer::TRIES_MAX;
 use crate::kit::words::listed;
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::StretchKind;
@@ -27,6 +28,13 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
     let delay = pause(run, request).or_else(|| setback(run, failed.as_ref()?));
     let has_won = color == request.own_color || failed.is_some();
     let rival = rivals_trouble(run, request).filter(|_| has_won);
+    if let (None, Some(rival), Some((_, stall))) = (&delay, &rival, stall(run))
+        && request.id.at == TOM
+        && request.tries == TRIES_MAX
+    {
+        let verb = if round.adopted.is_some() { "adopts" } else { "keeps" };
+        return format!("{stall} {rival} Tom {verb} {color}.");
+    }
     let rejection =
         failed.map(|_| "The other robot's higher ballot closes an earlier try.".to_string());
     let origin = origin(run, request, round, color);
@@ -145,6 +153,9 @@ fn silence(run: &Run, round: &Round, event: u32) -> Option<String> {
         let is_delayed = message.held.is_some() || run.span(message.sent_by, event) > OVERDUE;
         match run.obstacle_of(message, event) {
             Some(Obstacle::Late(..)) if !is_delayed => {}
+            Some(Obstacle::Late(from, to)) if run.is_cut_off(from, to, event) => {
+                obstacles.push((acceptor, Obstacle::Cut(from, to)));
+            }
             obstacle => obstacles.extend(obstacle.map(|it| (acceptor, it))),
         }
     }

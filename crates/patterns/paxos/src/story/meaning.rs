@@ -1,6 +1,7 @@
 //! The meaning of the reader's faults for the robots and the acceptors.
 
 use super::Run;
+use super::facts::round::Round;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::is_robot;
 use crate::engine::message::Message;
@@ -10,7 +11,7 @@ use crate::live::duration;
 use crate::settings::Settings;
 use crate::sim::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let settings = &run.settings.0;
     let has_disk = settings.is_on(Line::SavePromise) && settings.is_on(Line::SaveAccepted);
     let quorum = format!("A robot needs {} of {}.", settings.largest_quorum(), settings.n);
@@ -18,7 +19,10 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
         Disturbance::Crash(id) if is_robot(id) => {
             "It forgets any unfinished proposal, but the acceptors keep their votes.".into()
         }
-        Disturbance::Crash(_) => format!("Only acceptors that reply count for a quorum. {quorum}"),
+        Disturbance::Crash(_) => format!(
+            "It answers nothing more, but any reply that it has already sent can still count. \
+             {quorum}"
+        ),
         Disturbance::Restart(id) if is_robot(id) => {
             "It can take a new proposal, but does not continue an earlier one.".into()
         }
@@ -33,11 +37,20 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
             match kind {
                 MessageFault::Deliver => return None,
                 MessageFault::Duplicate => second_copy(settings, message)?.into(),
+                _ if is_over(run, message, event) && settings.is_on(Line::ThisBallot) => {
+                    "That try is already over, so the robot no longer waits for its replies.".into()
+                }
                 _ => missing(settings, message),
             }
         }
         _ => return None,
     })
+}
+
+/// Whether the robot has ended the ballot of `message` before `event`.
+fn is_over(run: &Run, message: Message, event: u32) -> bool {
+    let round = Round::of(run.end, message.ballot());
+    round.and_then(|it| it.painted.or(it.abandoned)).is_some_and(|end| end < event)
 }
 
 fn second_copy(settings: &Settings, message: Message) -> Option<&'static str> {

@@ -14,6 +14,7 @@ use crate::lesson::algorithm::Named;
 use crate::lesson::telling::Outcome;
 use crate::lesson::{Choice, pluralize};
 use crate::run::trace::PlannedIntervention;
+use crate::settings::Settings;
 use crate::sim::{NodeId, Status};
 use crate::text::rules_off::RULES_OFF;
 
@@ -45,7 +46,7 @@ fn half(run: &Run, request: &Request) -> Option<Outcome> {
     let car = for_car(request.id.number);
     let tries = request.tries;
     let round = Round::of(run.end, request.ballot?)?;
-    let chosen = request.chosen(run.end, run.settings.0.q2);
+    let chosen = run.at(request.ended, |shot| request.chosen(shot, run.settings.0.q2));
     let choice = chosen.map(|color| format!(", although {color} is chosen")).unwrap_or_default();
     let unpainted = format!("{name} paints nothing{car}{choice}.");
     let (cell, result, cause) = match request.fate {
@@ -142,6 +143,17 @@ fn why_ruined(run: &Run) -> String {
     format!("Both colors get a quorum, because {reason}.")
 }
 
+/// Says why unsafe settings do not guarantee that a car gets painted in one color.
+fn weakness(settings: &Settings) -> &'static str {
+    if !settings.is_paxos() {
+        "one phase cannot ensure that they both paint the same color"
+    } else if settings.quorums_overlap() {
+        "with a rule off, Paxos no longer guarantees a single color"
+    } else {
+        "their quorums need not overlap"
+    }
+}
+
 /// Tells whether the nodes that are left could paint another car.
 fn next_car(run: &Run) -> Outcome {
     let last = run.trace.last();
@@ -160,6 +172,9 @@ fn next_car(run: &Run) -> Outcome {
             )
         }
         (None, Some(faults)) => format!("{faults}, so {reach} and needs {needed}."),
+        (None, None) if !run.settings.0.is_safe() => {
+            format!("Both robots reach every acceptor, but {}.", weakness(&run.settings.0))
+        }
         (None, None) => "Both robots reach every acceptor.".to_string(),
     };
     let (cell, result) = if stopped.is_some() || count < needed {

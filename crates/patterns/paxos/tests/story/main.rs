@@ -66,6 +66,10 @@ const OTHER_RUNS: &[&str] = &[
     changed!("3", "130ms", "off=highest", ""),
     "do=0.dup.M-A.1~0.dup.B-M.1~0.dup.C-M.2&note=chapter.2",
     "do=0.drop.C-M.2&note=chapter.2",
+    "do=200ms.drop.M-C.2&note=chapter.2",
+    "q1=1&do=0.dup.M-A.1&note=chapter.2",
+    changed!("1", "300ms", "protocol=latest", "~100ms.drop.M-A.1"),
+    changed!("3", "130ms", "n=3", "~151ms.drop.C-M.2"),
     "off=adopt,highest&note=chapter.2",
 ];
 
@@ -149,6 +153,12 @@ fn chapter_2_drops_the_parts_and_questions_that_its_quorums_make_false() {
         assert_eq!(told.len(), parts, "{query}");
         assert_eq!(told.iter().filter(|part| part.quiz.is_some()).count(), questions, "{query}");
     }
+}
+
+#[test]
+fn a_color_counts_as_chosen_only_if_it_is_when_the_robot_gives_up() {
+    assert_eq!(results("do=110ms.crash.A")[0], "Mia gives up after 6 tries.");
+    assert!(results("do=155ms.split.M")[0].ends_with("although gold is chosen."));
 }
 
 #[test]

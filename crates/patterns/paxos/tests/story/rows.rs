@@ -17,6 +17,8 @@ const CASES: &[[&str; 4]] = &[
     ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "until Mia gives up"],
     ["do=180ms.pause.M", "The next car", "Cannot be finished", "stays paused"],
     ["off=adopt", "The car", "Ruined", "ignores reported colors"],
+    ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "A is down"],
+    ["off=highest", "The next car", "Can be painted", "with a rule off"],
 ];
 
 #[test]

@@ -8,7 +8,6 @@ use super::inset::{Row, too_few, written_back};
 use super::labels::{self, first_fitting};
 use super::requests::{Request, State};
 use super::{READ, SceneContext, WRITE};
-use crate::Quorum;
 use crate::draw::{Anchor, Color, Item, Point, Shape};
 use crate::engine::chart;
 use crate::sim::NodeId;
@@ -24,14 +23,16 @@ fn explanation(ctx: &SceneContext<'_>, read: Option<&Request>) -> Option<(String
     if ctx.shot.has_cue(NO_OVERLAP) {
         return None;
     }
-    let Quorum { r, w, n, .. } = ctx.lesson;
+    let r = ctx.lesson.replies_needed();
+    let w = ctx.lesson.acks_needed();
+    let n = ctx.lesson.n;
     let (missing, lost) = Listing::of(ctx).map_or((0, 0), |it| (it.missing.len(), it.lost));
     let is_stale = read?.missed_write(ctx.lesson, ctx.shot).is_some();
     Some(if lost > 0 {
         ("Last writer wins".into(), format!("{} lost", entry_count(lost)), Color::Bad)
     } else if answer.items().len() > 1 && missing == 0 && !is_stale {
         (labels::version(answer), "nothing is lost".into(), Color::Answer)
-    } else if !ctx.lesson.quorums_overlap() {
+    } else if r + w <= n {
         let effect = if ctx.shot.has_cue(APART) { "no overlap" } else { "can miss" };
         (format!("{r} + {w} ≤ {n}"), effect.into(), Color::Bad)
     } else if missing > 0 {
@@ -39,6 +40,9 @@ fn explanation(ctx: &SceneContext<'_>, read: Option<&Request>) -> Option<(String
     } else if is_stale {
         // A stand-in, a lost disk or a wrong clock can defeat the overlap.
         (format!("{r} + {w} > {n}"), "yet stale".into(), Color::Bad)
+    } else if ctx.requests.write.as_ref().is_some_and(|write| write.state != State::Saved) {
+        // An unconfirmed write has no quorum to overlap with.
+        return None;
     } else {
         (format!("{r} + {w} > {n}"), "must overlap".into(), Color::Answer)
     })

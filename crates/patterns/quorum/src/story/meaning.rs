@@ -1,7 +1,7 @@
 //! The meaning of the reader's faults for the clinics.
 
 use super::Run;
-use super::facts::{Clinics, largest_group};
+use super::facts::{Clinics, Request, largest_group};
 use super::phrases::{counted, no_quorum, replies, spelled};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
@@ -18,12 +18,19 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             return match kind {
                 MessageFault::Deliver => None,
                 MessageFault::Duplicate => second_copy(run.settings, message).map(String::from),
+                _ if is_over(run, message, event) && run.settings.handoff == Handoff::Off => Some(
+                    "The request is already over, so no doctor waits for this message, and no \
+                     clinic resends it."
+                        .to_string(),
+                ),
                 _ => missing(run.settings, message),
             };
         }
         Disturbance::Crash(id) | Disturbance::Restart(id) if !is_clinic(id) => return None,
         Disturbance::Crash(_) if is_durable => {
-            "A crashed clinic answers nothing, but its chart is safe on its disk.".to_string()
+            "A crashed clinic answers nothing more, but its chart is safe on its disk. Any \
+             message that it has already sent can still arrive."
+                .to_string()
         }
         Disturbance::Crash(_) => {
             "A crashed clinic answers nothing. With a rule off, it also loses its chart.".into()
@@ -45,6 +52,11 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         text = format!("{text} {harm}");
     }
     Some(text)
+}
+
+/// Whether the request that `message` belongs to has ended before `event`.
+fn is_over(run: &Run, message: &Message, event: u32) -> bool {
+    Request::all(run).iter().any(|request| request.owns(message) && request.end < event)
 }
 
 fn second_copy(quorum: &Quorum, message: &Message) -> Option<&'static str> {
@@ -77,14 +89,14 @@ fn missing(quorum: &Quorum, message: &Message) -> Option<String> {
         }
         _ if quorum.contact != Contact::All => return None,
         Message::Read { .. } | Message::Has { .. } => format!(
-            "The coordinator does not ask again: it has asked every clinic, and needs {} from \
-             whichever can answer first.",
+            "The coordinator does not ask again: it has asked every clinic, its own too, and \
+             needs {} from whichever can answer first.",
             replies(quorum.replies_needed())
         ),
         _ if quorum.handoff != Handoff::Off || !quorum.is_enabled(Line::WaitForW) => return None,
         Message::Write { .. } => format!(
-            "The coordinator does not resend it: it has written to every clinic, and needs {acks} \
-             from whichever can answer first."
+            "The coordinator does not resend it: it has written to every clinic, its own too, \
+             and needs {acks} from whichever can answer first."
         ),
         Message::Ack { .. } => format!(
             "That clinic keeps the write, but the coordinator counts only ACKs that arrive, and \

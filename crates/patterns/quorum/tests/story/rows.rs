@@ -36,6 +36,8 @@ const CASES: &[[&str; 4]] = &[
         "Misses the allergy",
         "kept the write from Clinic B",
     ],
+    ["off=save-first", "Doctor 1’s write", "Only in memory", "disk"],
+    ["do=27ms.crash.E", "Up-to-date charts", "4 of 5", "Clinic E is not running"],
 ];
 
 #[test]

@@ -33,3 +33,15 @@ fn a_coordinator_stops_with_its_clinic() {
         }
     }
 }
+
+#[test]
+fn the_sum_counts_only_the_replies_that_requests_wait_for() {
+    for (query, sum) in [
+        ("", "3 + 3 > 5"),
+        ("off=wait-for-r", "1 + 3 ≤ 5"),
+        ("off=wait-for-w", "3 + 0 ≤ 5"),
+        ("off=give-up&w=5&skip=all&do=0.drop.A-E.1~6ms.write.A.penicillin~1s.read.D", ""),
+    ] {
+        assert_eq!(texts(query, None, Room::Wide, "result-0"), sum, "{query}");
+    }
+}

@@ -124,14 +124,18 @@ pub(super) fn why_unwritten(obstacles: &Obstacles) -> String {
     format!("{}.", capitalize(&why))
 }
 
-/// Explains why read repair has not helped the `stale` clinics, if any of them is running.
+/// Explains why read repair has not helped the `stale` clinics.
 fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<String> {
     let last = run.trace.last();
-    if stale.iter().all(|id| run.stoppage(id, last).is_some()) {
+    if stale.is_empty() {
         return None;
     }
     if !run.settings.is_enabled(Line::ReadRepair) {
         return Some("Read repair is off.".to_string());
+    }
+    if stale.iter().all(|id| run.stoppage(id, last).is_some()) {
+        let stopped = subject(stale, "is", "are");
+        return Some(format!("{stopped} not running now, so read repair cannot help."));
     }
     let mut later = requests.iter().rev().take_while(|request| request.sent.is_none());
     let Some(read) = later.find(|read| matches!(read.status, Status::Answered(_))) else {

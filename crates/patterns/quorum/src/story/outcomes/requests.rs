@@ -54,7 +54,13 @@ fn write(run: &Run, order: &Order, name: &str, all: &[Request]) -> (Outcome, &'s
                 return (loss, "Confirmed, then lost");
             }
             let outcome = Outcome::new(write.end, format!("{name} is confirmed."));
-            let cell = if write.replies.is_empty() { "Confirmed too early" } else { CONFIRMED };
+            let cell = if write.replies.is_empty() {
+                "Confirmed too early"
+            } else if !run.settings.is_enabled(Line::SaveFirst) {
+                "Only in memory"
+            } else {
+                CONFIRMED
+            };
             return (outcome.because(why_saved(run, write)), cell);
         }
         Some(write) if write.sent.is_none() => ("fails before any clinic has stored it", "Fails"),
@@ -77,6 +83,8 @@ fn why_saved(run: &Run, write: &Request) -> String {
         "The ACKs of stand-ins count toward W, but reads do not ask them.".to_string()
     } else if write.replies.is_empty() {
         "The coordinator does not wait for any ACK, so no clinic has stored it yet.".to_string()
+    } else if !run.settings.is_enabled(Line::SaveFirst) {
+        "No clinic saves it to disk before its ACK, so a crash erases that copy.".to_string()
     } else {
         format!(
             "The write needs {}, and gets {} from {}.",
@@ -150,7 +158,8 @@ fn why_seen(run: &Run, read: &Request) -> String {
         let why = why_silent(run, read, unheard, read.end);
         format!("{source} That is luck: old charts alone could have answered, but {why}.")
     } else {
-        source + duplicate(run, read)
+        let needed = replies(run.settings.replies_needed());
+        format!("{source} The read waits for no more than {needed}.{}", duplicate(run, read))
     }
 }
 
@@ -185,9 +194,13 @@ fn why_missed(run: &Run, read: &Request, all: &[Request]) -> String {
     }
 }
 
-/// Names the faults that have kept a failed write from further clinics, other than past outages.
+/// Names the faults that have left a write without a quorum, other than past outages.
 fn why_few_holders(run: &Run, read: &Request, holders: Clinics, all: &[Request]) -> Option<String> {
     let write = all.iter().rfind(|it| it.sent.is_some() && it.begin < read.begin)?;
+    let is_unacknowledged = write.status == Status::Confirmed && write.replies.is_empty();
+    if is_unacknowledged && holders.len() < run.settings.w {
+        return Some("The write was confirmed without a quorum.".to_string());
+    }
     let lacking = Clinics::all(run).without(holders);
     let found = write_obstacles(run, write, lacking, read.end);
     let running = Clinics::matching(run, &|id| run.stoppage(id, read.end).is_none());

@@ -56,7 +56,7 @@ impl Desk {
     }
 
     fn show_customers(&mut self, shot: &Shot<'_, Isolation>, request: &Request) {
-        if matches!(request.progress, Progress::Open | Progress::Committed) {
+        if matches!(request.progress, Progress::Open | Progress::Committed | Progress::TimedOut) {
             self.turned_away = request.turned_away.clone();
         }
         let Some(clerk) = protocol::clerk(shot.world, self.clerk) else { return };

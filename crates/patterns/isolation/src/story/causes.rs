@@ -5,7 +5,7 @@ use crate::checks::requests::{Progress, Request};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Statement, TxId};
 use crate::engine::note::{Cause, End, Note, Step};
-use crate::engine::protocol::{ANA, BEN, DATABASE, name};
+use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, Ending, StretchKind};
 use crate::sim::{NodeId, Span};
@@ -32,14 +32,16 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
             let effect = wait.or_else(|| abort(request));
             (fault, effect.unwrap_or_else(|| count(run, request)))
         }
-        _ if own.is_none() && wait.is_some() => (theirs(), wait.unwrap_or_default()),
-        _ => (own, leftovers(request)),
+        _ if own.is_none() && wait.is_some() => {
+            (theirs().filter(|_| run.end.world.is_up(DATABASE)), wait.unwrap_or_default())
+        }
+        _ => (own, leftovers(run, request)),
     };
-    let mut sentences = [fault.unwrap_or_default(), effect];
+    let fault = fault.unwrap_or_default();
     if is_troubled_afterward(run, request, event) {
-        sentences.reverse();
+        return format!("{effect} {fault} That only makes the transaction end later.");
     }
-    sentences.join(" ").trim().to_string()
+    format!("{fault} {effect}").trim().to_string()
 }
 
 /// Whether a committed request meets its first fault only after its last write or refusal.
@@ -158,8 +160,17 @@ fn abort(request: &Request) -> Option<String> {
 }
 
 /// Tells what becomes of a transaction whose clerk never learns of its end.
-fn leftovers(request: &Request) -> String {
+fn leftovers(run: &Run, request: &Request) -> String {
+    let world = run.end.world;
+    let mut open = database(world).transactions.open();
+    let is_open = open.any(|it| it.id.request() == request.tx.request());
     let text = match request.abort {
+        _ if is_open && !world.is_up(DATABASE) => {
+            "The transaction stays open, because a stopped database cannot even abort it."
+        }
+        _ if request.is_committed && request.saved.is_none() => {
+            "The database has committed the transaction, which sells nothing."
+        }
         _ if request.is_committed => "The COMMIT has reached the database, so it counts.",
         Some(Cause::Idle) => {
             "After 5\u{a0}s of silence, the database's idle timeout aborts the transaction and \
@@ -169,6 +180,11 @@ fn leftovers(request: &Request) -> String {
         _ => "Without a commit, nothing is sold.",
     };
     text.to_string()
+}
+
+fn first_writer(run: &Run) -> Option<TxId> {
+    let (_, tx) = run.first(0, |note| matches!(note.1, Step::Wrote(_)).then_some(note.0))?;
+    Some(tx)
 }
 
 /// Tells the count on which a committed transaction has relied.
@@ -185,6 +201,8 @@ fn count(run: &Run, request: &Request) -> String {
         format!("Too few seats are left when {tx} counts.")
     } else if request.sold.is_empty() {
         format!("The database finds no conflict, so {tx} commits.")
+    } else if tx.clerk == BEN && first_writer(run) == Some(tx) {
+        "Ana has written no sale yet, so Ben finds the seats free and writes first.".to_string()
     } else {
         format!("The seats still look free to {tx}, and the database accepts the sale.")
     }

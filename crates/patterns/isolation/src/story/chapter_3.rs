@@ -5,6 +5,7 @@ use super::facts::{Attempt, Race, RaceResult};
 use super::further_runs::{AFTER_LIMIT, LOCKS_INSTEAD, NEW_ROWS, STRICTEST_LEVEL};
 use super::{Run, two_sales};
 use crate::Isolation;
+use crate::engine::algorithm::Line;
 use crate::engine::protocol::{ANA, BEN};
 use crate::lesson::telling::{Plot, Question, Telling};
 use crate::settings::Level;
@@ -29,7 +30,9 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     two_sales::result(run, part, &race);
     if race.result == RaceResult::WriteSkew {
         let reason = match run.settings.0.level {
-            Level::Snapshot => "Snapshot isolation rejects only writes to the same row.",
+            Level::Snapshot if !run.settings.0.off.meets(Line::FirstWins.into()) => {
+                "Snapshot isolation rejects only writes to the same row."
+            }
             _ => "Nothing compares one clerk's read with the other's write.",
         };
         part.answers(SALES, "Both", reason);

@@ -2,14 +2,20 @@
 
 use super::Run;
 use crate::engine::message::Message;
+use crate::engine::note::Step;
 use crate::engine::protocol::DATABASE;
 use crate::lesson::telling::Disturbance;
+use crate::sim::NodeId;
 use crate::sim::fault::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let text = match *fault {
         Disturbance::Crash(DATABASE) => {
             "Committed sales are safe on its disk, but no open transaction can commit any more."
+        }
+        Disturbance::Crash(clerk) if is_between_transactions(run, clerk, event) => {
+            "The clerk has no open transaction, so nothing is undone. Committed sales are safe in \
+             the database."
         }
         Disturbance::Crash(_) => {
             "The clerk's computer forgets any open transaction. The database is not told, so it \
@@ -27,6 +33,11 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
         _ => return None,
     };
     Some(text.to_string())
+}
+
+fn is_between_transactions(run: &Run, clerk: NodeId, event: u32) -> bool {
+    let mut own = run.notes(0).iter().filter(|(at, by, _)| *at < event && *by == clerk);
+    own.next_back().is_none_or(|(.., note)| matches!(note.1, Step::Committed | Step::RolledBack))
 }
 
 fn message_fault(message: &Message, fault: MessageFault) -> Option<&'static str> {

@@ -130,7 +130,10 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
         }
         (None, []) => "No sale is committed, so 2 seats stay empty.".to_string(),
         (None, [writer]) if is_lucky(run) => {
-            format!("Both clerks try to sell the same seats. By luck, only {writer} commits.")
+            format!(
+                "Both clerks try to sell the same seats. By luck, the fault stops one of them, so \
+                 only {writer} commits."
+            )
         }
         (None, [writer]) => match stopped_clerk(run) {
             Some(other) => format!(
@@ -156,12 +159,13 @@ fn stopped_clerk(run: &Run) -> Option<&'static str> {
     let is_cut_short = |it: &Request| {
         !it.is_committed
             && it.progress != Progress::RolledBack
-            && it.tx.attempt == 1
             && it.turned_away.is_empty()
             && matches!(it.abort, None | Some(Cause::Idle))
     };
     let is_stopped = |clerk: &NodeId| {
-        requests::all_of(run.end, *clerk).iter().all(is_cut_short)
+        // An idle retry hides the conflict that has aborted the first attempt.
+        run.events(|note| note.0.clerk == *clerk && note.1 == Step::Retries).is_empty()
+            && requests::all_of(run.end, *clerk).iter().all(is_cut_short)
             && trouble(run, *clerk, run.trace.last()).is_some()
     };
     [ANA, BEN].into_iter().find(is_stopped).map(name)

@@ -51,6 +51,8 @@ const OTHER_RUNS: &[&str] = &[
     "do=410ms.crash.B&note=chapter.2",
     "off=deadlock&do=250ms.add.B.kids.0~450ms.add.A.kids.0&note=chapter.2",
     write_skew!("retry=on", "~420ms.crash.B"),
+    "do=0.drop.D-B.4&note=chapter.2",
+    "do=0.delay.B-D.4.207ms&note=chapter.2",
     "do=0.dup.A-D.1&note=chapter.2",
     "do=0.dup.D-A.1&note=chapter.2",
 ];

@@ -13,6 +13,9 @@ const CASES: &[[&str; 4]] = &[
     ["off=idle&do=410ms.crash.A", "Clerks able to work", "0 of 2", "Ana's lock"],
     ["do=0.drop.B-D.1", "The boat", "6 tickets, 6 seats", "the fault that stops Ben"],
     ["do=0.delay.B-D.4.207ms", "Ben's transaction", "Turns 2 away", "seats. Ben's COMMIT"],
+    ["do=220ms.crash.D", "Ana's transaction", "Times out", "stays open"],
+    ["do=0.drop.D-B.4", "Ben's transaction", "Commits, unconfirmed", "sells nothing"],
+    ["do=0.delay.A-D.2.207ms", "Ben's transaction", "Sells 2 seats", "writes first"],
     ["off=first-wins", "The boat", "8 tickets, 6 seats", "lost update"],
     ["do=110ms.hold.D-A.1", "Ana's transaction", "Times out", "held back"],
     ["do=0.crash.A", "Ben's transaction", "Sells 2 seats", "Ana's computer has crashed"],
@@ -36,4 +39,12 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         assert_eq!(row.cell, *cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
+}
+
+#[test]
+fn a_crash_after_a_conflict_is_not_said_to_prevent_the_second_sale() {
+    let lesson = isolation::guide::lesson();
+    let trace = lesson.run(&Link::parse("isolation?do=520ms.crash.B"));
+    let outcomes = lesson.story().expect("a story").outcomes(&trace);
+    assert!(outcomes.iter().any(|it| it.cause == "Only Ana commits a change to the tickets."));
 }

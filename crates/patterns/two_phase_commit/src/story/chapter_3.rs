@@ -10,6 +10,7 @@ use super::phrases::{
 };
 use super::{chapter_scripts, stepwise, waiting};
 use crate::checks::balances::initial_total;
+use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
 use crate::engine::record::{money, node};
 use crate::kit::words::capitalize;
@@ -170,7 +171,7 @@ fn blocked(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
             by_size(lesson, "the other", "another")
         ));
     }
-    let reason = if blocking.asker == PAYER {
+    let reason = if blocking.asker == PAYER && lesson.is_enabled(Line::AllVotes) {
         "Node\u{a0}1 sees only its own vote. It cannot commit, because Node\u{a0}2 may have voted \
          no. It cannot abort, because the coordinator may have logged COMMIT."
     } else {

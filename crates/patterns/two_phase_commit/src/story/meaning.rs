@@ -1,6 +1,6 @@
 //! The meaning of the reader's faults for the bank, under each protocol.
 
-use super::facts::Run;
+use super::facts::{Outage, Run};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::nodes::{COORDINATOR, Node};
@@ -39,12 +39,27 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
             let message = run.end.payloads.get(index)?;
             match kind {
                 MessageFault::Deliver => return None,
+                _ if meets_outage(run, index) => {
+                    "The coordinator is down when this message is due, and whatever arrives while \
+                     it is down is lost anyway."
+                        .to_string()
+                }
                 MessageFault::Duplicate => second_copy(run.settings, message)?.to_string(),
                 _ => missing(run.settings, message)?,
             }
         }
         _ => return None,
     })
+}
+
+/// Whether the message with this `index` would find the coordinator down after the usual delay.
+fn meets_outage(run: &Run, index: usize) -> bool {
+    let message = &run.trace.letters[index];
+    let due = run.trace.record(message.sent_by).time.0 + run.settings.delay.0;
+    let is_earlier = |event| run.trace.record(event).time.0 < due;
+    let is_down = Outage::find(run, 0)
+        .is_some_and(|outage| is_earlier(outage.crash) && !outage.restart.is_some_and(is_earlier));
+    message.name.to == COORDINATOR && is_down
 }
 
 fn second_copy(lesson: &TwoPhaseCommit, message: &Message) -> Option<&'static str> {

@@ -27,7 +27,7 @@ pub(crate) static RULES_OFF: &[RuleOff] = &[
     RuleOff {
         line: "send-again",
         title: "The coordinator does not repeat its decision",
-        text: "The coordinator no longer resends a decision that a node has not acknowledged, but \
+        text: "The coordinator no longer resends its decision when an ACK is overdue, but \
                it still answers questions. That does harm if a node misses the decision and its \
                questions are lost too: its account stays locked.",
     },

@@ -79,7 +79,7 @@ fn commit_point(story: &mut Telling, lesson: &TwoPhaseCommit, at: u32) {
         part.cues(&[COMMIT_POINT]).lasting();
         "so no crash can undo the transfer"
     } else {
-        "but with a rule switched off, a failure could still leave one account unchanged"
+        "but with a rule switched off, that alone no longer ensures that every account changes"
     };
     part.say(format!(
         "[[COMMIT]] is now on {place}, {effect}. This moment is the commit point. Only now does \
@@ -127,9 +127,12 @@ fn changes_made(story: &mut Telling, transfer: &Transfer, at: u32) {
     let lesson = transfer.settings;
     let is_third = lesson.variant == Variant::ThreePhase;
     let title = if is_third { "Phase 3: commit" } else { "Phase 2: commit" };
-    let part = story.part("commit", at, title).focus(focus_on(&transfer.banks)).cues(&[PHASE_TWO]);
-    let unlocks = if lesson.is_enabled(Line::Lock) { " and unlocks its account" } else { "" };
-    part.say(format!("Each node makes its change{unlocks}."));
+    let part = story.part("commit", at, title).focus(focus_on(&transfer.banks));
+    if lesson.is_enabled(Line::Lock) {
+        part.cues(&[PHASE_TWO]).say("Each node makes its change and unlocks its account.");
+    } else {
+        part.say("Each node makes its change.");
+    }
     // A crash may have taken back a change that was not on disk yet.
     if transfer.missing(at) != 0 {
         return;

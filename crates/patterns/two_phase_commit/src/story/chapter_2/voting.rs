@@ -79,14 +79,16 @@ fn promise(story: &mut Telling, transfer: &Transfer, votes: &Votes) {
     if votes.is_short {
         part.say("[[Node 1]] votes no.");
     }
+    let keeps_waiting = lesson.is_enabled(Line::NeverGuess);
+    let end = if keeps_waiting { "hears commit or abort" } else { "is told or gives up" };
     let remembers = lesson.is_enabled(Line::LockAgain);
     part.say(format!(
         "Once PREPARED is on disk, {} votes [[yes]]. It promises to make its change if told to{}. \
-         The node is [[in doubt]] until it hears commit or abort.",
+         The node is [[in doubt]] until it {end}.",
         each_of(transfer, votes, &votes.yes),
         if remembers { ", even after a crash" } else { "" }
     ));
-    if remembers && lesson.is_enabled(Line::NeverGuess) {
+    if remembers && keeps_waiting {
         part.cues(&[PROMISE]).lasting();
     }
 }

@@ -111,6 +111,9 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
         Note::Applied { decision, why: Why::Told(source), .. } => {
             Some(format!("The wait ends only when {decision} arrives from {}.", node(source)))
         }
+        Note::Applied { why: Why::Impatience, .. } => {
+            Some("A node in doubt now aborts and unlocks instead of asking.".to_string())
+        }
         Note::Applied { .. } => {
             Some(format!("{} hears no decision, and makes its own after a timeout.", node(*by)))
         }
@@ -121,6 +124,9 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
     if transaction.notes().any(|(.., note)| matches!(note, Note::InDoubt { .. })) {
         release +=
             &format!(" Until then, a running node asks every {}.", duration(run.settings.retry));
+        if !run.settings.is_enabled(Line::LogThenVote) {
+            release += " Voting earlier makes it ask earlier.";
+        }
     }
     let cause = sentences(&setback(transaction).unwrap_or_default(), &release);
     let outcome = row(run, &format!("Free after {}", duration(longest)), &result, &cause);

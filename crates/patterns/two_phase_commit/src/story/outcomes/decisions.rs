@@ -1,11 +1,12 @@
 //! Explains why a transaction commits, aborts, or does both.
 
-use super::obstacles::skipped_rule;
+use super::obstacles::{skipped_line, skipped_rule};
 use super::{Transaction, sentences};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, account, node};
+use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
 use crate::story::facts::Outage;
 
@@ -70,7 +71,9 @@ impl Transaction<'_> {
                 "Even one missing vote makes the coordinator time out and abort.".into()
             }
             Why::NoAnswer(_) => "The step times out, so the saga turns back.".to_string(),
-            Why::Impatience => format!("{name} gives up waiting for the decision."),
+            Why::Impatience => format!(
+                "{name} gives up and aborts, although silence is no valid reason after a yes."
+            ),
             Why::Terminated if by != COORDINATOR => {
                 format!("{name} takes over, finds no PRECOMMIT and aborts.")
             }
@@ -79,7 +82,7 @@ impl Transaction<'_> {
             Why::Rejected(id) => return format!("{} rejects its step.", node(id)),
             _ if restart.is_none_or(|at| at > event) => String::new(),
             _ if self.run.settings.reads_log() => {
-                return "The coordinator restarts and finds no COMMIT in its log.".to_string();
+                return "The coordinator crashes, restarts and finds no COMMIT in its log.".into();
             }
             _ => {
                 return "The coordinator restarts, ignores its log and so answers \
@@ -97,6 +100,21 @@ impl Transaction<'_> {
             None => String::new(),
         };
         sentences(&obstacle, &mechanism)
+    }
+
+    /// Says why a message that does not wait for the disk does no harm, or returns an empty text.
+    pub(super) fn why_harmless(&self) -> &'static str {
+        let stretches = &self.run.trace.stretches;
+        let crashes = |id| stretches.iter().any(|it| it.kind == StretchKind::Down(id));
+        let senders = match skipped_line(self.run) {
+            Some(Line::LogThenVote | Line::LogThenAck) => self.participants(),
+            Some(Line::CommitPoint) => vec![COORDINATOR],
+            _ => return "",
+        };
+        if senders.into_iter().any(crashes) {
+            return "";
+        }
+        "No machine crashes between sending and saving, so that gap does no harm here."
     }
 
     fn short_of_money(&self) -> Option<NodeId> {

@@ -82,6 +82,13 @@ impl<'r> Transaction<'r> {
     /// arrived, or else by a node that has stopped.
     pub(super) fn silence(&self, event: u32) -> Option<String> {
         let all = self.messages(event);
+        let is_cut =
+            |message| matches!(self.run.obstacle_of(message, event), Some(Obstacle::Cut(..)));
+        let mut prepares =
+            all.iter().filter(|(_, it)| matches!(it, Message::Prepare { .. })).peekable();
+        if prepares.peek().is_some() && prepares.all(|(message, _)| is_cut(message)) {
+            return Some("No PREPARE gets across the cut.".to_string());
+        }
         let missing = all.iter().find_map(|(message, content)| {
             self.run.obstacle_of(message, event)?;
             let way = (message.name.from, message.name.to);
@@ -265,7 +272,7 @@ pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
     (!all.is_empty()).then(|| capitalize(&format!("{}.", listed(&all))))
 }
 
-fn skipped_line(run: &Run) -> Option<Line> {
+pub(super) fn skipped_line(run: &Run) -> Option<Line> {
     run.trace.records.iter().find_map(|record| first_skipped_line(run.settings, record.lines))
 }
 

@@ -1,11 +1,12 @@
 //! The fate of a transfer, and the row of one or of all scripted transfers.
 
-use super::{Order, Transaction};
+use super::{Order, Transaction, sentences};
 use crate::Variant;
 use crate::engine::record::Decision;
 use crate::kit::words::{capitalize, counted};
 use crate::lesson::telling::Outcome;
 use crate::story::facts::Run;
+use crate::story::phrases::accounts;
 
 /// The worst come first.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -79,17 +80,31 @@ impl Order<'_> {
         let Some(transfer) = &self.taken else { return self.refusal(run) };
         let end = transfer.last_change();
         match transfer.fate() {
-            Fate::Done | Fate::Late => (end, transfer.why_done()),
-            Fate::Canceled => (end, transfer.why_aborted()),
-            Fate::HalfDone if run.settings.has_voting_phase() => (end, transfer.why_divided()),
-            Fate::Stuck | Fate::Unapplied | Fate::HalfDone | Fate::Dropped => {
-                transfer.interruption()
+            Fate::Done | Fate::Late => {
+                (end, sentences(&transfer.why_done(), transfer.why_harmless()))
             }
+            Fate::Canceled => (end, sentences(&transfer.why_aborted(), transfer.why_harmless())),
+            Fate::HalfDone if run.settings.has_voting_phase() => (end, transfer.why_divided()),
+            Fate::Unapplied => {
+                let (event, cause) = transfer.interruption();
+                (event, sentences(&transfer.changes_so_far(), &cause))
+            }
+            Fate::Stuck | Fate::HalfDone | Fate::Dropped => transfer.interruption(),
         }
     }
 }
 
 impl Transaction<'_> {
+    fn changes_so_far(&self) -> String {
+        let all = self.banks.iter();
+        let done = all.filter(|(_, bank)| bank.done.get(&self.tx) == Some(&Decision::Commit));
+        let changed: Vec<_> = done.map(|(id, _)| *id).collect();
+        if changed.is_empty() {
+            return "No money has moved so far.".to_string();
+        }
+        format!("So far, it has changed only {}.", accounts(self.run.settings, &changed))
+    }
+
     pub(super) fn fate(&self) -> Fate {
         let Transaction { banks, tx, history, .. } = self;
         let is_changed = |id| history.changes.get(id).is_some_and(|change| *change != 0);

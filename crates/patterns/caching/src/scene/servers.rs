@@ -35,13 +35,17 @@ pub(super) fn items(view: &View<'_>, server: NodeId) -> Vec<Item> {
     let machine = things::server(&format!("server-{code}"), frame, name, Color::Ink, status);
     let reads = latest_reads(view, server);
     let speech = reads.last().and_then(|(read, state)| speech(view, *read, *state));
+    let is_down = status == Status::Down;
+    let speech = speech.filter(|(_, color)| !is_down || *color == Color::Bad);
     let shopper = protocol::shopper(server);
     let shirt = if server == SERVER_A { ANA_COLOR } else { BEN_COLOR };
     if view.layout.is_narrow() {
         return vec![machine.children(narrow_body(frame, &reads, shopper, speech)).node(server)];
     }
 
+    let has_failed = matches!(reads.last(), Some((_, State::Ended(Outcome::Failed))));
     let mood = match speech {
+        _ if is_down || has_failed => Mood::Sad,
         Some((_, Color::Bad)) => Mood::Sad,
         Some((_, Color::Answer)) => Mood::Glad,
         _ => Mood::Plain,

@@ -9,7 +9,7 @@ use crate::story::facts::order::Order;
 use pieces::causes;
 
 /// The shortest pause or transit time that counts as a cause.
-const NOTICEABLE: Span = Span::ms(100);
+pub(super) const NOTICEABLE: Span = Span::ms(100);
 
 /// Words `obstacle`, in the past tense if it is repaired by `event`.
 fn clause(run: &Run, obstacle: Obstacle, message: &trace::Message, event: u32) -> String {

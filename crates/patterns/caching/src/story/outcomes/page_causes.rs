@@ -1,6 +1,6 @@
 //! Explains why a read fails, shows a stale price, or gets its price where and when it does.
 
-use super::obstacles::{delay, outage, stopped_server, undelivered};
+use super::obstacles::{NOTICEABLE, delay, outage, stopped_server, undelivered};
 use super::sale;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Source};
@@ -83,8 +83,21 @@ fn why_uninformed(run: &Run, orders: &[Order], read: &Read, page: &Page) -> Opti
     let is_store = |it| matches!(it, Note::Stored(old) | Note::Updated(_, old) if old == price);
     let stored_again = write.told.and_then(|told| first_event(run.end, told, &is_store));
     if stored_again.is_some_and(|event| event < read.ended) {
+        let opening = if run.settings.leases && !run.settings.is_on(Line::CheckToken) {
+            "The cache checks no lease, so"
+        } else if run.settings.leases && !run.settings.is_on(Line::Revoke) {
+            "The sale revokes no lease, so"
+        } else {
+            "The cache hears of the sale, but"
+        };
+        return Some(format!("{opening} a late message puts ${price} back."));
+    }
+    let saved = write.saved?;
+    let stored = first_event(run.end, saved, &is_store).filter(|event| *event < read.ended);
+    if !run.settings.leases && stored.is_some_and(|event| run.span(saved, event) >= NOTICEABLE) {
         return Some(format!(
-            "The cache hears of the sale, but a late message puts ${price} back."
+            "A late message stores ${price} well after the sale, so telling the cache on time \
+             would not have helped."
         ));
     }
     let obstacle =
@@ -118,7 +131,31 @@ pub(super) fn why_served(run: &Run, orders: &[Order], order: &Order, read: &Read
     }
 }
 
+/// Names the fault that holds up only `read`, if the line of its crowd is still there afterward.
+fn harmless_holdup(run: &Run, order: &Order, read: &Read) -> Option<String> {
+    during(run, read, &|it| matches!(it, Note::Queued(id, 2..) if id == read.id))?;
+    let holdup = |read: &Read| {
+        let is_own = |it| is_lookup(read, it) || is_query(read, it);
+        undelivered(run, read.ended, &is_own).or_else(|| delay(run, order.due, read.ended, &is_own))
+    };
+    let obstacle = holdup(read).filter(|_| order.size > 1)?;
+    let is_row = |it| matches!(it, Message::Row(..));
+    let is_ordinary = |other: &Read| {
+        other.result.is_ok_and(|page| page.source == Source::Database) && holdup(other).is_none()
+    };
+    let mut others = order.visit.as_ref()?.reads.iter().filter(|other| other.id != read.id);
+    let is_harmless =
+        others.all(is_ordinary) && delay(run, order.due, read.ended, &is_row).is_none();
+    is_harmless.then_some(obstacle)
+}
+
 fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
+    if let Some(obstacle) = harmless_holdup(run, order, read) {
+        return capitalize(&format!(
+            "{obstacle}, so one query comes late. But the database is still busy with the others, \
+             so the line ends no later."
+        ));
+    }
     let event_of = |wanted: Note| during(run, read, &|note| note == wanted);
     let bypass = event_of(Note::Bypasses(read.id));
     if let Some(obstacle) = bypass.and_then(|at| undelivered(run, at, &|it| is_lookup(read, it))) {
@@ -143,9 +180,12 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
         );
     }
     let is_hit = read.result.is_ok_and(|page| page.source == Source::Cache);
+    let is_new = read.result.is_ok_and(|page| page.price.version > 0);
     let misses = run.notes(read.began).iter().filter(|(.., it)| *it == Note::Missed(read.id));
     let sentence = if wait.is_some() {
         "The cache is empty at first, so reads wait while one with a lease fetches the price."
+    } else if is_hit && is_new && run.settings.on_write != OnWrite::Update {
+        "An earlier read has already put the new price into the cache."
     } else if is_hit {
         "The cache has a copy, so the database is not needed."
     } else if !run.settings.leases && misses.count() > 1 {
@@ -155,7 +195,14 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
     } else {
         &format!("The page needs only {} and the database.", run.trace.name(order.server))
     };
+    let is_stampede = order.size > 1 && event_of(Note::Missed(read.id)).is_some();
     match during(run, read, &|it| matches!(it, Note::Queued(id, 3..) if id == read.id)) {
+        Some(_) if is_stampede && !run.settings.leases => {
+            format!("{sentence} The misses cause a stampede, so the queries wait in line.")
+        }
+        Some(_) if is_stampede && !run.settings.is_on(Line::Wait) => {
+            format!("{sentence} No reader is told to wait, so their queries line up.")
+        }
         Some(_) => format!("{sentence} The queries wait in line."),
         None => sentence.to_string(),
     }

@@ -1,6 +1,7 @@
 //! Tells what a shopper would get from each server in the state in which the run ends.
 
 use super::obstacles::outage;
+use crate::engine::message::{Note, Price};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
@@ -20,11 +21,18 @@ pub(super) fn outcome(run: &Run) -> Outcome {
         format!("Later shoppers on {} would get {}.", run.trace.name(harm.server), harm.pages)
     };
     let (result, mut cause, cell) = match [SERVER_A, SERVER_B].map(|server| harm(run, server)) {
-        [None, None] => (
-            "Later shoppers would get the current price.".to_string(),
-            "In the end, both servers reach everything that they need.".to_string(),
-            "Get their pages".to_string(),
-        ),
+        [None, None] => match stale_until_expiry(run) {
+            Some(cause) => (
+                "Later shoppers would get a stale price until the copy expires.".to_string(),
+                cause,
+                "Stale until expiry".to_string(),
+            ),
+            None => (
+                "Later shoppers would get the current price.".to_string(),
+                "In the end, both servers reach everything that they need.".to_string(),
+                "Get their pages".to_string(),
+            ),
+        },
         [Some(harm), None] | [None, Some(harm)] => {
             let cell = format!("{}: {}", run.trace.name(harm.server), harm.brief);
             (on_one(&harm), harm.cause, cell)
@@ -44,12 +52,38 @@ pub(super) fn outcome(run: &Run) -> Outcome {
         }
     };
     if lacks_copy(run, SERVER_A) || lacks_copy(run, SERVER_B) {
-        cause += " The cache has no copy to fall back on.";
+        cause += match final_expiry(run) {
+            Some(_) => " After the expiry, the cache has no copy to fall back on.",
+            None => " The cache has no copy to fall back on.",
+        };
     }
     Outcome::new(run.trace.last(), result)
         .because(cause)
         .row("shop", "Later shoppers", &cell)
         .lasting()
+}
+
+/// Returns the event and the price of an expiry that follows all requests.
+fn final_expiry(run: &Run) -> Option<(u32, Price)> {
+    let &(event, _, Note::Expired(price)) = run.notes(0).last()? else { return None };
+    Some((event, price))
+}
+
+/// Explains a stale copy that outlasts all requests within a server's reach, and then expires.
+fn stale_until_expiry(run: &Run) -> Option<String> {
+    let (event, price) = final_expiry(run)?;
+    let is_reached = [SERVER_A, SERVER_B].iter().any(|it| outage(run, *it, CACHE, event).is_none());
+    let current = database(run.end.world).price;
+    if price == current || !is_reached {
+        return None;
+    }
+    let mut since_sale =
+        run.notes(0).iter().rev().take_while(|it| !matches!(it.2, Note::Saved(..)));
+    Some(if since_sale.any(|it| it.2 == Note::Stored(price)) {
+        format!("A late Set stores the old ${price} after the sale, and only expiry removes it.")
+    } else {
+        format!("Nothing else removes the old ${price} from the cache after the sale.")
+    })
 }
 
 /// Whether `server` reaches only the cache in the end, and that is empty.

@@ -90,6 +90,10 @@ const SUBJECT: Subject = Subject {
         "detector=swim&do=1s.split.M1&note=chapter.2",
         limit_with!("0.split.S3"),
         limit_with!("1s.pause.B"),
+        limit_with!("3.7s.crash.M"),
+        limit_with!("0.hold.S3-M.5"),
+        problem_with!("0.split.O,S2~7.645s.heal"),
+        problem_with!("1s.split.O,B"),
         limit_with!("7s.crash.S3"),
         limit_with!("5.6s.split.S3"),
         problem_with!("1s.crash.O~8s.restart.O"),
@@ -305,6 +309,11 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("do=3.5s.crash.S1~15s.crash.B", "clients-S1", "No answers", "down itself"),
         ("do=3.5s.pause.S1~5.04s.resume.S1", "clients-S1", "Wait 1.54\u{a0}s", "back before"),
         ("do=8.625s.drop.S3-M.9", "clients-S3", "Wait 0.68\u{a0}s", "By luck"),
+        (problem_with!("1.9s.split.M~2s.heal"), "false-alarms", "1 (Service 2)", "delayed"),
+        (problem_with!("1s.split.O,B"), "clients-S2", "Get answers", "despite the alarm"),
+        (problem_with!("0.split.S2"), "in-use", "3 of 4", "none crosses the cut"),
+        (limit_with!("0.hold.S3-M.5"), "in-use", "3 of 4, late", "first heartbeat"),
+        ("do=10.4s.crash.M", "false-alarms", "None", "within the limit"),
         ("off=skip-outage", "next-crash", "May be noticed late", "learned an outage"),
         ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),
         ("off=two-thresholds", "false-alarms", "1 (Service 2)", "delayed heartbeat"),
@@ -332,6 +341,7 @@ fn the_scene_agrees_with_a_fault_or_a_missing_rule() {
     let storyboard = lesson.storyboard().expect("a storyboard");
     for (query, id, words) in [
         ("off=two-thresholds", "real-crash", "failover after 1.35"),
+        ("do=3s.crash.M", "real-crash", "hears nothing"),
         ("do=3s.crash.O", "standby-serves", "cannot be replaced"),
     ] {
         let trace = lesson.run(&Link::parse(&format!("failure-detector?{query}")));

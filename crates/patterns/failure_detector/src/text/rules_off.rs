@@ -35,8 +35,8 @@ pub(crate) static RULES_OFF: &[RuleOff] = &[
         line: "true-tail",
         title: "The monitor computes φ with a rounding error",
         text: "The monitor now uses a formula that rounds very small chances to zero. In a long \
-               silence, its suspicion level φ therefore jumps from about 16 to infinity. Lower \
-               thresholds still work, so only one that high is affected.",
+               silence, its suspicion level φ therefore jumps from about 16 to infinity. A lower \
+               threshold, such as 8, is reached before that, so its failover is unchanged.",
     },
     RuleOff {
         line: "own-pause",

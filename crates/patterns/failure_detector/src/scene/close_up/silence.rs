@@ -37,6 +37,10 @@ pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) ->
         picture = picture.children(row.view.as_ref().map(|it| timeline(fleet, row, it, canvas)));
     }
     let (topic, headline) = match followed {
+        _ if fleet.shot.status(MONITOR) == Status::Down => (
+            "heartbeats".to_string(),
+            ("It hears nothing while it is down".to_string(), Color::Bad),
+        ),
         [row] => (format!("heartbeats of {}", name(row.id)), headline(fleet, row)),
         _ => ("heartbeats".to_string(), comparison(fleet, followed)),
     };
@@ -90,6 +94,9 @@ fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
         }
         None if view.alarm() == Some(Color::Bad) => {
             (format!("{service} is declared dead\nand is being replaced."), Color::Bad)
+        }
+        None if row.outage == things::outage(Status::Paused) => {
+            ("The monitor cannot see a pause.\nIt sees only silence.".to_string(), Color::Ink)
         }
         None if row.outage.is_some() => {
             ("The monitor cannot see a crash.\nIt sees only silence.".to_string(), Color::Ink)

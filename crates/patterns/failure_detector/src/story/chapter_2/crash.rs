@@ -4,7 +4,7 @@
 use crate::Model;
 use crate::draw::Color;
 use crate::engine::message::{self, GapHandling, Note, Site};
-use crate::lesson::telling::Telling;
+use crate::lesson::telling::{Obstacle, Telling};
 use crate::scene::cue::{OUTAGE, TIMELINE, TRAFFIC};
 use crate::scene::seconds;
 use crate::story::chapters::{MONITOR, THIRD};
@@ -15,7 +15,15 @@ pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) ->
     let crash = facts.process_crash().filter(|crash| !facts.is_on_standby(S3, *crash))?;
     let part = story.part("real-crash", crash, "A real crash");
     part.focus(THIRD).cues(&[TIMELINE, TRAFFIC]).lasting();
-    part.say("[[Service 3]] crashes, and its clients get no answers.");
+    let is_down = |service| facts.run.stoppage(service, crash) == Some(Obstacle::Down(service));
+    if facts.settings.watched().any(is_down) {
+        part.title = "Another crash";
+        part.say(
+            "[[Service 3]] crashes too, but its machine stays up. Its clients get no answers.",
+        );
+    } else {
+        part.say("[[Service 3]] crashes, and its clients get no answers.");
+    }
     part.say(if facts.trouble(message::MONITOR, crash, crash).is_some() {
         "Its heartbeats stop, but the monitor is out of action and cannot notice."
     } else if facts.run.is_cut_off(S3, message::MONITOR, crash) {

@@ -44,7 +44,9 @@ fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
         }
         Cause::Impatience => "The monitor’s limit is too short for an ordinary gap.".to_string(),
         Cause::Outage(_) => format!("To the monitor, the pause of {name} looks like a crash."),
-        _ if is_cut => "Every heartbeat across the cut is lost, which looks like a crash.".into(),
+        Cause::LostHeartbeat | Cause::Unknown if is_cut => {
+            "Every heartbeat across the cut is lost, which looks like a crash.".into()
+        }
         _ if facts.trouble(MONITOR, since, at) == Some(Trouble::Pause) => {
             "The monitor hears no heartbeat during its own pause.".to_string()
         }
@@ -55,20 +57,22 @@ fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
 }
 
 fn why_none(facts: &Facts) -> String {
-    if let Some(trouble) = facts.trouble(MONITOR, 0, NEVER) {
-        let state = trouble.state();
-        return format!(
-            "While the monitor is {state}, it judges no silence, so a slow service is spared \
-             only by luck."
-        );
-    }
     let gaps = facts.run.notes(0).iter().filter_map(|(at, _, note)| match *note {
         Note::Heard { service, gap, learning: GapHandling::Learns, was, .. } => {
             (was != Level::Suspected).then_some((gap, service, *at))
         }
         _ => None,
     });
-    match gaps.max().filter(|(gap, ..)| facts.is_long(*gap)) {
+    let longest = gaps.max().filter(|(gap, ..)| facts.is_long(*gap));
+    let judged = longest.map_or(NEVER, |(.., at)| at);
+    if let Some(trouble) = facts.trouble(MONITOR, 0, judged) {
+        let state = trouble.state();
+        return format!(
+            "While the monitor is {state}, it judges no silence, so a slow service is spared \
+             only by luck."
+        );
+    }
+    match longest {
         Some((gap, service, at)) => format!(
             "{} is silent for {}, which is still within the limit for that service.{}",
             name(service),

@@ -31,10 +31,13 @@ fn row(outcome: Outcome, service: NodeId, cell: &str) -> Outcome {
 pub(super) fn unharmed(facts: &Facts, service: NodeId) -> Outcome {
     let name = name(service);
     let moved = facts.moved(service, Site::Standby, 0);
+    let alarm = facts.alarm_about(service, 0);
     let cause = if moved.is_some_and(|at| facts.trouble(service, at, NEVER).is_some()) {
         format!("By luck, a false alarm has moved them to the standby before {name} stops.")
     } else if moved.is_some() {
         format!("After a false alarm, the standby takes over from {name} without a noticeable gap.")
+    } else if let Some(holdup) = alarm.and_then(|it| holdup(facts, Order::Failover, &it, NEVER)) {
+        format!("{holdup} So they stay with {name}, which is running despite the alarm.")
     } else {
         format!("Their requests need only the gateway and {name}, not the monitor.")
     };
@@ -115,11 +118,13 @@ fn occasion(facts: &Facts, Wait { service, from, .. }: Wait) -> String {
     format!("{} {what}, and ", name(service))
 }
 
-fn relief(facts: &Facts, Wait { service, to, .. }: Wait) -> &'static str {
+fn relief(facts: &Facts, Wait { service, from, to }: Wait) -> &'static str {
     if facts.trouble(GATEWAY, to - 1, to - 1).is_some() {
         "until the gateway is back"
     } else if facts.is_on_standby(service, to + 1) {
         "until the standby answers them"
+    } else if facts.restart(service, from).is_some_and(|at| at < to) {
+        "until its restart is complete"
     } else {
         "until the service runs again"
     }

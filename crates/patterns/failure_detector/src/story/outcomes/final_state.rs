@@ -54,11 +54,19 @@ fn late_recovery(facts: &Facts, service: NodeId) -> Option<Outcome> {
     let back = facts.moved(service, Site::Own, alarm.at)?;
     let time = facts.run.span(alarm.at, back);
     let usual = settings.start.0 + settings.slow.0 + settings.heartbeat.0 + settings.delay.0 * 10;
-    (time.0 > usual).then_some(())?;
-    let is_restarted = facts.restart(service, alarm.at).is_some();
-    let mut orders = is_restarted.then_some(Order::Restart).into_iter().chain([Order::Failback]);
+    let restart = facts.restart(service, alarm.at);
+    let heartbeat = restart.and_then(|at| facts.sent_heartbeat(service, at));
+    let is_missed =
+        heartbeat.is_some_and(|it| it.sent_by < back && facts.run.obstacle_of(it, back).is_some());
+    (time.0 > usual || is_missed).then_some(())?;
+    let mut orders = restart.map(|_| Order::Restart).into_iter().chain([Order::Failback]);
     let cause = match orders.find_map(|order| holdup(facts, order, alarm, back)) {
         Some(holdup) => holdup + " So the clients move back late.",
+        None if is_missed => {
+            "The monitor misses the first heartbeat after the restart, and moves the clients back \
+             only once it hears the service."
+                .to_string()
+        }
         None => "Clients move back only once the monitor hears the service again.".to_string(),
     };
     let result = format!("{} is back in use, but only after {}.", name(service), seconds(time));
@@ -80,11 +88,14 @@ fn why_unused(facts: &Facts, service: NodeId) -> String {
         let is_restarted = facts.restart(service, alarm.at).is_some();
         holdup(facts, if is_restarted { Order::Failback } else { Order::Restart }, alarm, NEVER)
     });
-    if let Some(holdup) = holdup {
+    let is_cut = facts.run.is_cut_off(service, MONITOR, last);
+    let is_only_unheard = is_cut && facts.trouble(service, last, last).is_none();
+    if let Some(holdup) = holdup.filter(|_| !is_only_unheard) {
         holdup
     } else if let Some(trouble) = facts.trouble(MONITOR, last, last) {
-        format!("The monitor is {}, so it gives no order to bring {name} back.", trouble.state())
-    } else if facts.run.is_cut_off(service, MONITOR, last) {
+        let state = trouble.state();
+        format!("The monitor is {state}, so it gives no order to bring {name} back into use.")
+    } else if is_cut {
         "Clients move back only after a new heartbeat, and none crosses the cut.".to_string()
     } else if facts.settings.action == Action::Alert {
         "The monitor is set to order no restart.".to_string()

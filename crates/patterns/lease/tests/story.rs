@@ -57,6 +57,7 @@ const OTHER_RUNS: &[&str] = &[
     unleased!("do=0.crash.A"),
     unleased!("do=0.pause.T2"),
     unleased!("do=0.split.B"),
+    unleased!("do=0.split.S"),
     unleased!("do=0.delay.B-T2.1.2s"),
     "do=0.drop.S-A.2&note=chapter.2",
     "do=1.9s.crash.L~3s.restart.L&note=chapter.2",
@@ -193,6 +194,21 @@ fn the_adaptive_ending_calls_only_the_older_price_outdated() {
 }
 
 #[test]
+fn a_trade_at_another_price_names_the_fault_behind_it() {
+    let story = lease::guide::lesson().story().expect("a story");
+    for (query, subject, cause) in [
+        ("do=0.drop.A-S.2", "Trader 1’s first trade", "to the store was lost"),
+        ("do=0.split.L", "Trader 2’s first trade", "cut off from the coordinator"),
+        ("off=one-at-a-time", "Trader 1 at Node A", "a newer lease"),
+        (paused!("off=reject-lower"), "Trader 2’s second trade", "accepted a late write"),
+    ] {
+        let all = story.outcomes(&lease::guide::lesson().run(&link(query)));
+        let trade = all.iter().find(|it| it.row.as_ref().unwrap().subject == subject);
+        assert!(trade.expect(subject).cause.contains(cause), "{query}");
+    }
+}
+
+#[test]
 fn a_row_names_the_result_of_a_fault_and_its_cause() {
     let story = lease::guide::lesson().story().expect("a story");
     for (query, key, cell, cause) in [
@@ -203,6 +219,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         (paused!("off=step-down"), "overlap", "Two", "ignores its deadline"),
         ("off=one-at-a-time", "Node A: set the price to $95 1", "Store rejects it", "Every node"),
         (unleased!("do=1.54s.crash.S"), "saving", "Cannot be saved", "the store is down"),
+        (unleased!("do=0.split.S"), "saving", "Cannot be saved", "No node can reach"),
         ("do=1.5s.split.A", "holder", "Node B", "Node A is cut off"),
         ("do=0.split.S", "trading", "Not possible", "from the store"),
         ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),

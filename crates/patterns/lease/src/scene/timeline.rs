@@ -316,7 +316,8 @@ impl Timeline<'_> {
                 Some((1.., margin)) => {
                     (format!("{margin} margin, as clock speeds vary"), Color::Warn)
                 }
-                _ => line("No safety margin", Color::Warn),
+                Some(_) => line("No safety margin", Color::Warn),
+                None => line("The holder may stop too late", Color::Warn),
             },
             (_, None) => line("No safety margin", Color::Warn),
         }

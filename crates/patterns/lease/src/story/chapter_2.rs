@@ -30,6 +30,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     lock_with_limit(run.settings, story);
     if !run.settings.is_enabled(Line::OneAtATime) {
+        two_holders(run, story);
         return None;
     }
     let grant = Grant::after(run, 0).filter(|it| it.to == A)?;
@@ -48,6 +49,19 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     story.parts.retain(|part| crash.is_none_or(|crash| part.event < crash.from));
     takeover::tell(run, story)?;
     told.into_iter().collect()
+}
+
+/// Tells the write of Node B, if that node has got a lease beside Node A's.
+fn two_holders(run: &Run, story: &mut Telling) -> Option<()> {
+    let at = Update::stored(run, B, 96)?.ended;
+    for id in [A, B] {
+        time_left(run, id, at).filter(|_| run.stoppage(id, at).is_none())?;
+    }
+    story.part("two-holders", at, "Two nodes hold the lease").focus(NODE_B).say(
+        "[[Node B]] has asked too, and holds a lease while [[Node A]] still uses its own. As if \
+         it had taken over, [[Node B]] sets the price to $96. [[Node A]] is not told.",
+    );
+    Some(())
 }
 
 fn first_write(run: &Run, story: &mut Telling, grant: Grant) -> Option<()> {

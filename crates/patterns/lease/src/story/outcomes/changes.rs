@@ -4,7 +4,7 @@ use super::holders::{how_obtained, why_no_lease};
 use super::{ordered_price, overwritten, setback, why_not_begun};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::Ending;
 use crate::story::Run;
 use crate::story::facts::leases::time_left;
@@ -114,6 +114,7 @@ pub(super) fn further_changes(run: &Run) -> Outcome {
     let cell = if able == 0 { "Cannot be saved".to_string() } else { format!("At {nodes}") };
     let cause = match obstacles.first() {
         None => "Every node reaches the store.".to_string(),
+        Some(Obstacle::Cut(..)) if able == 0 => "No node can reach the store.".to_string(),
         first => format!("A write would not get through{}.", because(run, first.copied(), last)),
     };
     Outcome::new(last, format!("In the end, {nodes} can save a new price."))

@@ -41,6 +41,15 @@ fn holder_at(run: &Run, event: u32) -> Option<NodeId> {
     running.filter(|id| time_left(run, *id, event).is_some()).max()
 }
 
+/// Returns the fault that leaves the node without a lease at `event`. While Node A holds the
+/// lease, the others would lack it anyway.
+pub(super) fn lease_obstacle(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+    if id == A {
+        return lease_setback(run, id, event);
+    }
+    lease_barrier(run, id, event).filter(|_| holder_at(run, event).is_none())
+}
+
 /// Explains why `holder` has the lease at `event`. Without a fault, Node A gets and keeps it.
 pub(super) fn how_obtained(run: &Run, holder: NodeId, event: u32) -> String {
     let name = node(holder);

@@ -1,30 +1,26 @@
 //! The result of one trade and its cause, and the nodes at which traders can still buy in the end.
 
+use super::holders::lease_obstacle;
 use super::{ordered_price, overwritten, setback, stored_before, why_not_begun};
 use crate::engine::algorithm::Line;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Outcome;
 use crate::sim::NodeId;
 use crate::story::Run;
-use crate::story::facts::requests::{Trade, Update};
+use crate::story::facts::requests::{Fate, Trade, Update};
 use crate::text::{node, price};
 use pieces::causes::{Order, barrier, because, clause, outage};
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Update]) -> Outcome {
     let trader = run.trace.name(order.node);
-    let own = orders.iter().filter(|it| it.node == order.node);
-    let place = match own.clone().take_while(|it| it.key != order.key).count() {
-        0 if own.count() == 1 => "",
-        0 => "first ",
-        1 => "second ",
-        _ => "next ",
-    };
+    let trade = Trade::all(run).into_iter().find(|it| Some(it.began) == order.event);
+    let subject = subject(run, order, orders, trade);
     let row = |event, result: &str, cell: &str, cause: String| {
         let outcome = Outcome::new(event, format!("{trader} {result}.")).because(cause);
-        outcome.row(&order.key, &format!("{trader}’s {place}trade"), cell)
+        outcome.row(&order.key, &subject, cell)
     };
-    let Some(trade) = Trade::all(run).into_iter().find(|it| Some(it.began) == order.event) else {
+    let Some(trade) = trade else {
         return row(order.due, "does not buy", "Not made", why_not_begun(run, order));
     };
     let Some(paid) = trade.paid else {
@@ -45,6 +41,46 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Upd
         cause = format!("The trade waits until the computer resumes. {cause}");
     }
     row(trade.ended, &result, &cell, cause)
+}
+
+/// Names a trade by its place among the trader's own. An early takeover can swap those places,
+/// and then the node identifies the trade.
+fn subject(run: &Run, order: &Order, orders: &[Order], trade: Option<Trade>) -> String {
+    let trader = run.trace.name(order.node);
+    let is_own = |it: &&Order| it.node == order.node;
+    let place_in = |all: &[Order]| all.iter().filter(is_own).position(|it| it.key == order.key);
+    if let Some(trade) = trade
+        && place_in(orders) != place_in(&Order::listed(run.trace))
+    {
+        return format!("{trader} at {}", node(trade.node));
+    }
+    let place = match place_in(orders) {
+        _ if orders.iter().filter(is_own).count() == 1 => "",
+        Some(0) => "first ",
+        Some(1) => "second ",
+        _ => "next ",
+    };
+    format!("{trader}’s {place}trade")
+}
+
+/// Returns a clause about the fault that keeps the change `order` from being saved by `event`.
+fn why_unsaved(run: &Run, order: &Order, updates: &[Update], event: u32) -> String {
+    let stoppage = run.stoppage(order.node, order.due);
+    let Some(update) = updates.iter().find(|it| Some(it.began) == order.event) else {
+        return because(run, stoppage, event);
+    };
+    let obstacle = match update.fate {
+        Fate::Fenced(_) if update.ended < event && update.token > 0 => {
+            return ", because a newer lease has made its token outdated".to_string();
+        }
+        Fate::NoLease => lease_obstacle(run, order.node, update.ended),
+        _ => {
+            let end = update.ended.min(event);
+            let path = [order.node, run.settings.store()];
+            outage(run.trace, order.node, order.due, end).or(setback(run, &path, update.began, end))
+        }
+    };
+    because(run, obstacle, event)
 }
 
 fn why_unanswered(run: &Run, trade: &Trade) -> String {
@@ -73,24 +109,35 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
         {
             return format!("{source} It ignores its deadline, so it still trusts that copy.");
         }
+        if run.settings.is_leased()
+            && stored_before(updates, trade.ended).and_then(|it| overwritten(updates, it))
+                == trade.paid
+        {
+            return format!("{source} It does not know that the store has accepted a late write.");
+        }
         return format!("{source} It is not told when another node changes the price.");
     }
+    let changes = orders.iter().filter(|it| it.due < trade.began && ordered_price(it).is_some());
+    let explain = |order| why_unsaved(run, order, updates, trade.ended);
+    let why_none = changes.clone().next().map(explain).unwrap_or_default();
     if updates.iter().all(|it| it.began > trade.ended) {
-        return format!("{source} No node has changed the price by then.");
+        return format!("{source} No node has changed the price by then{why_none}.");
     }
     if !run.settings.is_leased() {
         return source;
     }
     let Some(stored) = stored_before(updates, trade.ended) else {
-        return format!("{source} No change has been saved by then.");
+        return format!("{source} No change has been saved by then{why_none}.");
     };
     let writer = node(stored.op.at);
     if let Some(newer) = overwritten(updates, stored).map(price) {
         return format!("{source} The store has let a late write of {writer} overwrite {newer}.");
     }
-    let later = orders.iter().filter(|it| (stored.began + 1..trade.began).contains(&it.due));
-    match later.filter_map(ordered_price).next_back() {
-        Some(other) => format!("{source} {writer} set this price, and {other} has not been saved."),
+    let later = changes.rev().find(|it| it.due > stored.began);
+    match later.and_then(ordered_price).zip(later.map(explain)) {
+        Some((other, why)) => {
+            format!("{source} {writer} set this price. The change to {other} is not saved{why}.")
+        }
         None => format!("{source} The last saved change is from {writer}."),
     }
 }

@@ -92,7 +92,10 @@ const OTHER_RUNS: &[&str] = &[
     "off=entry-before,own-term&note=chapter.2",
     changed!(3, "&off=random-timeout", ""),
     changed!(3, "&off=ask-first", ""),
+    changed!(3, "&off=empty-entry", ""),
+    changed!(3, "", "~848.289ms.crash.A"),
     // Message faults
+    changed!(1, "", "~0.dup.OP-B.1"),
     changed!(1, "", "~0.drop.OP-A.1"),
     "do=0.drop.C-A.3&note=chapter.2",
     "do=0.drop.C-A.4&note=chapter.2",
@@ -270,6 +273,11 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         ("off=entry-before", "agreement", "Disagree", "without checking"),
         (changed!(3, "&off=random-timeout", ""), "readings", "2 of 2 late", "Equal timers"),
         (changed!(3, "&off=committed-only", ""), "database", "Out of date", "without a commit"),
+        (changed!(3, "", "~848.289ms.crash.A"), "readings", "1 of 2 late", "No side has"),
+        (changed!(1, "", "~0.hold.A-S1.2"), "alerts", "Not from Sensor 1", "held back"),
+        ("off=random-timeout", "readings", "None sent", "once there is a leader"),
+        ("off=disk-first", "agreement", "Agree by luck", "before writing"),
+        (changed!(3, "&off=empty-entry", ""), "agreement", "An entry must wait", "no-op"),
         ("do=0.crash.ES", "database", "Out of date", "the event stream is down"),
     ] {
         let all = story.outcomes(&run(query));

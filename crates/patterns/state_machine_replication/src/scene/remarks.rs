@@ -158,6 +158,9 @@ fn steps_down(ctx: &SceneContext<'_>, id: NodeId) -> bool {
 
 /// Returns the tag with which the current story part replaces the role of node `id`, if any.
 pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
+    if !ctx.is_working(id) {
+        return None;
+    }
     let has_room = ctx.raft.nodes <= 2 && !ctx.layout.is_narrow();
     if ctx.shot.has_cue(GUIDED) && !ctx.is_replicated() && has_room {
         // A bare "shut down" would seem to describe the node instead of the machine.

@@ -19,10 +19,36 @@ use crate::sim::Span;
 pub(super) fn first_election(run: &Run, story: &mut Telling) -> Option<()> {
     let win = next_win(run, 0);
     candidate(run, story, win.map_or(u32::MAX, |win| win.at))?;
-    let win = win?;
+    let Some(win) = win else {
+        endless_tie(run, story);
+        return None;
+    };
     failed_election(run, story, "first-vote-fails", 1, &win);
     elected(run, story, &win);
     Some(())
+}
+
+/// Adds a part to a run without any leader, if equal timers make every node a candidate.
+fn endless_tie(run: &Run, story: &mut Telling) -> Option<()> {
+    let at = first_defeat(run, 1)?;
+    let rivals = nodes_of(run, until(&candidacies(run, 1), at));
+    if has_random_timers(run) || rivals != run.settings.initial_voters() {
+        return None;
+    }
+    story.part("first-vote-fails", at - 1, "A round of voting").say(
+        "Every node has given its one vote to itself, so [[term 1]] gets no leader. With equal \
+         timers, they all try again at about the same time. No election in this run has a winner.",
+    );
+    Some(())
+}
+
+/// Returns the first event at which a node gives up in the term `number`.
+fn first_defeat(run: &Run, number: u32) -> Option<u32> {
+    let (at, ()) = run.first(0, |note| match note {
+        Note::SplitVote { term } | Note::StepsDown { term, .. } => (*term == number).then_some(()),
+        _ => None,
+    })?;
+    Some(at)
 }
 
 fn has_random_timers(run: &Run) -> bool {
@@ -75,12 +101,9 @@ fn candidate(run: &Run, story: &mut Telling, end: u32) -> Option<()> {
 
 /// Adds a part if the election for the term `number` fails before `win`.
 fn failed_election(run: &Run, story: &mut Telling, id: &'static str, number: u32, win: &Win) {
-    let gives_up = run.first(0, |note| match note {
-        Note::SplitVote { term } | Note::StepsDown { term, .. } => (*term == number).then_some(()),
-        _ => None,
-    });
+    let gives_up = first_defeat(run, number);
     let told = story.parts.last().map_or(0, |part| part.event);
-    let Some((at, ())) = gives_up.filter(|(at, ())| (told + 1..win.at).contains(at)) else {
+    let Some(at) = gives_up.filter(|at| (told + 1..win.at).contains(at)) else {
         return;
     };
     if number >= win.term {

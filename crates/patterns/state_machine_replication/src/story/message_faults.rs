@@ -77,7 +77,10 @@ fn duplicated(raft: &Raft, message: &Message) -> Option<&'static str> {
             "The leader records how much of the log each follower stores, so a second reply does \
              not count as another node."
         }
-        Message::Request { ask: Action::Read, .. } | Message::Reply { .. } => {
+        Message::Request { ask: Action::Read, .. } => {
+            "A read changes no node’s state, so a second copy can only bring another reply."
+        }
+        Message::Reply { .. } => {
             "Each reply carries the ID of its request, so a second reply completes no other \
              request and changes no node’s state."
         }

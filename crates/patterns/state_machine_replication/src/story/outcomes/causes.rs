@@ -5,6 +5,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Why};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Obstacle;
+use crate::run::trace::{self, StretchKind};
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::cluster::{candidacies, nodes_where, reached, running, steps, wins};
@@ -14,7 +15,7 @@ use pieces::causes::{Order, barrier, because, clause, noun, outage, setbacks};
 
 /// Returns the faults that hit the tries of `request` and their replies by `event`.
 pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obstacle> {
-    setbacks(run, event, run.settings.delay.times(3), &|message, payload| {
+    let is_own = |message: &trace::Message, payload: &Message| {
         let (Message::Request { sequence, .. }
         | Message::Reply { sequence, .. }
         | Message::Redirect { sequence, .. }) = payload
@@ -23,7 +24,30 @@ pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obst
         };
         *sequence == request.op.number
             && [message.name.from, message.name.to].contains(&request.op.at)
-    })
+    };
+    let all = setbacks(run, event, run.settings.delay.times(3), &is_own);
+    if !all.is_empty() || is_replicated(run) || event < run.trace.last() {
+        return all;
+    }
+    // Without timers, the run may end before a held message counts as late.
+    let sent = run.trace.letters.iter().zip(run.end.payloads);
+    let own = sent.filter(|(message, payload)| is_own(message, payload));
+    own.filter_map(|(message, _)| run.obstacle_of(message, event)).collect()
+}
+
+/// Returns a clause about the fault that stops `client`, or its open request, at `event`.
+pub(super) fn why_stuck(run: &Run, client: NodeId, event: u32) -> String {
+    let latest = requests(run).into_iter().rfind(|it| it.op.at == client && it.sent <= event);
+    let open = latest.filter(|it| it.answer(run).is_none_or(|(at, _)| at > event));
+    let setback = open.and_then(|it| own_setbacks(run, &it, event).first().copied());
+    because(run, run.stoppage(client, event).or(setback), event)
+}
+
+/// Returns the last event of a partition that heals between two events, if no side has a majority.
+fn stalemate(run: &Run, from: u32, to: u32) -> Option<u32> {
+    let cuts = run.trace.stretches.iter().filter(|it| matches!(it.kind, StretchKind::Cut(_)));
+    let healed = cuts.filter_map(|it| it.to).filter(|at| (from + 1..to).contains(at)).max()?;
+    Some(healed - 1).filter(|at| !run.at(*at, |now| run.settings.has_majority(now.world)))
 }
 
 /// Returns a sentence about the nodes that are down, paused or cut off at `event`, after a space.
@@ -66,11 +90,11 @@ fn previous_request(run: &Run, order: &Order) -> Option<Request> {
 pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
     let last = run.trace.last();
     if order.time.is_none() {
-        let mut cause = "The chapter never gets as far as this request.".to_string();
         if is_replicated(run) && wins(run, 0, last).is_empty() {
-            cause = format!("{cause} {}", why_leaderless(run));
+            let why = why_leaderless(run);
+            return format!("This chapter’s requests begin only once there is a leader. {why}");
         }
-        return cause;
+        return "The chapter never gets as far as this request.".to_string();
     }
     if let Some(obstacle) = outage(run.trace, order.node, order.due, last) {
         let stage = if request.is_some() { "completed" } else { "sent" };
@@ -125,11 +149,23 @@ pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) 
     let interim = wins.iter().rev().skip(1).find(|it| run.stoppage(it.node, event).is_some());
     let voters = run.settings.initial_voters();
     let mut untold = own.iter().copied().rfind(is_message_fault);
-    let start = if near.count() < voters.majority() {
+    if let Some(at) = stalemate(run, order.due, event)
+        && let Some(win) = wins.last().filter(|win| win.at > at)
+    {
+        // With three sides, naming the nodes beyond one cut would suggest a majority there.
+        let is_any_stopped = run.settings.servers().any(|id| run.stoppage(id, at).is_some());
+        let absent = if is_any_stopped { absences(run, at) } else { String::new() };
+        return format!(
+            "No side has a majority.{absent} So the request waits for the network to heal, and \
+             then for {} to win an election.",
+            text::node(win.node)
+        );
+    }
+    let start = if has_split_first_votes(run, order.due) {
+        "Equal timers split the votes, so at first there is no leader.".to_string()
+    } else if near.count() < voters.majority() {
         let far = names::nodes(nodes_where(run, &|id| voters.has(id) && !near.has(id)));
         format!("At first, {client} cannot reach {far}, which leaves no majority.")
-    } else if has_split_first_votes(run, order.due) {
-        "Equal timers split the votes, so at first there is no leader.".to_string()
     } else if previous.is_some() {
         untold = None;
         format!("The previous request is still open{why}.")

@@ -1,9 +1,9 @@
 //! The state in which a run ends: whether another alert would get through, whether the nodes
 //! agree, whether the database is up to date, and whether the operator is in contact.
 
-use super::causes::{absences, why_leaderless};
+use super::causes::{absences, why_leaderless, why_stuck};
 use super::is_replicated;
-use crate::checks::guarantees::{COMPLETE, ONCE, SAME};
+use crate::checks::guarantees::{CAN_COMMIT, COMPLETE, DURABLE, ONCE, SAME};
 use crate::engine::algorithm::{Line, disabled_rule_names};
 use crate::engine::machine::Status;
 use crate::engine::message::{Item, Note};
@@ -39,7 +39,11 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
     let Some(&(sensor, _)) = blocked.first() else {
         if let Some(sensor) = stuck_sensor(run) {
             let who = run.trace.name(sensor);
-            let cause = format!("{who} sends nothing new until its previous request is answered.");
+            let why = why_stuck(run, sensor, last);
+            let cause = format!(
+                "{who} sends nothing new until its previous request is answered. No reply \
+                 arrives{why}."
+            );
             let result = format!("In the end, {who} cannot shut the machine down.");
             return row(&result, &format!("Not from {who}"), cause);
         }
@@ -101,6 +105,9 @@ pub(super) fn agreement(run: &Run) -> Outcome {
     let lagging = running_where(run, last, &|it| it.applied < newest);
     let behind = nodes_where(run, &|id| voters.has(id) && lagging.has(id));
     let Some(first) = behind.iter().next() else {
+        if let Some((outcome, cell)) = run.trace.verdicts.iter().find_map(|it| near_miss(run, it)) {
+            return row(outcome, cell);
+        }
         let outcome = Outcome::new(last, "No running node is behind in the end.");
         return row(
             outcome.because("The running nodes have applied the same entries."),
@@ -150,6 +157,27 @@ fn violation(run: &Run, verdict: &Verdict) -> Option<(Outcome, &'static str)> {
         ONCE => {
             ("A request takes effect twice.", "Input applied twice", "A retry is not recognized.")
         }
+        _ => return None,
+    };
+    Some((Outcome::new(at, result).because(cause), cell))
+}
+
+/// Explains a guarantee that a missing rule breaks, in a run whose nodes agree in the end.
+fn near_miss(run: &Run, verdict: &Verdict) -> Option<(Outcome, &'static str)> {
+    let PropertyStatus::Broken(at, _) = verdict.standing else { return None };
+    let (result, cell, cause) = match verdict.name {
+        DURABLE if !run.settings.is_enabled(Line::DiskFirst) => (
+            "A committed entry is on too few disks.",
+            "Agree by luck",
+            "Nodes have confirmed an entry before writing it, so crashes right after its commit \
+             could lose it.",
+        ),
+        CAN_COMMIT if !run.settings.is_enabled(Line::EmptyEntry) => (
+            "The new leader has an older entry that it does not know to be committed.",
+            "An entry must wait",
+            "Without a no-op, the new leader can commit a leftover entry only together with the \
+             next input.",
+        ),
         _ => return None,
     };
     Some((Outcome::new(at, result).because(cause), cell))

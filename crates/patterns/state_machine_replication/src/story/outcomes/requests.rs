@@ -1,6 +1,6 @@
 //! The results of the sensors' alerts and readings, and of the operator's requests.
 
-use super::causes::{own_setbacks, why_failed, why_late};
+use super::causes::{own_setbacks, why_failed, why_late, why_stuck};
 use super::{Task, asks_for, is_replicated};
 use crate::engine::machine::{Action, Status};
 use crate::engine::voters::{Change, Voters};
@@ -10,7 +10,7 @@ use crate::story::Run;
 use crate::story::facts::cluster::{nodes_of, until};
 use crate::story::facts::requests::{Replies, Request};
 use crate::text::{self, names};
-use pieces::causes::because;
+use pieces::causes::{Order, because};
 
 /// The unit in which the machine's overheating is told. Less than one makes no difference.
 const TENTH: Span = Span::ms(100);
@@ -53,9 +53,9 @@ pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
     let seconds = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
     let result = format!("The machine is shut down after about {seconds}.");
     let cause = why_late(run, order, &alert, first.at);
-    // The rhythm of the retries alone moves the shutdown by a tenth or two.
+    // The rhythm of the retries alone moves the shutdown by about a tenth.
     row(first.at, &result, &format!("Stops after {seconds}"), cause)
-        .compared_as(&((tenths + 2) / 5).to_string())
+        .compared_as(&tenths.div_ceil(5).to_string())
 }
 
 pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
@@ -68,6 +68,9 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     let row = |event, result: &str, cell: &str, cause: String| {
         Outcome::new(event, result).because(cause).row(&order.key, subject, cell)
     };
+    if order.time.is_none() {
+        return row(order.due, "The operator never asks.", "Not made", why_failed(run, task));
+    }
     let Some((read, (at, view))) = request.zip(request.and_then(|it| it.answer(run))) else {
         let event = if request.is_some() { run.trace.last() } else { order.due };
         return row(event, "The operator gets no answer.", "No answer", why_failed(run, task));
@@ -86,13 +89,20 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     }
     let cause = match &replies {
         _ if !is_stale && view.status != Status::ShutDown && view.alerts == 0 => {
-            "No alert has taken effect by then.".to_string()
+            why_no_alert(run, at)
         }
         Some(replies) => why_one_answer(run, &read, replies.running.with(replies.shut_down)),
         None if is_stale => "The answer comes from a node that has fallen behind.".to_string(),
         None => "The leader answers from the entries that it has applied.".to_string(),
     };
     row(replies.map_or(at, |it| it.at), &result, &format!("{told} “{status}”"), cause)
+}
+
+fn why_no_alert(run: &Run, event: u32) -> String {
+    let is_due = |it: &Order| asks_for(it, Action::Alert) && it.due < event;
+    let alert = Order::all(run.trace).into_iter().find(is_due);
+    let why = alert.map(|it| why_stuck(run, it.node, event)).unwrap_or_default();
+    format!("No alert has taken effect by then{why}.")
 }
 
 fn why_one_answer(run: &Run, read: &Request, heard: Voters) -> String {
@@ -111,6 +121,10 @@ pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
     let total = tasks.len();
     let mut result = format!("The sensors get a reply to {confirmed} of {total} readings.");
     let mut cell = format!("{confirmed} of {total} confirmed");
+    if tasks.iter().all(|(order, _)| order.time.is_none()) {
+        result = "The sensors send no reading.".to_string();
+        cell = "None sent".to_string();
+    }
     let late: Vec<String> = tasks.iter().filter_map(|task| lateness(run, task)).collect();
     let cause = if let Some(task) = tasks.iter().find(|task| answer(task).is_none()) {
         why_failed(run, task)

@@ -238,6 +238,10 @@ fn a_row_names_the_cause_in_its_own_run() {
         (limit_with!("66ms.crash.S2"), "phone-2", "No connection", "4 likes"),
         (limit_with!("0.drop.S1-S2.1"), "phone-2", "3 likes", "luck"),
         ("off=keep-larger", "phone-1", "1 like", "overwrites"),
+        ("off=keep-larger", "phone-2", "1 like", "erases User C’s like"),
+        (limit_with!("0.drop.S1-S2.2"), "phone-2", "2 likes", "none counts twice"),
+        (problem_with!("0.drop.S1-S2.1"), "servers", "Out of sync", "nothing of User B’s like"),
+        (problem_with!("0.split.S1"), "phone-1", "1 like", "only the later count"),
         ("off=own-entry", "servers", "Equal, but wrong", "one entry"),
         ("do=5ms.crash.S2", "servers", "1 of 2 running", "Server 2 is down"),
     ] {

@@ -11,6 +11,7 @@ use super::{Accuracy, color, cue};
 use crate::Merge;
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::likes::Likes;
 use crate::engine::message::{Comparison, MergeAction};
@@ -23,6 +24,11 @@ pub(super) fn items(panel: &ComparisonPanel<'_, '_>) -> Vec<Item> {
         _ if panel.ctx.shot.has_cue(cue::COMPARE) => panel.differences(),
         (VersionOrder::Same | VersionOrder::Older, _) if panel.is_misjudged() => {
             panel.sentence(&["Compared by their sums, so it is ignored", "Ignored by its sum"])
+        }
+        (VersionOrder::Same | VersionOrder::Older, _)
+            if !panel.ctx.lesson.is_enabled(Line::OwnEntry) =>
+        {
+            panel.sentence(&["Nothing looks new, so it is ignored", "Ignored"])
         }
         (VersionOrder::Same | VersionOrder::Older, _) => {
             panel.sentence(&["No new likes, so the count stays", "No new likes"])

@@ -92,9 +92,14 @@ fn likes_are_counted(facts: &Facts, story: &mut Telling) -> Option<()> {
 }
 
 fn own_entry(facts: &Facts, story: &mut Telling, like: &Like) {
-    let part = story.part("own-entry", like.event, "A server counts in its own entry");
+    let (title, entry) = if facts.run.settings.is_enabled(Line::OwnEntry) {
+        ("A server counts in its own entry", "its own entry")
+    } else {
+        ("A server counts in the shared entry", "the shared entry")
+    };
+    let part = story.part("own-entry", like.event, title);
     part.focus(one_server(like.server)).say(format!(
-        "[[User {}]] likes the post. {} adds one to its own entry and answers right away. Its \
+        "[[User {}]] likes the post. {} adds one to {entry} and answers right away. Its \
          clock is now {}.",
         like.user,
         marked(like.server),

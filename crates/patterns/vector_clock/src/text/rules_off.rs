@@ -6,16 +6,16 @@ pub(crate) static RULES_OFF: &[RuleOff] = &[
     RuleOff {
         line: "merge-clock",
         title: "A server ignores the sender’s event counts",
-        text: "Each server also counts events, in a clock that is not drawn. It no longer merges \
-               the sender’s clock into that one, so sending and receiving look unrelated. That \
-               misleads anyone who orders events, but the likes do not depend on it.",
+        text: "Each server also counts events, in a vector clock that is not drawn. It no longer \
+               merges the sender’s clock into that one, so sending and receiving look unrelated. \
+               That misleads anyone who orders events, but the likes do not depend on it.",
     },
     RuleOff {
         line: "count-events",
         title: "A server does not count its events",
-        text: "Each server also has a clock that counts all its events, and is not drawn. That \
-               clock now stays at zero, so it cannot say which event came first. The likes do not \
-               depend on it.",
+        text: "Each server also has a vector clock that counts all its events, and is not drawn. \
+               That clock now stays at zero, so it cannot say which event came first. The likes \
+               do not depend on it.",
     },
     RuleOff {
         line: "own-entry",
@@ -26,7 +26,7 @@ pub(crate) static RULES_OFF: &[RuleOff] = &[
     },
     RuleOff {
         line: "count-apart",
-        title: "Taking a like back lowers the count",
+        title: "A server keeps no count of removed likes",
         text: "A server now subtracts a removed like instead of counting removals separately. A \
                merge keeps the larger number, so an older copy can bring that like back. This \
                matters only if a user takes a like back.",
@@ -49,7 +49,8 @@ pub(crate) static RULES_OFF: &[RuleOff] = &[
         line: "keep-larger",
         title: "A received copy replaces the server’s own",
         text: "If a received copy has anything new, a server now takes it whole instead of merging \
-               the two. That erases every like that only its own copy had.",
+               the two. That erases every like that only its own copy had. Its tally of the \
+               likes from each server, the version vector, can then go down.",
     },
     RuleOff {
         line: "ack-this-state",

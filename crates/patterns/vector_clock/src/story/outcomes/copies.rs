@@ -29,6 +29,16 @@ fn first_change<'r>(run: &Run<'r>, wanted: &dyn Fn(&CountedClick) -> bool) -> Op
     })
 }
 
+/// Names the first like that `holder` includes and `other` does not.
+pub(super) fn like_only_in(run: &Run, holder: &PostClock, other: &PostClock) -> Option<String> {
+    run.notes(0).iter().find_map(|(.., note)| match note {
+        Note::Liked(click) if includes(holder, click) && !includes(other, click) => {
+            Some(format!("User {}’s like", click.user))
+        }
+        _ => None,
+    })
+}
+
 /// Returns the copies for server `id` that include `change`.
 fn carriers<'r>(run: &Run<'r>, change: &Change, id: NodeId) -> Vec<&'r Message> {
     let mut all = Vec::new();

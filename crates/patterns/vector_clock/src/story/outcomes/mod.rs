@@ -8,7 +8,7 @@ mod taps;
 use super::facts::Run;
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
-use crate::engine::slot::server;
+use crate::engine::slot::{likes, server};
 use crate::lesson::telling::Outcome;
 use crate::sim::{NodeId, Span, Status};
 use pieces::causes;
@@ -48,31 +48,48 @@ fn servers(run: &Run) -> Outcome {
         outcome.event = turns.max().unwrap_or(last);
         return outcome;
     }
+    let post = |id: NodeId| &run.end.world.node(id).feed.post;
+    let count = post(NodeId(0)).likes.count();
+    let right = expected_likes(run.settings, run.end.world);
+    let counts_match = ids().all(|id| post(id).likes.count() == count);
+    let error = if counts_match && count != right {
+        format!("Every phone shows {} instead of {right}. ", likes(count))
+    } else {
+        String::new()
+    };
     if ids().any(|from| ids().any(|to| run.is_cut_off(from, to, last))) {
         let cause = "Each side still accepts likes, but no copy can cross the cut.";
-        return row("Cannot sync", "The network stays split.", cause);
+        return row("Cannot sync", &format!("{error}The network stays split."), cause);
     }
-    let post = |id: NodeId| &run.end.world.node(id).feed.post;
     if ids().all(|id| post(id) == post(NodeId(0))) {
-        if post(NodeId(0)).likes.count() != expected_likes(run.settings, run.end.world) {
+        if count != right {
             let cause = "All servers have the same wrong count, so no exchange can correct it.";
-            let cause = phones::broken_rule(run).unwrap_or(cause);
-            return row("Equal, but wrong", "The servers agree, but they are wrong.", cause);
+            let cause = phones::broken_rule(run).unwrap_or_else(|| cause.to_string());
+            return row("Equal, but wrong", "The servers agree, but they are wrong.", &cause);
         }
         let cause = "The servers have exchanged all the likes that they hold.";
         return row("In sync", "All servers end with the same copy.", cause);
     }
-    let lag = |id| Some(format!("{} is behind. {}", server(id), copies::why_behind(run, id)?));
+    let lag = |id| {
+        let why = copies::why_behind(run, id)?;
+        let lacked = |other| copies::like_only_in(run, &post(other).clock, &post(id).clock);
+        Some(match ids().find_map(lacked) {
+            Some(like) => format!("{} knows nothing of {like}. {why}", server(id)),
+            None => why,
+        })
+    };
     let hindered = ids().filter(|id| copies::is_kept_behind(run, *id));
-    let cause =
-        phones::broken_rule(run).map(String::from).or_else(|| hindered.chain(ids()).find_map(lag));
-    let counts_match = ids().all(|id| post(id).likes.count() == post(NodeId(0)).likes.count());
+    let cause = phones::broken_rule(run).or_else(|| hindered.chain(ids()).find_map(lag));
     let result = if counts_match && cause.is_some() {
         "The counts match, but the servers know of different likes."
     } else {
         "The servers end with different copies."
     };
-    row("Out of sync", result, cause.as_deref().unwrap_or("Their counts differ."))
+    row(
+        "Out of sync",
+        &format!("{error}{result}"),
+        cause.as_deref().unwrap_or("Their counts differ."),
+    )
 }
 
 fn comments(run: &Run) -> Option<Outcome> {

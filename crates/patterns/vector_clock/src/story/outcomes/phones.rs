@@ -3,6 +3,7 @@
 use super::taps::{Tap, why_uncounted};
 use super::{NOTICED, copies};
 use crate::checks::history::expected_likes;
+use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction, Note};
 use crate::engine::slot::{likes, server};
@@ -69,17 +70,35 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
         _ => gap.or(detour),
     };
     let cause = match (rule, fault, unsafe_merge(run, id)) {
-        (Some(rule), ..) | (None, None, Some(rule)) => rule.to_string(),
+        (Some(rule), ..) => rule,
+        (None, None, Some(merge)) => merge.to_string(),
         (None, Some(fault), Some(merge)) => format!("{fault} {merge}"),
+        (None, Some(fault), None) if would_lose_anyway(run, id) => {
+            format!("{fault} Even with that copy, a merge would keep only the later count.")
+        }
         (None, Some(fault), None) => fault,
         (None, None, None) => {
             format!("Every accepted like has reached {}, and counts only once.", server(id))
         }
     };
     let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
-    let settled = taps.iter().map(|tap| tap.event).fold(settling(run, id), u32::max);
+    let overwrite = news.filter(|(_, it)| {
+        it.merges == MergeAction::Replaces && it.clock == run.end.world.node(id).feed.post.clock
+    });
+    let decided = overwrite.map_or_else(|| settling(run, id), |(event, _)| event);
+    let settled = taps.iter().map(|tap| tap.event).fold(decided, u32::max);
     let event = if is_open { run.trace.last() } else { settled };
     (cell, Outcome::new(event, result + ".").because(cause))
+}
+
+/// Whether the copy that a fault keeps from server `id` would compete with its own count.
+fn would_lose_anyway(run: &Run, id: NodeId) -> bool {
+    let rules = [Line::OwnEntry, Line::ByEntry, Line::KeepLarger];
+    run.settings.merge == Merge::LastWriterWins
+        && rules.into_iter().all(|rule| run.settings.is_enabled(rule))
+        && count(run, id) > 0
+        && copies::is_kept_behind(run, id)
+        && copies::lacks_copy(run, id)
 }
 
 /// Returns the last event at which server `id` counts a click, receives a copy or restarts.
@@ -109,10 +128,11 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
     let is_exact = count(run, id) == steps.sum::<i128>();
     let is_spared = is_exact && (news.had == 0 || copies::why_behind(run, id).is_some());
     let is_skewed = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Skewed(_)));
+    let has_fault = !run.trace.stretches.is_empty() || copies::is_kept_behind(run, id);
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
-        Merge::Add if is_spared && !run.trace.stretches.is_empty() => {
-            "By luck, no totals with a shared like are added, so none counts twice."
+        Merge::Add if is_spared && has_fault => {
+            "By luck, totals that share a like never meet here, so none counts twice."
         }
         _ if is_spared => return None,
         Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",
@@ -124,18 +144,23 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
 }
 
 /// Returns the first harm that a rule which is switched off has done.
-pub(super) fn broken_rule(run: &Run) -> Option<&'static str> {
+pub(super) fn broken_rule(run: &Run) -> Option<String> {
+    let like = |holder, other| {
+        copies::like_only_in(run, holder, other).unwrap_or_else(|| "a change".to_string())
+    };
     run.notes(0).iter().find_map(|(_, id, note)| match note {
-        Note::Liked(click) if click.slot.server != *id => {
-            Some("All servers count in one entry, so different likes look like the same one.")
-        }
+        Note::Liked(click) if click.slot.server != *id => Some(
+            "All servers count in one entry, so different likes look like the same one.".into(),
+        ),
         Note::Compared(it) if it.theirs.relation(&it.mine).is_none() => match it.found {
             VersionOrder::Same | VersionOrder::Older => {
-                Some("A server compares two copies only by their sums and overlooks a like.")
+                Some("A server compares two copies only by their sums and overlooks a like.".into())
             }
-            _ if it.merges == MergeAction::Replaces => {
-                Some("A server overwrites its own copy instead of merging, and loses a like.")
-            }
+            _ if it.merges == MergeAction::Replaces => Some(format!(
+                "{} overwrites its own copy instead of merging, which erases {}.",
+                server(*id),
+                like(&it.mine, &it.theirs)
+            )),
             _ => None,
         },
         _ => None,

@@ -77,6 +77,13 @@ const OTHER_RUNS: &[&str] = &[
     "do=0.dup.C-A.1&note=chapter.2",
     "do=0.drop.C-A.1&note=chapter.2",
     changed!(3, "opening=1", "~12ms.drop.A-B.1"),
+    "do=0.drop.A-B.3&note=chapter.2",
+    // Changes that leave a chapter's own problem in place
+    changed!(3, "opening=1", "~20ms.split.A"),
+    changed!(3, "opening=1&off=check-stock", ""),
+    changed!(3, "opening=1&off=say-what-you-read", ""),
+    changed!(1, "~20ms.crash.A"),
+    changed!(1, "~20ms.split.C"),
 ];
 
 const SUBJECT: Subject = Subject {
@@ -179,6 +186,10 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("do=0.drop.A-C.2", "The final records", "65, right but late", "A to C is lost"),
         ("do=0.drop.B-A.1", "The final records", "65, right but late", "B to A is lost"),
         ("do=20ms.split.A~5s.crash.A", "The final records", "Differ: 60 to 130", "and cut off"),
+        ("off=check-stock", "Order for 40 at B", "Shipped", "without checking"),
+        ("off=say-what-you-read", "Delivery of 10 at A", "Recorded", "opening stock"),
+        ("do=20ms.split.B", "The final records", "Differ: 60 to 130", "neither side"),
+        (changed!(1, "~20ms.crash.A"), "The final records", "Differ: 60 to 130", "B never syncs"),
         ("off=keep-entries", "The final records", "65, false conflict", "entry"),
         ("do=1s.crash.C", "The warehouses", "C is down", "no orders"),
         (changed!(3, "opening=1", ""), "Order for 1 at B", "Sold, but no item", "own record"),

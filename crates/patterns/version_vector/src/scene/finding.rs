@@ -179,6 +179,9 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
     let rule = match lesson.resolve {
         _ if !lesson.is_enabled(Line::MovementsOnce) => "the stocks are added up".to_string(),
         _ if !lesson.is_enabled(Line::SameForAll) => "each warehouse prefers its own".to_string(),
+        Resolve::MergeMovements if !history.has_seen_all(id) => {
+            format!("start + changes known at {}", letter(id))
+        }
         Resolve::MergeMovements => "start + changes on every branch".to_string(),
         Resolve::Priority => format!("Warehouse {} has priority", letter(siblings[0].who)),
         Resolve::KeepHighest => "the highest stock wins".to_string(),

@@ -9,6 +9,7 @@ use super::phrases::{
     with_timestamps,
 };
 use super::{Run, chapter_scripts};
+use crate::engine::algorithm::Line;
 use crate::engine::message::CompareBy;
 use crate::engine::version::letter;
 use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
@@ -127,7 +128,13 @@ fn first_sale(run: &Run, story: &mut Telling, first: &Movement, second: Option<&
 fn second_sale(run: &Run, story: &mut Telling, second: &Movement) {
     let part = story.part("second-sale", second.at, "B gets an order").focus(AT_B);
     let known = second.base;
-    let check = format!("Warehouse B checks only its own record, which says {known}.");
+    let check = if !run.settings.is_enabled(Line::CheckStock) {
+        "Warehouse B accepts every order.".to_string()
+    } else if !run.settings.is_enabled(Line::SayWhatYouRead) {
+        format!("Warehouse B checks only the opening stock of {known}.")
+    } else {
+        format!("Warehouse B checks only its own record, which says {known}.")
+    };
     if second.write.is_none() {
         part.answers(SECOND_ORDER, REJECTS, check).say(
             "The record at [[Warehouse B]] says 0 too, so B rejects the order of [[Customer 2]]. \
@@ -142,8 +149,10 @@ fn second_sale(run: &Run, story: &mut Telling, second: &Movement) {
     };
     let reason = format!("{check} A {tag} cannot reveal a write until a message brings it.");
     let item = if known == 1 { "the item" } else { "an item" };
+    let rules = [Line::CheckStock, Line::SayWhatYouRead];
+    let so = if rules.into_iter().all(|rule| run.settings.is_enabled(rule)) { "so" } else { "and" };
     part.answers(SECOND_ORDER, SELLS, reason).say(format!(
-        "The record at [[Warehouse B]] still said {known}, so B sells {item} to [[Customer 2]]."
+        "The record at [[Warehouse B]] still said {known}, {so} B sells {item} to [[Customer 2]]."
     ));
     part.say(if known > 1 {
         "B has not heard of A's sale. Luckily, the stock covers both orders."

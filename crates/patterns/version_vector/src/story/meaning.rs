@@ -4,7 +4,7 @@ use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::lesson::telling::Disturbance;
-use crate::sim::MessageFault;
+use crate::sim::{MessageFault, NodeId};
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let text = match *fault {
@@ -18,6 +18,9 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Restart(_) => {
             "The warehouse works again with the record on its disk. Only a sync can tell it what \
              the others have written."
+        }
+        Disturbance::Split(_) if !changes_cuts(run, event) => {
+            "The partition already separates these warehouses, so this cut blocks no further sync."
         }
         Disturbance::Split(_) => {
             "Each warehouse can take orders on its own. But no sync crosses the cut, so the \
@@ -33,6 +36,24 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
     Some(text.to_string())
 }
 
+/// Whether `event` cuts or restores any connection.
+fn changes_cuts(run: &Run, event: u32) -> bool {
+    let nodes = || (0..run.settings.warehouses + run.settings.clerks).map(NodeId);
+    let before = event.saturating_sub(1);
+    let differs = |from, to| run.is_cut_off(from, to, before) != run.is_cut_off(from, to, event);
+    nodes().any(|from| nodes().any(|to| differs(from, to)))
+}
+
+/// Whether `message` carries the record that `receiver` has after `event`.
+fn is_known(run: &Run, message: &Message, receiver: NodeId, event: u32) -> bool {
+    let (Message::Sync { record, .. } | Message::Back { record, .. }) = message else {
+        return false;
+    };
+    run.at(event, |shot| {
+        shot.world.node(receiver).as_warehouse().is_some_and(|it| it.record == *record)
+    })
+}
+
 fn of_message(run: &Run, index: usize, fault: MessageFault, event: u32) -> Option<&'static str> {
     let name = run.trace.letters[index].name;
     let message = &run.end.payloads[index];
@@ -42,7 +63,10 @@ fn of_message(run: &Run, index: usize, fault: MessageFault, event: u32) -> Optio
             Some("The partition already blocks this connection, so nothing crosses until it heals.")
         }
         MessageFault::Duplicate => of_duplicate(run, message),
-        _ => Some(of_missing(run, message)),
+        _ if is_known(run, message, name.to, event) => {
+            Some("The receiver already has this very record, so it misses nothing.")
+        }
+        _ => Some(of_missing(run, message, fault)),
     }
 }
 
@@ -54,26 +78,30 @@ fn of_duplicate(run: &Run, message: &Message) -> Option<&'static str> {
              second, so no change counts twice.",
         ),
         Message::Have { .. } => {
-            Some("An ACK says only that a record has arrived, so a second one changes nothing.")
+            Some("An acknowledgment (ACK) only confirms a sync, so a second one changes nothing.")
         }
         _ => None,
     }
 }
 
-fn of_missing(run: &Run, message: &Message) -> &'static str {
+fn of_missing(run: &Run, message: &Message, fault: MessageFault) -> &'static str {
     match message {
         _ if !message.is_sync() => "A clerk waits for the reply, and never sends a request again.",
         Message::Have { .. } => {
-            "An ACK carries no stock and only stops resends, so at worst a record that has \
-             already arrived is sent again."
+            "An acknowledgment (ACK) carries no stock and only stops resends, so at worst a \
+             record that has already arrived is sent again."
+        }
+        _ if matches!(fault, MessageFault::Delay { .. }) => {
+            "The receiver goes on with its own record, and compares this one with it whenever it \
+             arrives."
         }
         _ if run.settings.sync_period().is_some() => {
             "A warehouse resends its whole record from time to time until the others have it, so \
              a later sync can make up for this one."
         }
         _ => {
-            "Warehouses do not resend here, so the receiver learns of this record only if this \
-             message or another sync brings it."
+            "Warehouses do not resend here, so without this message, only another sync can bring \
+             its changes to the receiver."
         }
     }
 }

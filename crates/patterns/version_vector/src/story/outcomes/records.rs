@@ -50,7 +50,8 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
         result += " A replaced version comes back as a false conflict.";
         if extremes == [truth; 2] {
             cell = format!("{right}, false conflict");
-            cause = "A vector has dropped an entry, so it no longer looks newer.".to_string();
+            cause =
+                "The newer version has dropped an entry, so it no longer looks newer.".to_string();
         }
     }
     Outcome::new(end, result).because(cause).row("stock", "The final records", &cell).lasting()
@@ -65,7 +66,8 @@ fn why_true(run: &Run, requests: &[Request]) -> String {
     } else if history.max_versions() < 2 {
         "No two writes conflict in this run, so the syncs lose nothing."
     } else {
-        "Enough syncs get through, and the vectors keep conflicting writes from being lost."
+        "Syncs bring every change to every warehouse, and the vectors keep conflicting writes from \
+         being lost."
     };
     match requests.iter().find(|request| request.delta != 0 && request.is_missed()) {
         Some(missed) => {

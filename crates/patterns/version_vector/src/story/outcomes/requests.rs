@@ -14,6 +14,8 @@ use pieces::causes::Order;
 pub(super) const BLIND_WRITES: &str =
     "A write ignores the record and starts from the opening stock.";
 
+const UNCHECKED: &str = "A warehouse ships without checking its stock.";
+
 const SHIPPED: &str = "Shipped";
 const RECORDED: &str = "Recorded";
 
@@ -102,7 +104,11 @@ impl<'r> Request<'r> {
                 told(event, &predicate, "A read asks only one warehouse.", &cell)
             }
             _ if self.delta > 0 => {
-                let cause = "A warehouse records a delivery without asking the others.";
+                let cause = if run.settings.is_enabled(Line::SayWhatYouRead) {
+                    "A warehouse records a delivery without asking the others."
+                } else {
+                    BLIND_WRITES
+                };
                 told(event, &describe_movement(self.delta), cause, RECORDED)
             }
             _ if true_stock(run, event) < 0 && true_stock(run, run.trace.last()) < 0 => {
@@ -151,6 +157,8 @@ fn why_shipped(run: &Run, all: &[Request], due: Time) -> String {
             "By luck the stock is enough, because {} has missed an earlier order.",
             run.trace.name(rival.order.node)
         ),
+        None if !run.settings.is_enabled(Line::CheckStock) => UNCHECKED.to_string(),
+        None if !run.settings.is_enabled(Line::SayWhatYouRead) => BLIND_WRITES.to_string(),
         None => "A warehouse checks only its own record, and does not ask the others.".to_string(),
     }
 }
@@ -163,9 +171,14 @@ fn why_oversold(run: &Run, event: u32) -> String {
     });
     let Some((at, StoredWrite { held, dot, read, .. })) = latest else { return String::new() };
     let is_known = held.shows.agreed().is_some_and(|stock| stock < 0);
+    let is_behind = !run.before(at, |world| world.history().has_seen_all(dot.who));
     if is_known && !run.settings.is_enabled(Line::CheckStock) {
-        "A warehouse ships without checking its stock.".to_string()
-    } else if !run.before(at, |world| world.history().has_seen_all(dot.who)) {
+        UNCHECKED.to_string()
+    } else if !run.settings.is_enabled(Line::CheckStock) {
+        format!("{UNCHECKED} A check would not help, because its record is too high.")
+    } else if is_behind && *read == Read::Nothing {
+        format!("{} has not heard of an earlier change.", warehouse(dot.who))
+    } else if is_behind {
         format!("{} checks only its own record, which lacks an earlier change.", warehouse(dot.who))
     } else if *read == Read::Nothing {
         BLIND_WRITES.to_string()

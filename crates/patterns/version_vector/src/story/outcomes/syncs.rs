@@ -87,10 +87,17 @@ pub(super) fn why_behind(run: &Run) -> Option<String> {
     });
     if let Some((id, holder, write)) = gap {
         let (who, writer) = (letter(id), letter(write.who));
-        if run.end.is_cut(holder, id) {
+        let is_cut = run.end.is_cut(holder, id);
+        let has_sent = run.trace.letters.iter().any(|it| it.name.from == holder);
+        if is_cut && history.seen_only_by(id, holder).is_some() {
+            causes.push("No sync crosses the cut, so neither side knows every change.".to_string());
+        } else if is_cut {
             causes.push(format!(
                 "No sync crosses the cut, so {who} never hears of {writer}'s change."
             ));
+        } else if !causes.is_empty() && !has_sent {
+            causes
+                .push(format!("{} never syncs, so {who} lacks {writer}'s change.", letter(holder)));
         } else {
             if causes.is_empty() {
                 let failure = || failed_sync(run, write, id, run.trace.last());

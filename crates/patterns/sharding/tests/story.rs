@@ -92,6 +92,9 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "do=0.dup.A-D.1"),
     changed!(2, "do=0.dup.A-K.1"),
     changed!(3, "traffic=24&hot=50%", "~0.drop.K-R.1"),
+    changed!(3, "traffic=24&hot=50%", "~1912ms.crash.E"),
+    "placement=mod&latency=constant&off=hand-off&skip=all&note=chapter.1&\
+     do=100ms.view.R.63~200ms.join.K.D~400ms.view.R.63~110ms.delay.A-R.1.141ms",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -225,6 +228,12 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("off=hand-off", "Usable carts", "9 of 12", "Nobody hands carts over"),
         ("do=0.dup.K-A.1", "Adding tea", "Confirmed", "until the cart arrives"),
         ("off=hand-off&do=0.delay.R-C.1.170ms", "Ana’s first look", "Empty", "arrives only after"),
+        ("off=keep-until-ack", "Node D’s join", "Finishes unsafely", "on no disk"),
+        ("off=check-owner", "Node D’s join", "Finishes unsafely", "would answer"),
+        ("off=check-owner", "Usable carts", "9 of 12", "no node redirects"),
+        ("off=hand-off&do=0.split.B,R", "Usable carts", "4 of 12", "By luck"),
+        (changed!(3, "traffic=24&hot=50%", "~1912ms.crash.E"), "The crowd", "Served", "Node E"),
+        ("do=300ms.crash.K", "The coordinator", "Down", "never finishes"),
         ("do=1s.crash.K", "The coordinator", "Down", "join or leave"),
     ] {
         let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));

@@ -235,10 +235,15 @@ fn basket(latest: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Ite
 }
 
 /// Returns the crowd of shoppers that stands for the generated traffic. They complain once a queue
-/// has built up.
+/// has built up, or if their cart is out of reach.
 fn crowd(view: &View<'_>) -> Item {
     let longest = shards(view.shot.world).map(|(_, shard)| shard.queue.len()).max();
-    let is_slow = longest > Some(3);
+    let world = view.shot.world;
+    let is_out_of_reach = view.highlighted_cart().is_some_and(|key| {
+        let owner = view.store.hashing.owner(app(world).map.nodes, key);
+        !world.is_up(owner) || view.shot.is_cut(APP, owner)
+    });
+    let is_slow = longest > Some(3) || is_out_of_reach || !world.is_up(APP);
     let (mood, color) = if is_slow { (Mood::Sad, Color::Bad) } else { (Mood::Glad, Color::Ink) };
     let (name, long, short) = match (view.highlighted_cart(), is_slow) {
         (Some(key), false) => {

@@ -39,7 +39,9 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let text = second_look(run, &join, second)?;
     let part = story.part("cart-is-empty", second.ended, "Ana looks again").focus(&["shopper"]);
     let added = marked(join.node);
-    part.say(format!("The [[coordinator]], which keeps the list of nodes, has added {added}."));
+    let is_finished = join.finished.is_some_and(|event| event <= second.ended);
+    let verb = if is_finished { "has added" } else { "is adding" };
+    part.say(format!("The [[coordinator]], which keeps the list of nodes, {verb} {added}."));
     part.say(text);
     if found.is_some() && has_original_carts(run) && first.ended < join.at {
         let reason = "A cart stays only if mod 3 and mod 4 give the same remainder. That is true \
@@ -112,6 +114,9 @@ fn finds_her_cart(run: &Run, story: &mut Telling, visit: &Visit) -> Option<()> {
          there.",
         marked(home)
     ));
+    if Join::find(run).is_some_and(|join| join.at < visit.ended) {
+        part.say("Meanwhile, the number of nodes has changed.");
+    }
     Some(())
 }
 

@@ -10,6 +10,7 @@ use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace;
 use crate::sim::Span;
 use crate::story::Run;
+use crate::story::facts::join::Progress;
 use crate::story::facts::order::Order;
 use crate::story::obstacles::{clause, of_messages};
 use pieces::causes::setbacks;
@@ -50,6 +51,10 @@ pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
             "Never finishes",
         );
     };
+    if let Some(risk) = risk(run, event) {
+        let outcome = Outcome::new(event, format!("{node} finishes {verb}, but not safely."));
+        return outcome.because(risk).row(&order.key, &subject, "Finishes unsafely");
+    }
     let outcome = Outcome::new(event, format!("{node} finishes {verb}."));
     with_row(
         run,
@@ -58,6 +63,20 @@ pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
         &subject,
         "Finishes",
     )
+}
+
+/// Says how a missing rule endangers the carts that are handed over by `event`.
+fn risk(run: &Run, event: u32) -> Option<&'static str> {
+    let risk = if !run.settings.is_on(Line::KeepUntilAck) {
+        "An old owner deletes carts as it sends them, so they are on no disk while they travel. \
+         They survive only if that one message arrives."
+    } else if !run.settings.is_on(Line::CheckOwner) {
+        "No node checks who owns a cart, so both the old and the new owner would answer for it. \
+         Shoppers notice only if a request still goes to the old one."
+    } else {
+        return None;
+    };
+    (!Progress::after(run, event).sent.is_empty()).then_some(risk)
 }
 
 /// Returns the event at which the coordinator publishes the map for `order`, or rejects it.

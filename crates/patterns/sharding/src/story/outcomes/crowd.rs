@@ -3,13 +3,14 @@
 use super::ana::APPS_ROLE;
 use super::{WAIT_STEP, first_causes, stopped};
 use crate::engine::message::{Note, Origin};
-use crate::engine::placement::APP;
+use crate::engine::placement::{APP, name};
 use crate::lesson::telling::Outcome;
 use crate::sim::Span;
 use crate::story::Run;
 use crate::story::causes::{why_missing, why_slow, why_unanswered};
 use crate::story::facts::visits::{Visit, visits};
 use crate::story::phrases::shoppers_get;
+use pieces::causes::barrier;
 
 /// The number of requests whose causes stand for all.
 const SAMPLE: usize = 8;
@@ -48,7 +49,12 @@ fn all_answered(run: &Run, visits: &[Visit]) -> Outcome {
     let limit = Span(steps * WAIT_STEP.0);
     let cause = slowest.filter(|_| steps > 1).and_then(|visit| why_slow(run, visit));
     let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
+    let mut cause = cause.unwrap_or("No request has to wait long for its cart’s owner.".into());
+    let nodes = run.settings.all_nodes();
+    if let Some(node) = nodes.iter().find(|node| barrier(run, APP, *node, event).is_some()) {
+        cause += &format!(" By luck, no request needs {} while it is out of reach.", name(node));
+    }
     Outcome::new(event, format!("Every shopper in the crowd gets an answer within {limit}."))
-        .because(cause.as_deref().unwrap_or("No request has to wait long for its cart’s owner."))
+        .because(cause)
         .row("crowd", "The crowd", &format!("Served within {limit}"))
 }

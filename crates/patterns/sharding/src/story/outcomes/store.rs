@@ -30,13 +30,16 @@ pub(super) fn usable_carts(run: &Run) -> Outcome {
     sort_by_key(&mut flaws, |flaw| u32::from(!matches!(flaw, Flaw::Unreachable(_))));
     let usable = carts.len() - flaws.len();
     let lost = lost_item(run.settings, run.end.world);
-    let cause = if !flaws.is_empty() {
+    let is_lucky = !run.settings.is_on(Line::HandOff) && map.version == 1 && usable > 0;
+    let harm = first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost)));
+    let cause = if is_lucky {
+        let luck =
+            "By luck, requests still follow the old list of nodes, which fits where the carts are.";
+        format!("{harm} {luck}").trim_start().to_string()
+    } else if !flaws.is_empty() {
         let lacks_owner = usable > 0 && matches!(flaws[0], Flaw::Unreachable(_));
         let rule = if lacks_owner { "Each cart has only one owner. " } else { "" };
-        format!("{rule}{}", first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost))))
-    } else if !run.settings.is_on(Line::HandOff) && map.version == 1 {
-        "By luck, requests still follow the old list of nodes, which fits where the carts are."
-            .into()
+        format!("{rule}{harm}")
     } else {
         "The app server can reach the owner of every cart.".into()
     };
@@ -86,7 +89,9 @@ fn explain(run: &Run, flaw: &Flaw, lost: Option<(Key, &str)>) -> String {
             "Nobody hands carts over, so those with a new owner stay on the wrong node.".into()
         }
         (Flaw::Incomplete, None) => {
-            "Some carts are not where the app server looks for them.".into()
+            let redirects = run.settings.is_on(Line::CheckOwner);
+            let rule = if redirects { "" } else { ", and no node redirects it" };
+            format!("Some carts are not where the app server looks for them{rule}.")
         }
     }
 }
@@ -101,8 +106,13 @@ pub(super) fn coordination(run: &Run) -> Outcome {
         None if cut_off * 2 > nodes.len() as usize => ("Cut off", "cut off from most nodes"),
         None => ("Running", "running"),
     };
+    let cause = if cell == "Running" || coordinator(run.end.world).pending.is_empty() {
+        "No node can join or leave without the coordinator, but shoppers do not need it."
+    } else {
+        "The change of nodes never finishes, because the coordinator has to hear from every node."
+    };
     Outcome::new(end, format!("In the end, the coordinator is {state}."))
-        .because("No node can join or leave without the coordinator, but shoppers do not need it.")
+        .because(cause)
         .row("coordinator", "The coordinator", cell)
         .lasting()
 }

@@ -58,6 +58,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(1, "do=0.drop.FA1-E.1"),
     changed!(1, "do=3s.pause.E"),
     changed!(1, "do=0.drop.FB1-M.1"),
+    changed!(2, "do=1s.crash.FA1"),
     changed!(2, "do=1s.crash.FA2"),
     changed!(2, "do=5s.crash.FB2"),
     changed!(3, "~1s.crash.FA2"),
@@ -209,6 +210,10 @@ fn each_row_has_its_cell_and_names_its_cause() {
         (changed!(3, "&off=say-missing"), "The third query", "Partial, no warning", "no longer"),
         (changed!(3, "~0.delay.M-FB1.1.3s"), "The sale", "No sale", "held up on its way"),
         ("do=0.hold.P2-E.1", "The first query", "Correct, late", "held back"),
+        (changed!(1, "do=0.drop.E-M.1"), "The first query", "Old prices, late", "central copy"),
+        (changed!(3, "&off=time-at-source"), "The first query", "Wrong age", "look newer"),
+        ("do=1s.split.E", "The sale", "No sale", "because the cut"),
+        ("do=1s.crash.FA1", "The third query", "Correct", "primary of Feed A is down"),
         ("do=3s.pause.M", "The sale", "No sale", "paused"),
         (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Old Feed B data", "central copy"),
         (changed!(3, "~2s.split.E"), "The second query", "Partial, late", "retry"),
@@ -237,6 +242,17 @@ fn the_close_up_marks_a_fault_outside_the_feed_that_it_follows() {
         let item = scene.items.iter().find(|item| item.key == key).expect(query);
         assert!(item.shapes.iter().any(|shape| shape.stroke == Some(Color::Bad)), "{query}");
     }
+}
+
+#[test]
+fn the_screen_shows_the_latest_result_while_an_earlier_query_is_open() {
+    let trace = run("do=0.drop.E-M.1");
+    let second = (0..trace.last()).find(|at| says(&trace, *at, "has the result of query 2"));
+    let event = second.expect("the second result");
+    let scene = view::stage::scene(&trace, event, Room::Wide, &Direction::default());
+    let items = scene.expect("a scene").items;
+    let screen = items.iter().find(|item| item.key == "screen").expect("the screen");
+    assert!(screen.children.iter().any(|item| item.key == "total"));
 }
 
 #[test]

@@ -38,12 +38,13 @@ pub(super) struct Row {
 }
 
 impl<'s> ShownResult<'s> {
-    /// Returns the manager's last result, or `None` while she waits for the result of another
+    /// Returns the manager's last result, or `None` while she waits for the result of her latest
     /// query. The burst workload is an exception. It sends all queries at once, so each result is
     /// shown until the next one arrives.
     pub(super) fn of(ctx: &SceneContext<'s>) -> Option<ShownResult<'s>> {
         let (lesson, manager) = (ctx.lesson, ctx.manager()?);
-        let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
+        let awaits_latest = manager.open.contains_key(&manager.queries_sent);
+        let is_current = !awaits_latest || lesson.workload == Workload::Burst;
         let answer = manager.last.as_deref().filter(|_| is_current)?;
         Some(ShownResult { answer, is_wrong: lesson.is_wrong(answer, ctx.shot.world.history()) })
     }

@@ -82,13 +82,17 @@ fn first_row(shown: &ShownResult<'_>) -> u8 {
     u8::from(!shown.answer.missing.is_empty())
 }
 
-/// Returns a banner that names the first missing source.
+/// Returns a banner that names the missing source, or counts them if there are several.
 pub(super) fn warning(
     ctx: &SceneContext<'_>,
     shown: &ShownResult<'_>,
     frame: Rect,
 ) -> Option<Item> {
-    let label = format!("{} is missing", ctx.lesson.source_name(*shown.answer.missing.first()?));
+    let label = match &shown.answer.missing[..] {
+        [] => return None,
+        [only] => format!("{} is missing", ctx.lesson.source_name(*only)),
+        several => format!("{} sources missing", several.len()),
+    };
     let wordings = [format!("Warning: {label}"), label];
     Some(Item::new("warning", frame).shapes([
         Shape::rect(frame, 5.0).solid(Color::Bad),

@@ -58,8 +58,8 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "It has lost its copy in the crash, so it starts a new one at once."
         }
         Disturbance::Split(_) if run.is_cut_off(MANAGER, ENGINE, event) => {
-            "While the cut lasts, the manager's queries and their results are lost. Her screen \
-             keeps what it shows."
+            "While the cut lasts, the manager's queries and their results are lost. Her laptop \
+             sends a query again only after a long timeout."
         }
         Disturbance::Split(_) if is_central(run) => {
             "Queries read the central copy, so they need not cross the cut. A new copy or a sale \
@@ -109,8 +109,8 @@ fn missing_message(run: &Run, index: usize) -> Option<&'static str> {
              machine of that source, and the primary last."
         }
         Message::Query { id, .. } | Message::Rows { id, .. } if id.query == 0 => {
-            "If the table misses the timeout, this copy goes without it. Queries then read an \
-             earlier copy of it, or ask its source if there is none."
+            "If the table misses the timeout, this copy lacks it. Only queries that need this \
+             table notice: they read an earlier copy, or else ask its source."
         }
         _ => {
             "No further machine of this source is asked. If no rows come before the timeout, the \

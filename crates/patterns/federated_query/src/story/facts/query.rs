@@ -163,13 +163,13 @@ impl<'r> Query<'r> {
         }
     }
 
-    /// Whether `read` lacks a price jump from before the manager asked.
+    /// Whether `read` lacks a price jump from before the engine began its last attempt.
     pub fn misses_jump(&self, run: &Run, read: &Read) -> bool {
         let is_missed = |note: &Note| {
             matches!(*note, Note::Ticked { source, version, jump, .. }
                 if source == read.source && version > read.version && jump != 0)
         };
-        first_note(run, 0, &is_missed).is_some_and(|(event, _)| event < self.asked)
+        first_note(run, 0, &is_missed).is_some_and(|(event, _)| event < self.planned)
     }
 }
 

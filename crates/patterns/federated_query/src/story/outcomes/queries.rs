@@ -4,7 +4,7 @@ use super::obstacles::{CUT_BLOCKS, clause, failed_attempts, hindered, name, why_
 use super::{LONG_WAIT, Told, commands};
 use crate::Asked;
 use crate::engine::algorithm::Line;
-use crate::engine::answer::Consistency;
+use crate::engine::answer::{Consistency, Read};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::{Command, Message, Why};
 use crate::kit::words::{capitalize, listed};
@@ -147,6 +147,11 @@ fn quality(run: &Run, query: &Query) -> Told {
     }
     let mut reads = answer.reads.iter().filter(|read| it.depends_on(answer, read));
     let Some(read) = reads.find(|read| query.misses_jump(run, read)) else {
+        if answer.stale.is_empty() && answer.reads.iter().any(hides_age) {
+            let cause = "A replica stamps its rows with the time of its reply, although its last \
+                         update was earlier. So they look newer than they are.";
+            return told(format!("a {noun} that misstates its age"), "Wrong age", cause);
+        }
         if answer.stale.is_empty() {
             return told(format!("a correct {noun}"), CORRECT, luck(run, query));
         }
@@ -168,8 +173,9 @@ fn quality(run: &Run, query: &Query) -> Told {
     if answer.stale.contains(&read.source) {
         return told(format!("a stale {noun} with a warning"), "Old, flagged", &cause);
     }
-    if read.as_of.since(read.true_as_of) >= LONG_WAIT {
-        let cause = format!("{cause} The prices are stamped with the time of the reply.");
+    if hides_age(read) {
+        let cause =
+            format!("{cause} Stamped with the time of the reply, they seem as new as the rest.");
         return told(format!("a stale {noun} that looks fresh"), "Old, looks fresh", &cause);
     }
     if hides_skew(run, query) {
@@ -178,6 +184,11 @@ fn quality(run: &Run, query: &Query) -> Told {
         return told(result, "Old, mix not noted", &cause);
     }
     told(format!("a stale {noun} without a warning"), "Old prices", &cause)
+}
+
+/// Whether the rows of `read` are noticeably older than their stamp says.
+fn hides_age(read: &Read) -> bool {
+    read.as_of.since(read.true_as_of) >= LONG_WAIT
 }
 
 /// Whether the result claims that its prices are from one moment, although they are not.
@@ -263,6 +274,11 @@ fn how_served(run: &Run, query: &Query) -> String {
     } else if !all_from(Origin::Replica) {
         "The engine gets rows from every source."
     } else if follows_fall(run, query) && run.trace.stretches.iter().any(is_healed_cut) {
+        let mut primaries = query.answer.reads.iter().map(|read| it.replica(read.source, 0));
+        if let Some(outage) = primaries.find_map(|id| run.stoppage(id, query.planned)) {
+            let outage = capitalize(&clause(run, outage));
+            return format!("{outage}, but its replica answers with the last data that it got.");
+        }
         "By then the network has healed, and an update has brought the replica the new prices."
     } else {
         "A replica of each source answers, so the query needs no primary."

@@ -4,7 +4,7 @@ use super::obstacles::{clause, hindered, name};
 use super::queries::no_fall;
 use super::{LONG_WAIT, Told};
 use crate::engine::answer::Answer;
-use crate::engine::cast::{MANAGER, Node};
+use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Message, Note};
 use crate::kit::words::dollars;
 use crate::lesson::telling::Obstacle;
@@ -14,6 +14,7 @@ use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
+use pieces::causes::barrier;
 
 pub(super) fn no_sale(event: u32, cause: &str) -> Told {
     Told::new(event, "does not take place", "No sale", cause)
@@ -26,7 +27,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
         _ => (0, false),
     });
     if !has_result {
-        return no_sale(start, "The manager has no result on her screen to choose a holding from.");
+        return no_sale(start, &why_no_result(run, start));
     }
     if matches!(note, Note::NothingToSell) {
         return no_sale(
@@ -72,6 +73,13 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     Told::new(event, "is never confirmed to the manager", "Not confirmed", &cause)
 }
 
+/// Says that the manager has no result at `event`, and names any fault that keeps one from her.
+fn why_no_result(run: &Run, event: u32) -> String {
+    let obstacle = barrier(run, MANAGER, ENGINE, event);
+    let why = obstacle.map(|it| format!(", because {}", clause(run, it))).unwrap_or_default();
+    format!("The manager has no result on her screen to choose a holding from{why}.")
+}
+
 /// Tells the sale from `start`, if the reply with this `ending` confirms it.
 fn proceeds(run: &Run, start: u32, ending: Ending) -> Option<Told> {
     let Ending::Arrived(event) = ending else { return None };
@@ -79,7 +87,7 @@ fn proceeds(run: &Run, start: u32, ending: Ending) -> Option<Told> {
     let &Note::Sold { shares, expected, paid, ref answer, .. } = note else { return None };
     let source = run.settings.source_of(run.trace.record(run.trace.record(event).cause?).node?);
     let origin = price_origin(run, answer, source, start)?;
-    let mut cause = format!("Her screen shows {} from {origin}", price(expected));
+    let mut cause = format!("She relies on {} from {origin}", price(expected));
     if paid == expected {
         cause += ", and that is the live price.";
         if let Some(luck) = no_fall(run, event) {

@@ -25,6 +25,13 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
         all.push(many_saves(run, saves));
         orders.retain(|order| !is_save(order));
     }
+    // The save's cause explains a failed failover, so a full card can best spare that row.
+    if lacks_new_leader(run) {
+        let (requests, failovers): (Vec<_>, Vec<_>) =
+            orders.into_iter().partition(|order| USERS.contains(&order.node));
+        orders = requests;
+        orders.extend(failovers);
+    }
     for order in &orders {
         all.push(if USERS.contains(&order.node) {
             requests::outcome(run, order, &orders)
@@ -34,6 +41,13 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     }
     all.extend([cluster::further_saves(run), cluster::followers(run)]);
     all
+}
+
+/// Whether a failover becomes due, but no node is ever promoted.
+fn lacks_new_leader(run: &Run) -> bool {
+    let is_failover = |order: &Order| order.time.is_some() && order.node == run.settings.manager();
+    Order::all(run.trace).iter().any(is_failover)
+        && run.events(|note| matches!(note, Note::Promoted { .. })).is_empty()
 }
 
 fn is_save(order: &Order) -> bool {

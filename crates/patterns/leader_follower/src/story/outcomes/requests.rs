@@ -1,7 +1,7 @@
 //! The result of one save or reload, and its cause.
 
 use super::cluster::failover;
-use super::{copy_setback, is_save};
+use super::{copy_setback, is_save, lacks_new_leader};
 use crate::HOP;
 use crate::checks::history::PageLoad;
 use crate::engine::address::Address;
@@ -13,6 +13,7 @@ use crate::engine::protocol::newest_leader;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::live::duration;
+use crate::run::trace::StretchKind;
 use crate::story::Run;
 use crate::story::facts::leader_waits;
 use crate::story::facts::requests::{End, LONG_WAIT, Request, requests};
@@ -62,9 +63,16 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
     let obstacle = outage(run.trace, order.node, order.due, request.ended);
     let obstacle = obstacle.or(own_setback(run, &request)).or(ack_setback(run, &request));
     let held = request.held.and_then(|_| copy_setback(run, request.node, request.ended));
-    let obstacle = obstacle.or(held);
-    let late =
-        obstacle.map(|it| format!("The answer is late{}.", because(run, Some(it), request.ended)));
+    let late = if obstacle.is_none() && held.is_some() && lacks_new_leader(run) {
+        Some(format!(
+            "No follower takes over, so {} holds the read until the old leader’s copy gets \
+             through.",
+            name(request.node)
+        ))
+    } else {
+        let obstacle = obstacle.or(held);
+        obstacle.map(|it| format!("The answer is late{}.", because(run, Some(it), request.ended)))
+    };
     Outcome::new(request.ended, format!("{subject} {result} after {}.", duration(wait)))
         .because(late.unwrap_or(cause))
         .row(&order.key, &subject, &format!("{cell} late"))
@@ -92,7 +100,10 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
     let (leader, newest) = newest_leader(run.end.world);
     let node = name(leader);
     let promoted = run.events(|note| matches!(note, Note::Promoted { .. })).pop();
-    let event = promoted.unwrap_or(run.trace.last()).max(save.ended);
+    let event = promoted
+        .or_else(|| leaders_return(run, orders))
+        .unwrap_or(run.trace.last())
+        .max(save.ended);
     let change = format!("{}’s saved change to {address}", name(save.user));
     let mut lost = run.end.world.history().lost_by(newest);
     if lost.any(|it| it.user == save.user && it.address == *address) {
@@ -113,12 +124,27 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
     Some((Outcome::new(event, format!("{change} survives.")).because(cause), "Saved"))
 }
 
+/// Returns the event at which the first leader restarts, if every order is due before that.
+fn leaders_return(run: &Run, orders: &[Order]) -> Option<u32> {
+    let crash =
+        run.trace.stretches.iter().rfind(|it| it.kind == StretchKind::Down(FIRST_LEADER))?;
+    crash.to.filter(|restart| orders.iter().all(|order| order.due < *restart))
+}
+
+/// Returns the fault that has hit the latest save before `read`, or its “Saved”.
+fn save_setback(run: &Run, read: &Request) -> Option<Obstacle> {
+    let save = requests(run).filter(|it| it.saves.is_some() && it.began < read.began).last()?;
+    let save = Request { ended: read.began, ..save };
+    own_setback(run, &save).or(ack_setback(run, &save))
+}
+
 fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
     let node = name(read.node);
     let answered = read.answered.unwrap_or(read.ended);
     let appends = run.events(|note| matches!(note, Note::Appended { .. }));
     if appends.iter().all(|at| *at > answered) {
-        return "No change has reached the leader by then, so this address is current.".into();
+        let why = because(run, save_setback(run, read), answered);
+        return format!("That is still current. The leader has taken no change{why}.");
     }
     if page.missed.as_ref().is_some_and(|save| save.position.epoch < page.reply.position.epoch) {
         return "The new leader’s log lacks the saved change.".to_string();
@@ -129,9 +155,10 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
     }
     if page.missed.is_none() && page.went_back_from.is_none() {
         if page.reply.address == Address::INITIAL && page.reply.position.length == 1 {
+            let why = because(run, save_setback(run, read), answered);
             return format!(
-                "{node} shows no change. No “Saved” had reached a user before this reload, so the \
-                 page does not count as stale."
+                "No “Saved” came before this reload{why}. So {node} need not show the change yet, \
+                 and its page does not count as stale."
             );
         }
         let mut delays = setbacks(run, answered, HOP, &|it, _| it.sent_by == read.began);
@@ -186,7 +213,10 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     let is_answered = request.answered.is_some_and(|event| event < ended);
     if let Some(obstacle) = own_setback(run, request) {
         let why = clause(run, obstacle, ended);
+        let is_lost = !matches!(obstacle, Obstacle::Late(..) | Obstacle::Paused(_));
+        let is_unseen = request.answered.is_none() && request.held.is_none();
         return match request.saves {
+            _ if is_lost && is_unseen => format!("The request never arrives, because {why}."),
             _ if !is_answered => format!("The request is not handled in time, because {why}."),
             Some(_) => format!("{node} has saved the change and confirms it, but {why}."),
             None => format!("{node} sends the page, but {why}."),
@@ -200,6 +230,12 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     }
     let stopped = outage(run.trace, request.node, began, ended).filter(|_| !is_answered);
     if request.held.is_some() && !is_answered {
+        if stopped.is_none() && !run.at(ended, |now| newest_leader(now.world).1.is_leader) {
+            return format!(
+                "The read waits for a change that {node} lacks. The unfinished failover leaves no \
+                 leader to send it."
+            );
+        }
         let why = because(run, stopped.or(copy_setback(run, request.node, ended)), ended);
         return format!(
             "The read has to wait for a change that {node} lacks. No page comes in time{why}."

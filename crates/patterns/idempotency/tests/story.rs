@@ -34,6 +34,10 @@ macro_rules! changed {
 const LATE_CRASH: &str = "off=outbox&skip=all&note=chapter.3\
     &do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S~100ms.drop.Ana-S.1";
 
+/// Chapter 3 with a service that is down from the start, so that its own crash has no effect.
+const EARLY_CRASH: &str = "off=outbox&skip=all&note=chapter.3\
+    &do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S~0.crash.S";
+
 const OTHER_RUNS: &[&str] = &[
     // A slow OrderPaid, and a duplicated reply
     "do=450ms.delay.S-W.1.710ms&note=chapter.2",
@@ -94,6 +98,8 @@ const OTHER_RUNS: &[&str] = &[
     "off=retry&do=0.drop.Ana-S.1&note=chapter.2",
     "keys=off&do=0.drop.S-Ana.2&note=chapter.2",
     LATE_CRASH,
+    EARLY_CRASH,
+    "off=ship-once&note=chapter.2",
 ];
 
 const SUBJECT: Subject = Subject {
@@ -252,6 +258,10 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("do=500ms.drop.W-S.1", "Ana's purchase", "$40, 1 parcel", "ignores the repeat"),
         ("do=450ms.delay.S-W.1.710ms", "Ana's purchase", "$40, 1 parcel", "not lost"),
         ("do=2.078889s.dup.S-Ana.2", "Ana's phone", "“Paid”", "second “Paid”"),
+        (EARLY_CRASH, "Ana's purchase", "$40, 1 parcel", "already down"),
+        ("keys=off&do=0.dup.Ana-S.1", "Ana's phone", "“Paid”", "Each copy"),
+        ("keys=off&off=ship-once", "Ana's purchase", "$80, 2 parcels", "no repeat"),
+        ("keys=off&off=outbox&do=1s.crash.W", "Ana's purchase", "$80, 1 parcel", "warehouse's"),
         (LATE_CRASH, "Ana's phone", "“Result unknown”", "planned restart"),
         ("do=0.drop.S-Ana.2", "Ana's phone", "“Paid”", "another lost reply"),
         ("do=0.hold.Ana-S.1", "Ana's phone", "“Paid”", "a held request"),

@@ -139,7 +139,7 @@ fn never_shipped(run: &Run, story: &mut Telling, payment: &Payment, sequel: Sequ
         }
         Sequel::ChargedAgain(repeat) => {
             part.say(second_charge::cause(repeat));
-            part.say("[[Ana]] pays [[$80]], and only her second charge gets a parcel.");
+            part.say("[[Ana]] pays [[$80]]. Her first charge never gets a parcel.");
             let reason = "The retry makes a second charge, and only its OrderPaid is sent.";
             part.answers(AFTER_SECOND_CHARGE, PAYS_TWICE, reason);
         }

@@ -5,7 +5,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{ANA, SERVICE};
 use crate::kit::words::{counted, pluralize};
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Obstacle, Outcome};
 use crate::live::duration;
 use crate::run::trace::Ending;
 use crate::sim::{Span, Status, Time};
@@ -114,6 +114,11 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
     let attempts = counted(payment.retries.len() + 1, "attempt");
     let setbacks = of_requests(run, payment, 0, end);
     if payment.confirmed.is_some() {
+        if payment.retries.is_empty() && matches!(payment.repeat(run), Some(Repeat::Duplicate)) {
+            return "Each copy of the request gets its own “Paid”. One that gets through is \
+                    enough, so the phone needs no retry."
+                .into();
+        }
         let delay = setbacks.map(|it| format!(" after {it}")).unwrap_or_default();
         let repeat = if confirmations(run, payment) > 1 {
             " A second “Paid” changes nothing on the phone."
@@ -143,6 +148,15 @@ fn has_missed_restart(run: &Run) -> bool {
     run.end.status(SERVICE) == Status::Down && void.filter_map(|act| act.event).any(is_early)
 }
 
+/// Whether a crash of the service has no effect, because it is already down.
+fn has_missed_crash(run: &Run) -> bool {
+    let void = run.trace.acts.iter().filter(|act| act.void.is_some());
+    void.filter_map(|act| act.event).any(|event| {
+        run.trace.record(event).node == Some(SERVICE)
+            && run.stoppage(SERVICE, event) == Some(Obstacle::Down(SERVICE))
+    })
+}
+
 /// Counts how often “Paid” reaches the phone.
 fn confirmations(run: &Run, payment: &Payment) -> usize {
     let replies = messages(run, &|it| match it {
@@ -155,9 +169,15 @@ fn confirmations(run: &Run, payment: &Payment) -> usize {
 
 fn why_deal(run: &Run, payment: &Payment) -> String {
     let is_routine = payment.charges.len() == 1 && recognizes_retries(run);
-    match payment.charges.iter().find_map(|charge| why_parcels(run, *charge)) {
+    // A missing or extra parcel outranks a late or lucky one.
+    let flawed = payment.charges.iter().filter(|charge| charge.parcels(run).len() != 1);
+    match flawed.chain(&payment.charges).find_map(|charge| why_parcels(run, *charge)) {
         Some(parcels) if is_routine => parcels,
         Some(parcels) => format!("{} {parcels}", why_charges(run, payment)),
+        None if !run.settings.is_on(Line::ShipOnce) && !payment.parcels.is_empty() => format!(
+            "{} No charge's OrderPaid arrives twice, so the warehouse has no repeat to catch.",
+            why_charges(run, payment)
+        ),
         None => why_charges(run, payment),
     }
 }
@@ -217,12 +237,16 @@ fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
     let has_outbox = run.settings.is_on(Line::Outbox);
     let sentence = match charge.parcels(run)[..] {
         [] if charge.is_order_erased(run) && charge.ordered(run).is_none() => {
-            "A crash erases OrderPaid from the service's memory."
+            "The service's crash erases OrderPaid from its memory."
         }
         [] => {
-            let fate = if charge.is_order_erased(run) { "is lost for good" } else { "still waits" };
+            let fate = if charge.is_order_erased(run) {
+                "is lost for good"
+            } else {
+                "waits at the service"
+            };
             let setbacks = of_order(run, charge, run.trace.last())?;
-            &format!("The OrderPaid for an unsent parcel {fate}, because of {setbacks}.")
+            &format!("The order for the missing parcel {fate}, because of {setbacks}.")
         }
         [shipped] => match of_order(run, charge, shipped) {
             Some(it) if needs_no_retry(run, charge, shipped) => {
@@ -233,6 +257,10 @@ fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
                 "OrderPaid arrives again, but the warehouse knows its ID and ignores the repeat."
             }
             None if has_outbox => return None,
+            None if has_missed_crash(run) => {
+                "The service is already down when the planned crash is due. So by luck, none \
+                 falls between the charge and its OrderPaid."
+            }
             None => "By luck, no crash falls between the charge and its OrderPaid.",
         },
         _ => "The warehouse does not check for repeats, so it ships again for the same OrderPaid.",

@@ -1,11 +1,13 @@
 //! Draws the customer whom the latest news concerns, and what they say.
 
 use super::{View, customer_color};
+use crate::checks::guarantees::missing;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect};
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
-use crate::engine::protocol::Cluster;
+use crate::engine::progress::can_talk;
+use crate::engine::protocol::{BROKER, Cluster};
 use crate::lesson::pluralize;
 
 pub fn items(view: &View<'_>, feet: Point, slot: Rect) -> Vec<Item> {
@@ -21,12 +23,25 @@ pub fn items(view: &View<'_>, feet: Point, slot: Rect) -> Vec<Item> {
     items
 }
 
+/// Whether this is the last event, and no packer reaches both the broker and the dock.
+fn ends_at_standstill(view: &View<'_>) -> bool {
+    let View { settings, shot, .. } = view;
+    let can_work = |packer| {
+        let node = settings.node_of(packer);
+        can_talk(shot.world, node, BROKER) && can_talk(shot.world, node, settings.dock())
+    };
+    settings.queue && shot.event == shot.trace.last() && !settings.packer_ids().any(can_work)
+}
+
 /// Returns the customer to show, and their remark with its mood.
 fn news(view: &View<'_>) -> (Customer, Option<(String, Mood)>) {
     let world = view.shot.world;
     let says = |order: Order, text: &str, mood| (order.customer, Some((text.to_string(), mood)));
     if let Some(order) = view.lost.last() {
         return says(*order, "Where is\nmy parcel?", Mood::Sad);
+    }
+    if let Some(order) = missing(world).next().filter(|_| ends_at_standstill(view)) {
+        return says(order, "Why is my\norder stuck?", Mood::Sad);
     }
     let latest = view.shot.latest_note(|_, note| match *note {
         Note::Ordered(order) | Note::DeadLettered(order) => Some((order.customer, None)),
@@ -39,6 +54,9 @@ fn news(view: &View<'_>) -> (Customer, Option<(String, Mood)>) {
             let count =
                 |all: &[Order]| all.iter().filter(|it| it.customer == order.customer).count();
             let shipped = world.history().shipped.as_slice();
+            if missing(world).any(|it| it.customer == order.customer) {
+                return Some(says(order, "Why the same\nparcel again?", Mood::Sad));
+            }
             let orders = pluralize(count(shipped) as u64, "order");
             let parcels = count(&world.dock().parcels);
             Some(says(order, &format!("{orders}.\nWhy {parcels} parcels?"), Mood::Sad))

@@ -103,8 +103,9 @@ fn state(view: &View<'_>, packer: PackerId) -> State {
 pub fn work(view: &View<'_>, job: Job) -> State {
     let partition =
         view.shot.world.broker().map(|it| &it.partitions[job.position.partition as usize]);
-    if partition.is_some_and(|it| job.position.generation < it.since) {
-        return State::new("replaced", Color::Bad, Some(Sign::Alert));
+    if let Some(lost) = partition.filter(|it| job.position.generation < it.since) {
+        let fate = if lost.owner.is_some() { "replaced" } else { "removed" };
+        return State::new(fate, Color::Bad, Some(Sign::Alert));
     }
     if job.failures > 0 {
         return State::new("bad address", Color::Bad, Some(Sign::Cross)).or_short("failed");

@@ -47,7 +47,10 @@ pub(super) fn why_waiting(run: &Run, order: Order) -> Option<String> {
     let (place, fault) = if world.broker().is_some_and(|it| order.number > it.appended()) {
         ("at the shop", obstacle(run, SHOP, BROKER)?)
     } else if let Some(partition) = partitions.iter().find(|it| it.backlog().contains(&order)) {
-        ("in the log", partitions_obstacle(run, partition)?)
+        let owner = partition.owner.map(|it| run.settings.node_of(it));
+        let job = owner.filter(|it| can_talk(world, *it, BROKER)).and_then(|it| world.job(it));
+        let is_held = job.is_some_and(|job| job.order == order);
+        (if is_held { "at its packer" } else { "in the log" }, partitions_obstacle(run, partition)?)
     } else {
         let holds = |it: &PackerId| {
             world.job(run.settings.node_of(*it)).is_some_and(|job| job.order == order)

@@ -156,7 +156,11 @@ impl Journey {
                 return None;
             }
             let blocks = matches!(content, Message::Order(it) if self.waits_behind(run, *it, at));
-            let is_on_way = (blocks || at >= self.began) && message.sent_by < until;
+            // A poll from before the order counts if its retry fetches that order.
+            let refetched = message.sent.after(RESEND).after(DELAY.times(2));
+            let is_awaited = matches!(content, Message::Poll { .. })
+                && run.trace.record(self.taken).time == refetched;
+            let is_on_way = (blocks || is_awaited || at >= self.began) && message.sent_by < until;
             let sequel = if blocks { " Later orders wait for it." } else { "" };
             let sender = noun(run, from);
             is_on_way.then(|| format!("“{}” from {sender} {fate}.{sequel}", message.label))

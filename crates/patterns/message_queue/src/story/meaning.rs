@@ -4,11 +4,12 @@ use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::protocol::{BROKER, Node};
-use crate::lesson::telling::Disturbance;
+use crate::lesson::telling::{Disturbance, Obstacle};
 use crate::sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let is_unheard = |packer| run.is_cut_off(run.settings.node_of(packer), BROKER, event);
+    let is_down = |node| run.stoppage(node, event) == Some(Obstacle::Down(node));
     let text = match *fault {
         Disturbance::Crash(id) => match run.end.world.node(id) {
             Node::Shop(_) => "It takes no new orders, but those that it has sent travel on.",
@@ -27,6 +28,9 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Restart(BROKER) if run.settings.queue => {
             "It goes on from the log on its disk. Every packer’s session timeout starts over."
         }
+        Disturbance::Split(ref side) if matches!(side[..], [node] if is_down(node)) => {
+            "It has already crashed, so the cut matters only once it runs again."
+        }
         Disturbance::Split(_)
             if run.settings.queue && run.settings.packer_ids().any(is_unheard) =>
         {
@@ -38,6 +42,11 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         }
         Disturbance::Split(_) => "Messages across the cut are lost, and the shop calls only once.",
         Disturbance::Message(_, MessageFault::Deliver) => return None,
+        Disturbance::Message(index, _)
+            if run.settings.queue && is_down(run.trace.letters[index].name.to) =>
+        {
+            "Its receiver has crashed, and misses every message anyway while it is down."
+        }
         Disturbance::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
         Disturbance::Message(index, _) => missing_message(run, index)?,
         _ => return None,
@@ -65,8 +74,8 @@ fn missing_message(run: &Run, index: usize) -> Option<&'static str> {
              log meanwhile."
         }
         Message::Record { .. } => {
-            "The order stays in the log until it is committed. A packer that gets nothing asks \
-             again after a second."
+            "Handing out an order does not remove it from the log. A running packer that gets \
+             nothing asks again within a second."
         }
         Message::Ship { .. } | Message::Ack { .. } => {
             "The packer repeats its request every second until the dock confirms, and takes no new \

@@ -122,7 +122,10 @@ fn repeat(run: &Run, customer: Customer) -> Option<Harm> {
     Some(Harm {
         event: *events.last()?,
         brief: format!("{} extra", events.len()),
-        predicate: format!("has {} too many", events.len()),
+        predicate: match events.len() {
+            1 => format!("sees order {order} ship twice"),
+            count => format!("has {count} too many"),
+        },
         cause: why_repeated(run, order),
     })
 }

@@ -14,7 +14,7 @@ pub(crate) static RULES_OFF: &[RuleOff] = &[
         line: "fence",
         title: "The broker accepts a replaced packer’s commit",
         text: "The broker accepts a commit even from a packer that has lost the partition. That \
-               matters only if such a packer wakes up with an old order: its commit can move the \
+               matters only if such a packer commits an old order late, which can move the \
                flag back, so finished orders are handed out again.",
     },
     RuleOff {

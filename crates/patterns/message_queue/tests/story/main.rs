@@ -101,6 +101,8 @@ const OTHER_RUNS: &[&str] = &[
     "do=2.8s.delay.P2-D.2.1334ms&note=chapter.2",
     "do=650ms.split.S&note=chapter.2",
     "do=650ms.crash.B&note=chapter.2",
+    "do=1.35s.split.P1&note=chapter.2",
+    "do=250ms.hold.B-P1.1&note=chapter.2",
     "do=0.drop.B-S.1&note=chapter.2",
     "do=0.drop.P2-B.1&note=chapter.2",
     "do=0.drop.P2-B.2&note=chapter.2",

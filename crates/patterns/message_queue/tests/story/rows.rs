@@ -6,6 +6,8 @@ use lesson::link::Link;
 const CASES: &[[&str; 4]] = &[
     ["do=0.crash.B", "Ana’s orders", "2 stuck", "at the shop"],
     ["do=650ms.split.D", "Ben’s orders", "1 stuck", "cut off from the dock"],
+    ["do=650ms.crash.D", "Ben’s orders", "1 stuck", "at its packer"],
+    ["do=0.drop.P2-B.1", "Ben’s orders", "1 parcel by 2\u{a0}s", "“Poll” from Packer 2 is lost"],
     ["do=300ms.crash.S", "Ana’s orders", "1 shipped, 1 missed", "shop is down"],
     ["do=0.crash.D~3s.restart.D", "Ben’s orders", "1 parcel by 4\u{a0}s", "dock restarts"],
     ["do=5s.crash.B", "New orders", "Would wait", "broker is down"],

@@ -127,6 +127,13 @@ fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
 }
 
 #[test]
+fn a_broken_guarantee_has_its_reason_if_no_row_changes() {
+    let card = at("failure-detector?off=true-tail&note=chapter.2").what_if().unwrap();
+    assert!(card.rows.iter().all(|row| !row.is_changed));
+    assert!(card.broken.unwrap().remark.unwrap().contains('φ'));
+}
+
+#[test]
 fn a_rule_that_another_setting_has_off_gets_no_card() {
     assert!(!at("quorum?off=ask-first&note=chapter.2").has_what_if());
     assert!(at("quorum?write_back=on&off=ask-first&note=chapter.2").has_what_if());

@@ -273,7 +273,7 @@ fn totals(run: &Run, story: &mut Telling, payment: &Payment) {
          practice."
     ));
     if payment.confirmed.is_none() {
-        part.say("But no “Paid” reaches the [[phone]].");
+        part.say("But the [[phone]] has no “Paid” yet.");
     }
     if requests.len() <= FUNNEL_MAX {
         part.cues(&[ONCE]);

@@ -41,7 +41,8 @@ pub struct WhatIf {
 pub struct Broken {
     pub title: &'static str,
     pub event: u32,
-    /// Says so if even the run without the changes does not promise it.
+    /// The verdict's reason, if no row shows any harm. Otherwise, it says so if even the run
+    /// without the changes does not promise the guarantee.
     pub remark: Option<String>,
 }
 
@@ -77,12 +78,13 @@ impl Session {
         let baseline = edits.baseline.as_ref()?;
         let comparison = Comparison::new(story, &self.trace, Some(baseline));
         let headings = self.headings(&edits, FaultTexts { story, trace: &self.trace });
-        let broken = now_broken(&self.trace, baseline, &edits);
+        let rows = rows::table(&comparison, edits.onset(), self.trace.last());
+        let broken = now_broken([&self.trace, baseline], &edits, &rows);
         let spared = edits.rules.last().filter(|_| broken.is_none());
         Some(WhatIf {
             usual_column: usual_column(&edits, headings.len()),
             headings,
-            rows: rows::table(&comparison, edits.onset(), self.trace.last()),
+            rows,
             is_late: is_late(&edits, &comparison),
             luck: spared.map(|rule| self.luck(rule, baseline)),
             broken,
@@ -133,9 +135,13 @@ fn usual_column(edits: &Edits, headings: usize) -> &'static str {
     }
 }
 
-fn now_broken(trace: &Trace, baseline: &Trace, edits: &Edits) -> Option<Broken> {
+fn now_broken([trace, baseline]: [&Trace; 2], edits: &Edits, rows: &[Row]) -> Option<Broken> {
     let verdict = newly_broken(trace, baseline)?;
-    let PropertyStatus::Broken(event, _) = verdict.standing else { return None };
+    let PropertyStatus::Broken(event, ref reason) = verdict.standing else { return None };
+    if rows.iter().all(|row| !row.is_changed) {
+        let remark = Some(format!("Reason: {}.", reason.trim_end_matches('.')));
+        return Some(Broken { title: verdict.title, event, remark });
+    }
     let usual = baseline.verdicts.iter().find(|other| other.name == verdict.name);
     // Beside a missing rule, the remark would seem to blame a setting that both runs have.
     let excuse = usual.filter(|_| edits.rules.is_empty()).and_then(|it| it.promised.as_ref().err());

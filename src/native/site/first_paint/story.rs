@@ -70,7 +70,7 @@ fn progress(session: &Session) -> Markup {
                 }
             }
             p.part-count {
-                span.number { "Part " (shown) " of " (session.stops().len()) }
+                span.number { "Part " (shown) " of " (session.page().of) }
                 @if session.starts_over() { span.new-run { "a new run starts here" } }
             }
         }

@@ -72,13 +72,13 @@ pub fn Table(Props { panel, card }: &Props) -> Html {
 
 fn covered(panel: &Panel, row: &Row, choose: Callback<MouseEvent>) -> Html {
     let Panel { session, send } = panel.clone();
-    let event = row.event;
+    let show = row.show(&session);
     let onclick = move |click: MouseEvent| {
         // The row may give the answer away, so an open question lapses.
         if let Some((part, _)) = session.question() {
             send.emit(Action::Guess(part.name, Guess::Skipped));
         }
-        send.emit(Action::Go(event));
+        send.emit(show.clone());
         choose.emit(click);
     };
     html! {

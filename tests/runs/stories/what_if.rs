@@ -101,6 +101,17 @@ fn the_blocked_bank_recovers_after_a_repair() {
 }
 
 #[test]
+fn show_me_opens_the_part_of_its_own_row() {
+    let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
+    let rows = blocked.what_if().unwrap().rows;
+    assert_eq!(rows[0].event, rows[1].event);
+    for row in rows {
+        let shown = blocked.update(&catalog(), row.show(&blocked));
+        assert_eq!(shown.part().unwrap().title, row.subject);
+    }
+}
+
+#[test]
 fn a_fault_that_the_script_ends_is_marked_so() {
     let crashed = with(&at("quorum"), "crash.E");
     let repaired = crashed.what_if().unwrap().headings[0].repaired.unwrap();

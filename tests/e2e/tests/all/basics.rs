@@ -90,6 +90,9 @@ fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
     panels::unfold(&page, "faults");
     page.click("[data-test=faults] [data-test=crash]");
     page.wait_until("the crash", "location.hash.includes('crash.A')");
+    // The fault's part and the chapter's next one share an event, so there is nothing to play yet.
+    page.press(' ');
+    page.wait_text(".telling", "The holder crashes");
     page.wait_during("playing", PLAYING, || page.press(' '));
     assert!(!page.link().contains("restart"), "{}", page.link());
     page.press(' ');

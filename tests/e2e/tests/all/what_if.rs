@@ -49,6 +49,8 @@ fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
     assert_eq!(page.count(".predict, .verdict"), 0, "the question has lapsed");
     page.click(REVEAL);
     page.wait_gone(REVEAL);
+    page.wait_text(".telling h2", "Up-to-date charts");
+    page.click("[data-test=why][aria-expanded=false]");
     let explained = page.text(".fault-card .explained th");
     page.click("[data-test=why][aria-expanded=false]");
     assert_ne!(page.text(".fault-card .explained th"), explained);

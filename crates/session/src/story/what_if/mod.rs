@@ -145,6 +145,6 @@ fn now_broken([trace, baseline]: [&Trace; 2], edits: &Edits, rows: &[Row]) -> Op
     let usual = baseline.verdicts.iter().find(|other| other.name == verdict.name);
     // Beside a missing rule, the remark would seem to blame a setting that both runs have.
     let excuse = usual.filter(|_| edits.rules.is_empty()).and_then(|it| it.promised.as_ref().err());
-    let remark = excuse.map(|why| format!("Not guaranteed here: {why}."));
+    let remark = excuse.map(|why| format!("This is a known limit: {why}."));
     Some(Broken { title: verdict.title, event, remark })
 }

@@ -1,8 +1,8 @@
 //! Selects the rows of the **What if** card, and the one whose cause is shown.
 
 use super::WhatIf;
-use crate::Session;
 use crate::story::changed::comparison::{Comparison, row_in};
+use crate::{Action, Session};
 
 const ROWS_MAX: usize = 4;
 const PRESENTED_ROWS_MAX: usize = 2;
@@ -71,8 +71,20 @@ fn least_important(comparison: &Comparison, rows: &[Row]) -> usize {
 impl Row {
     /// Whether a part of the story tells this row's result and cause.
     pub fn has_own_part(&self, session: &Session) -> bool {
-        let parts = session.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
-        parts.iter().any(|part| part.title == self.subject && part.event == self.event)
+        self.own_part(session).is_some()
+    }
+
+    /// Returns the action of **Show me**. The parts of several rows can share an event.
+    pub fn show(&self, session: &Session) -> Action {
+        match self.own_part(session).and_then(|id| session.link_to_part(id)) {
+            Some(link) => Action::Open(Box::new(link)),
+            None => Action::Go(self.event),
+        }
+    }
+
+    fn own_part(&self, session: &Session) -> Option<&'static str> {
+        let mut parts = session.chapter()?.1.parts.iter();
+        Some(parts.find(|part| part.title == self.subject && part.event == self.event)?.id)
     }
 }
 

@@ -189,7 +189,7 @@ pub fn Stage(props: &Props) -> Html {
                 { draw_line(line, (options.width, options.height)) }
             }
             if let Some(label) = fast_forward {
-                <p class="fast-forward" role="status" data-test="fast-forward">{ label }</p>
+                <p class="fast-forward" data-test="fast-forward">{ label }</p>
             }
         </section>
         if let Some(cut_line) = cut_line {

@@ -10,7 +10,7 @@ fn open(link: Link) -> Session {
 }
 
 fn after(session: &Session, action: Action) -> Session {
-    session.update(&catalog(), action)
+    session.update_keeping_chapter(&catalog(), action)
 }
 
 /// Returns the session after each button that can be pressed.

@@ -72,7 +72,6 @@ impl Session {
         Some(match action {
             Action::Advance(time) if self.playing => self.clone().at_time((*time).max(clock.now)),
             Action::Seek(time) => paused().at_time((*time).min(clock.present)),
-            Action::Step(by) => paused().stepped(*by)?,
             Action::Home => paused().at_time(self.live_start()),
             Action::End => self.clone().at_time(clock.present),
             Action::TogglePlay | Action::Onward => {
@@ -102,17 +101,19 @@ impl Session {
         has_event || self.live.is_some_and(|clock| clock.now > start)
     }
 
-    /// Moves by this many events, but not into the warm-up before free play's start.
-    fn stepped(self, by: i32) -> Option<Session> {
+    /// Steps through a live run as the page does. Unlike [`Action::Step`] alone, it lets time pass
+    /// if no event is ahead, and never enters the warm-up before free play's start.
+    pub(crate) fn stepped_live(&self, catalog: &Catalog, by: i32) -> Option<Session> {
+        let idle = self.trace.live()?.setup.screen_ms(IDLE_STEP_MS);
         if by > 0 && self.cursor == self.trace.last() {
             // A timer may be due beyond the end of the trace.
-            let later = self.act_time().after(self.trace.live()?.setup.screen_ms(IDLE_STEP_MS));
-            return Some(self.at_time(later));
+            let paused = self.update(catalog, Action::Seek(self.act_time()));
+            return Some(paused.at_time(self.act_time().after(idle)));
         }
         let start = self.live_start();
         let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
         let event = self.cursor.saturating_add_signed(by).max(warm_up.saturating_sub(1));
-        let next = self.seek(event);
+        let next = self.update(catalog, Action::Step(event as i32 - self.cursor as i32));
         let now = next.act_time().max(start);
         Some(next.with_clock(now))
     }

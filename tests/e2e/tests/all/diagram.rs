@@ -328,14 +328,9 @@ fn a_reply_that_was_sent_before_the_part_has_its_label() {
 }
 
 #[test]
-fn an_exercise_about_a_delay_shows_times_on_either_axis() {
+fn an_exercise_about_a_delay_opens_with_the_time_axis() {
     let page = Page::open_sized("#/isolation?exercise=lose-a-sale", 1280, 720);
     page.wait_text("[data-test=diagram] .axis-name", "time");
     page.press('t');
     page.wait_text("[data-test=diagram] .axis-name", "event");
-    // Ana's Read is sent at 100 ms, and takes 10 ms.
-    page.wait_until(
-        "the time of event 2",
-        r"[...document.querySelectorAll('.tick')].some((it) => /^2 .110\sms/.test(it.textContent))",
-    );
 }

@@ -7,9 +7,14 @@ use course::catalog::Catalog;
 
 impl Session {
     /// Like [`Session::update`], but opens the [link with a fault](Session::link_with_fault) in
-    /// place of an edit. It needs the chunk `later`.
+    /// place of an edit. In free play, a step can also let time pass. It needs the chunk `later`.
     #[doc(hidden)]
     pub fn update_keeping_chapter(&self, catalog: &Catalog, action: Action) -> Session {
+        if let Action::Step(by) = action
+            && let Some(next) = self.stepped_live(catalog, by)
+        {
+            return next;
+        }
         let next = match self.link_with_fault(catalog, &action) {
             Some(link) => self.update(catalog, Action::Open(link.into())).with_selection_of(self),
             None => self.update(catalog, action),

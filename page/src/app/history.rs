@@ -103,6 +103,10 @@ impl App {
         let update = UPDATE.get().unwrap_or(Session::update);
         let mut next = update(&before, &self.catalog, action.clone());
         if !are_loaded(&next.missing_chunks()) {
+            // Playing on would leave the action's moment, and so cancel it.
+            let mut paused = Session::clone(&before);
+            paused.playing = false;
+            self.route = Route::Lesson(paused.into());
             self.postpone(next.missing_chunks(), action);
             return true;
         }

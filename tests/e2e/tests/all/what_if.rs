@@ -123,7 +123,7 @@ fn the_older_card_folds_and_undoing_the_setting_keeps_the_fault() {
 #[test]
 fn a_rule_that_is_off_gets_the_card() {
     let page = Page::open("#/two-phase-commit?off=check-money&note=chapter.2");
-    page.wait_count(HEADING, 1);
+    page.wait_text(HEADING, "A node does not check the balance");
     page.click(LAST_PART);
     page.wait_for("[data-test=luck] a[href*='off=check-money']");
     page.click(UNDO);

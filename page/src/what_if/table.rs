@@ -10,8 +10,8 @@ use patternscope::session::what_if::{Row, WhatIf};
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
-/// Room for "Now broken" and the buttons, which stick to the column's lower edge, in pixels.
-const PINNED_HEIGHT: f64 = 110.0;
+/// Room for the buttons, which stick to the column's lower edge, in pixels.
+const PINNED_HEIGHT: f64 = 44.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

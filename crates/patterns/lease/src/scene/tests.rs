@@ -169,7 +169,7 @@ fn each_question_is_answered_by_its_run_and_not_before() {
     assert!(item_text(&part("second-trader", Room::Wide), "bubble-2").ends_with(correct_answer(0)));
 
     let wait = metric(&run::<Lease>(""), "unavailable_ms").expect("a crash") / 1_000.0;
-    assert_eq!(correct_answer(1), format!("In about {}\u{a0}s", wait.round()));
+    assert_eq!(correct_answer(1), format!("About {}\u{a0}s after the crash", wait.round()));
 
     let decided = part("late-write-arrives", Room::Wide);
     assert!(!is_red(&part("old-holder", Room::Wide), "gate") && is_red(&decided, "gate"));

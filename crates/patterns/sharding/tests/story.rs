@@ -28,6 +28,10 @@ macro_rules! changed {
     };
 }
 
+/// Ana's second look is answered while her first one still waits.
+const OVERTAKEN: &str = "placement=mod&latency=constant&off=hand-off&skip=all&note=chapter.1&\
+                         do=100ms.view.R.63~200ms.join.K.D~400ms.view.R.63~0.crash.A";
+
 const OTHER_RUNS: &[&str] = &[
     // Hidden settings, and those from the drawer
     changed!(1, "off=hand-off", 63),
@@ -80,6 +84,9 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "off=one-at-a-time&do=230ms.leave.K.D"),
     changed!(2, "timeout=100ms&do=0.delay.R-C.1.150ms"),
     changed!(3, "traffic=24&hot=50%", "~500ms.crash.R"),
+    changed!(3, "traffic=24&hot=50%", "~0.split.R"),
+    changed!(2, "do=420ms.crash.R"),
+    OVERTAKEN,
     // Message faults, and the causes that they lead to
     changed!(2, "do=300ms.crash.K"),
     changed!(2, "off=hand-off&do=0.delay.R-C.1.170ms"),
@@ -235,6 +242,9 @@ fn a_row_shows_the_result_and_names_its_cause() {
         (changed!(3, "traffic=24&hot=50%", "~1912ms.crash.E"), "The crowd", "Served", "Node E"),
         ("do=300ms.crash.K", "The coordinator", "Down", "never finishes"),
         ("do=1s.crash.K", "The coordinator", "Down", "join or leave"),
+        (changed!(3, "traffic=24&hot=50%", "~0.split.R"), "Node E’s join", "Finishes", "is lost"),
+        (OVERTAKEN, "Ana’s first look", "No answer", "a later request"),
+        ("do=420ms.crash.R", "Adding tea", "No answer", "never added"),
     ] {
         let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));

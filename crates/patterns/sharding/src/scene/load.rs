@@ -10,7 +10,7 @@ use crate::engine::app_server::AppServer;
 use crate::engine::placement::{APP, letter, name};
 use crate::engine::protocol::app;
 use crate::engine::shard::CAPACITY;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Status};
 
 const LIMIT: f64 = CAPACITY as f64;
 /// The width of the cache's column in the chart.
@@ -34,6 +34,9 @@ impl Load {
         }
         if view.shot.has_cue(EVEN) {
             return Load { base: all / f64::from(nodes.len()), ..Load::default() };
+        }
+        if view.shot.is_cut(APP, node) || view.shot.status(node) == Status::Down {
+            return Load::default();
         }
         Load::routed(view.store, app(view.shot.world), node)
     }
@@ -78,7 +81,8 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let overloaded: Vec<_> = loads.iter().filter(|(_, load)| load.is_overloaded()).collect();
     let world = view.shot.world;
     let is_lost = |id: NodeId| !world.is_up(id) || view.shot.is_cut(APP, id);
-    let has_losses = loads.iter().any(|(id, load)| load.served() > 0.0 && is_lost(*id));
+    let is_asked = |id: NodeId| Load::routed(view.store, app(world), id).served() > 0.0;
+    let has_losses = app(world).map.nodes.iter().any(|id| is_asked(id) && is_lost(id));
     let (conclusion, ink) = match overloaded[..] {
         _ if view.shot.has_cue(EVEN) => ("If requests spread evenly".to_string(), Color::Soft),
         _ if !world.is_up(APP) => ("If the app server ran".to_string(), Color::Soft),

@@ -28,6 +28,10 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
             (view.layout.track(sent.from, sent.to), capsule_content(view, sent.message));
         let is_map = matches!(sent.message, Message::NewMap(_));
         if is_map && flight.progress == Progress::Lost {
+            if sent.to != APP {
+                // The label may stand above another node, so it names its receiver.
+                content.label = format!("To {}", letter(sent.to));
+            }
             content.label.push_str(": lost");
         }
         // The narrow layout has room for one row of labels, which the maps for the nodes fill.

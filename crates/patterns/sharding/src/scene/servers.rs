@@ -43,8 +43,15 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
 
 fn outage(view: &View<'_>, id: NodeId) -> Option<StatusLine> {
     let status = view.shot.status(id);
+    if id == APP && status == Status::Up && is_app_isolated(view) {
+        return Some(plain(&["cut off"], Color::Bad));
+    }
     let (word, color, _) = things::outage(status)?;
     Some(plain(&[word, if status == Status::Down { "off" } else { "idle" }], color))
+}
+
+fn is_app_isolated(view: &View<'_>) -> bool {
+    view.store.all_nodes().iter().all(|id| view.shot.is_cut(APP, id))
 }
 
 fn front_server(
@@ -243,7 +250,9 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
     let is_misplaced_here = |key: &Key| is_misplaced(view, id, shard, *key);
     if let Some(outage) = outage(view, id) {
         outage
-    } else if view.shot.is_cut(APP, id) {
+    } else if view.shot.is_cut(APP, id)
+        && (view.shot.is_cut(COORDINATOR, id) || !is_app_isolated(view))
+    {
         plain(&["cut off", "cut"], Color::Bad)
     } else if !incoming.is_empty() {
         (moving("waiting for", "awaits", &incoming), Color::Warn)

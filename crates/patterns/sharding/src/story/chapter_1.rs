@@ -37,7 +37,12 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let second = visits.get(1)?;
     let join = Join::find(run).filter(|join| join.at < second.began)?;
     let text = second_look(run, &join, second)?;
-    let part = story.part("cart-is-empty", second.ended, "Ana looks again").focus(&["shopper"]);
+    let title = if first.ended > second.ended {
+        "No answer yet, so Ana looks again"
+    } else {
+        "Ana looks again"
+    };
+    let part = story.part("cart-is-empty", second.ended, title).focus(&["shopper"]);
     let added = marked(join.node);
     let is_finished = join.finished.is_some_and(|event| event <= second.ended);
     let verb = if is_finished { "has added" } else { "is adding" };

@@ -8,7 +8,7 @@ use super::facts::visits::{Visit, anas_visits};
 use super::phrases::{focus, marked};
 use crate::checks::guarantees::lost_item;
 use crate::engine::algorithm::Line;
-use crate::engine::placement::{Key, letter};
+use crate::engine::placement::{APP, Key, letter};
 use crate::engine::protocol::app;
 use crate::kit::words::{capitalize, counted, listed};
 use crate::lesson::telling::{Question, Telling, ToldPart};
@@ -173,10 +173,15 @@ fn old_owner_part<'s>(story: &'s mut Telling, moving: &Move, at: u32) -> &'s mut
 fn old_owner_redirects(run: &Run, story: &mut Telling, moving: &Move, add: &Visit, at: u32) {
     let cart = moving.cart;
     let from = letter(moving.from);
+    let sequel = if run.stoppage(APP, at).is_some() || run.is_cut_off(APP, moving.from, at) {
+        "but the [[app server]] cannot receive it now"
+    } else {
+        "so the [[app server]] can ask the right node"
+    };
     let part = old_owner_part(story, moving, at);
     part.button("See a node that does not check", "off=check-owner").say(format!(
         "{} checks its own map and finds that it no longer owns cart {cart}. It replies [[Moved]] \
-         and includes the new map, so the [[app server]] can ask the right node.",
+         and includes the new map, {sequel}.",
         marked(moving.from)
     ));
     let progress = Progress::after(run, add.began);

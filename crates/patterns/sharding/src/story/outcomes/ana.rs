@@ -54,7 +54,22 @@ fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -
             cause = format!("The old map still points to {}. {cause}", name(asked));
         }
     }
+    if let Some(item) = order.item()
+        && visit.served(run).is_none()
+    {
+        cause = format!("{cause} The {item} is never added.");
+    }
+    if is_overtaken(run, visit) {
+        cause.push_str(" Her phone shows a later request’s answer.");
+    }
     Outcome::new(visit.ended, result).because(cause)
+}
+
+/// Whether Ana's latest request has its answer by the time that the unanswered `visit` ends.
+fn is_overtaken(run: &Run, visit: &Visit) -> bool {
+    let latest = anas_visits(run).into_iter().rfind(|it| it.began <= visit.ended);
+    run.stoppage(APP, visit.ended).is_none()
+        && latest.is_some_and(|it| it.answer.is_some() && it.ended < visit.ended)
 }
 
 fn add(run: &Run, order: &Order, visit: Option<&Visit>, item: &str) -> Outcome {

@@ -113,8 +113,11 @@ fn why_finished(run: &Run, order: &Order, began: u32, event: u32) -> String {
     let pause = is_late.then_some(Obstacle::Paused(COORDINATOR));
     let is_slow = order.wait_until(run, event) >= WAIT_STEP;
     let Some(obstacle) = pause.or(obstacle(run, began, event)).filter(|_| is_slow) else {
-        return "Every node gets the new list of nodes, and reports back to the coordinator."
-            .into();
+        let cause = "Every node gets the new list of nodes, and reports back to the coordinator.";
+        if run.is_cut_off(COORDINATOR, APP, began) {
+            return format!("{cause} The app server’s copy is lost, but nobody waits for that.");
+        }
+        return cause.into();
     };
     let cause = format!("The change takes longer, because {}.", clause(run, obstacle, event));
     match obstacle {

@@ -35,8 +35,8 @@ fn missing(raft: &Raft, message: &Message) -> Option<&'static str> {
              timer to run out starts another attempt."
         }
         Message::Append { entries, .. } if entries.is_empty() => {
-            "A leader keeps sending heartbeats, and a follower seeks an election only if none \
-             arrives before its timer runs out."
+            "A heartbeat carries no entries, and a follower seeks an election only if it hears \
+             from no current leader before its timer runs out."
         }
         Message::Append { .. } | Message::Rejected { .. } if raft.is_enabled(Line::EntryBefore) => {
             "A commit needs only a majority, and once a later message reveals that a follower \

@@ -24,7 +24,8 @@ pub(super) fn outcome(facts: &Facts) -> Outcome {
         0 => ", but no restart follows".to_string(),
         restarts => format!(", which costs {}", counted(restarts, "needless restart")),
     };
-    let result = format!("{} wrongly declared dead{cost}.", nodes_are(facts, &victims, "service"));
+    let result =
+        format!("{} declared dead while alive{cost}.", nodes_are(facts, &victims, "service"));
     let cause = few(&mut alarms.iter().rev().map(|alarm| why_raised(facts, alarm)));
     let outcome = alarm_row(facts, Outcome::new(latest.at, result).because(cause), &victims);
     // A written part tells only one alarm, so it cannot stand in for the run's total.

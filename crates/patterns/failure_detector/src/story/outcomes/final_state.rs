@@ -117,7 +117,7 @@ pub(super) fn next_crash(facts: &Facts) -> Outcome {
     } else if let Some(cause) = failover.filter(|_| action == Action::Failover) {
         ("Gets no failover", "would get no failover", cause)
     } else if let Some(cause) = each_service(&|it| cut(facts, it, MONITOR)) {
-        ("May go unnoticed", "behind the cut would go unnoticed", cause)
+        ("May go unnoticed", "or recovery behind the cut would go unnoticed", cause)
     } else if let Some(cause) = restart.filter(|_| action != Action::Alert) {
         ("Gets no restart", "would be noticed, but get no restart", cause)
     } else if let Some(cause) = each_service(&|it| learned_outage(facts, it)) {

@@ -12,7 +12,7 @@ use crate::story::facts::interruption;
 use crate::story::facts::query::Query;
 use crate::story::meaning::LAPTOP;
 
-pub(super) const CUT_BLOCKS: &str = "the cut blocks the way ";
+pub(super) const CUT_BLOCKS: &str = "the cut blocks contact ";
 
 pub(super) fn name(run: &Run, node: NodeId) -> String {
     match node {
@@ -35,7 +35,7 @@ pub(super) fn clause(run: &Run, obstacle: Obstacle) -> String {
     match obstacle {
         Obstacle::Down(id) => format!("{} is down", name(run, id)),
         Obstacle::Paused(id) => format!("{} is paused", name(run, id)),
-        Obstacle::Cut(from, to) => format!("{CUT_BLOCKS}to {}", name(run, from.max(to))),
+        Obstacle::Cut(from, to) => format!("{CUT_BLOCKS}with {}", name(run, from.max(to))),
         Obstacle::Lost(from, to) => message(from, to, "lost"),
         Obstacle::Late(from, to) if has_held(from, to) => message(from, to, "held back"),
         Obstacle::Late(from, to) => message(from, to, "delayed"),

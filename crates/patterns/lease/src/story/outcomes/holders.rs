@@ -73,7 +73,9 @@ pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
     let name = node(id);
     match holder_at(run, event) {
         Some(holder) if id == A => return how_obtained(run, holder, event),
-        Some(holder) => return format!("{name} has no lease, because {} holds it.", node(holder)),
+        Some(holder) => {
+            return format!("At that time, {} held the lease, not {name}.", node(holder));
+        }
         None => {}
     }
     if let Some(obstacle) = lease_barrier(run, id, event) {

@@ -204,7 +204,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("do=5s.crash.FB1", "The third query", "Old prices", "primary is down"),
         ("do=5s.crash.FB2", "The sale", "As expected", "primary of Feed B"),
         (changed!(1, "do=0.drop.FA1-E.1"), "The first query", "Correct", "asks its source"),
-        ("do=1s.split.P1,P2", "The first query", "Empty", "and to the primary"),
+        ("do=1s.split.P1,P2", "The first query", "Empty", "and with the primary"),
         ("off=time-at-source", "The second query", "Old, looks fresh", "time of the reply"),
         ("off=one-moment", "The second query", "Old, mix not noted", "Nobody compares"),
         (changed!(3, "&off=say-missing"), "The third query", "Partial, no warning", "no longer"),

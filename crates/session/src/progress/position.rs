@@ -157,7 +157,8 @@ impl Progress {
             self.record_chapter(pattern, index);
         }
         // The last part finishes a story that was begun, even if the reader has skipped parts.
-        if part == of && known > 0 {
+        let was_done = self.story(pattern).is_some_and(|story| story.done);
+        if part == of && known > 0 && !was_done {
             self.record_part(pattern, (part, of), true);
         }
     }

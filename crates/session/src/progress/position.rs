@@ -159,7 +159,8 @@ impl Progress {
         // The last part finishes a story that was begun, even if the reader has skipped parts.
         let was_done = self.story(pattern).is_some_and(|story| story.done);
         if part == of && known > 0 && !was_done {
-            self.record_part(pattern, (part, of), true);
+            // The story's entry counts only the default run's parts, so its count must not rise.
+            self.record_part(pattern, (1, of), true);
         }
     }
 

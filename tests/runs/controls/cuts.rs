@@ -1,6 +1,9 @@
 //! Checks that no message is drawn beyond the cut on its connection.
 
 use patternscope::draw::{Geometry, Room};
+use patternscope::lesson::Direction;
+use patternscope::link::Link;
+use patternscope::view::stage;
 use test_catalog::catalog;
 use testing::free_play::Game;
 
@@ -38,4 +41,25 @@ fn a_message_stops_in_front_of_a_cut() {
         }
     }
     assert!(seen > 100, "only {seen} messages met a cut");
+}
+
+#[test]
+fn a_recorded_message_is_in_front_of_its_cut_or_drawn_as_lost() {
+    let link = Link::parse("two-phase-commit?do=19.544ms.split.C");
+    let trace = catalog().get(&link.pattern).unwrap().run(&link);
+    let mut seen = 0;
+    for event in 0..=trace.last() {
+        let cuts = trace.stage().cuts(event);
+        for room in [Room::Wide, Room::Narrow] {
+            let scene = stage::scene(&trace, event, room, &Direction::default()).unwrap();
+            for capsule in scene.visible_capsules().filter(|it| it.flight.is_in_transit()) {
+                let name = trace.letters[capsule.flight.id as usize].name;
+                if cuts.contains(&(name.from, name.to)) {
+                    assert!(capsule.fraction < 0.5, "{name:?} at {event} in {room:?}");
+                    seen += 1;
+                }
+            }
+        }
+    }
+    assert!(seen > 10, "only {seen} messages met the cut");
 }

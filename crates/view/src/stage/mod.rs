@@ -5,6 +5,7 @@
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, signs, animation and SVG output.
 
+mod cuts;
 pub(crate) mod description;
 mod fate;
 mod markup;
@@ -42,8 +43,10 @@ pub use placement::{menu_position, sides_of_line};
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
     let event = event.min(trace.last());
     let mut scene = trace.stage().scene(trace, event, room, direction)?;
+    cuts::hold_back(&mut scene, trace);
     scene.place_capsules();
     spacing::spread_messages(&mut scene);
+    cuts::mark_overshoots(&mut scene, trace);
     // Only a story leaves things out. Elsewhere, the reader may want to click any message.
     if direction.losses_after.is_some() {
         spacing::hide_stray_dots(&mut scene);

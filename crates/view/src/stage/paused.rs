@@ -1,15 +1,13 @@
 //! Labels the messages of a paused live run. While the clock runs, a message is a dot wherever its
 //! label has no room. In a pause, it slides along its track to where it has, but not past a cut.
 
-use super::obstacles::cross_bounds;
+use super::cuts::cross_position;
 use super::spacing::spread_messages;
-use crate::draw::{Capsule, Form, Progress, Rect, Scene};
+use crate::draw::{Capsule, Form, Progress, Scene};
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
 
 const MIDDLE: f64 = 0.5;
-/// Number of equal steps into which a track is divided when searching for its cut.
-const STEPS: u32 = 40;
 
 /// Labels as many messages as possible in `scene`, the live scene after `event`.
 pub fn label_messages(scene: &mut Scene, trace: &Trace, event: u32) {
@@ -47,25 +45,15 @@ fn missing_labels(scene: &Scene) -> usize {
 /// Returns each message that has slid past a cut to its place in `earlier`, as a dot.
 fn keep_before_cuts(scene: &mut Scene, earlier: &[Capsule], trace: &Trace, event: u32) {
     let cuts = trace.stage().cuts(event);
-    let items = scene.items.iter().filter(|item| item.key.starts_with("cut-"));
-    let crosses: Vec<Rect> = items.flat_map(|item| &item.shapes).filter_map(cross_bounds).collect();
     for capsule in &mut scene.capsules {
         let Some(old) = earlier.iter().find(|it| it.flight == capsule.flight) else { continue };
         let name = trace.letters[capsule.flight.id as usize].name;
         let is_blocked =
             cuts.contains(&(name.from, name.to)) || capsule.flight.progress == Progress::Lost;
-        if is_blocked && capsule.fraction > old.fraction.max(cut_position(old, &crosses)) {
+        let cross = cross_position(old, &scene.items).unwrap_or(MIDDLE);
+        if is_blocked && capsule.fraction > old.fraction.max(cross) {
             capsule.form = Form::Dot;
             capsule.fraction = old.fraction;
         }
     }
-}
-
-/// Returns the fraction at which the track of `capsule` meets a cross, or else its middle.
-fn cut_position(capsule: &Capsule, crosses: &[Rect]) -> f64 {
-    let is_crossed = |fraction: &f64| {
-        let point = Rect::around(capsule.track.at(*fraction), 1.0, 1.0);
-        crosses.iter().any(|cross| cross.contains(point))
-    };
-    (0..STEPS).map(|step| f64::from(step) / f64::from(STEPS)).find(is_crossed).unwrap_or(MIDDLE)
 }

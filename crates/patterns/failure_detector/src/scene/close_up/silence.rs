@@ -8,6 +8,7 @@ use crate::engine::message::{MONITOR, ORCHESTRATOR, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::labels::seconds;
+use crate::scene::layout::Framing;
 use crate::scene::row::{MonitorView, Row};
 use crate::sim::{Span, Status};
 
@@ -19,7 +20,19 @@ const FUTURE: f64 = 2.4;
 const HEIGHT_MAX: f64 = 230.0;
 
 pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) -> Board {
+    let (topic, headline) = match followed {
+        _ if fleet.shot.status(MONITOR) == Status::Down => (
+            "heartbeats".to_string(),
+            ("It hears nothing while it is down".to_string(), Color::Bad),
+        ),
+        [row] => (format!("heartbeats of {}", name(row.id)), headline(fleet, row)),
+        _ => ("heartbeats".to_string(), comparison(fleet, followed)),
+    };
     let mut area = canvas.area;
+    // The large board leaves room for only one line of its headline.
+    if fleet.layout.framing == Framing::Board && headline.0.contains('\n') {
+        area = area.part(0.0, canvas.line(), area.width, area.height - canvas.line());
+    }
     let mut picture = Item::new("timelines", area);
     if fleet.shot.has_cue(cue::LONG_TIMEOUT) {
         let note = "With a 5\u{a0}s timeout, clients would wait up to 5\u{a0}s after a real crash.";
@@ -36,14 +49,6 @@ pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) ->
         let canvas = Canvas { area: Rect::around(center, area.width, height), ..canvas };
         picture = picture.children(row.view.as_ref().map(|it| timeline(fleet, row, it, canvas)));
     }
-    let (topic, headline) = match followed {
-        _ if fleet.shot.status(MONITOR) == Status::Down => (
-            "heartbeats".to_string(),
-            ("It hears nothing while it is down".to_string(), Color::Bad),
-        ),
-        [row] => (format!("heartbeats of {}", name(row.id)), headline(fleet, row)),
-        _ => ("heartbeats".to_string(), comparison(fleet, followed)),
-    };
     Board { topic, headline, picture }
 }
 

@@ -44,6 +44,7 @@ pub fn Card(panel: &Panel) -> Html {
             </div>
             if is_open {
                 if card.is_late { { late_remark(panel, card) } }
+                { luck_remark(session, card) }
                 if !card.rows.is_empty() {
                     <Table panel={panel.clone()} card={ByAddress(card.clone())} />
                 }
@@ -57,7 +58,6 @@ pub fn Card(panel: &Panel) -> Html {
                         <p class="fault-excuse">{ prose(remark) }</p>
                     }
                 }
-                { luck_remark(session, card) }
                 { buttons(panel, card) }
             }
             <Announcer sentences={revealed_sentences(session, card)} />

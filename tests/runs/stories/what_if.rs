@@ -47,6 +47,17 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
 }
 
 #[test]
+fn only_the_cause_of_a_changed_row_outlasts_its_part() {
+    let explained_at_the_end = |link: &str| {
+        let end = at(link).update(&catalog(), Action::End);
+        end.what_if().unwrap().explained_row(&end).map(|row| row.subject.clone())
+    };
+    assert_eq!(explained_at_the_end("lease?off=own-clock&note=chapter.2"), None);
+    let canceled = explained_at_the_end("2pc?do=19.544ms.split.C&note=chapter.2");
+    assert_eq!(canceled.as_deref(), Some("The transfer"));
+}
+
+#[test]
 fn a_stalled_request_is_kept_but_not_in_a_stored_link_or_by_update() {
     let crashed = with(&at("quorum"), "crash.A");
     assert!(crashed.link.acts.contains(&"26.411ms.read.D".to_string()), "{}", crashed.link);
@@ -168,4 +179,10 @@ fn a_late_second_fault_says_so_and_moves_by_itself() {
     assert!(card.is_late);
     let moved = open(card.moved_earlier(&catalog(), &late).unwrap());
     assert_eq!(moved.link.acts, ["20.411ms.crash.B", "25.411ms.crash.C"]);
+}
+
+#[test]
+fn a_full_card_keeps_the_request_that_breaks_the_guarantee() {
+    let split = at("leader-follower?do=120ms.split.A,B&note=chapter.2");
+    assert!(cells(&split, "Ben’s second reload")[1].contains("Oak St"));
 }

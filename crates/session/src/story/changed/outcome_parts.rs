@@ -77,16 +77,18 @@ impl Teller<'_> {
         let onset = self.edits.onset();
         let goes_on = !telling.fits || (telling.has_what_if && !comparison.is_late(onset));
         let remaining = all.filter(|it| goes_on && it.event > told && it.event >= onset);
+        let is_harm = |outcome: &Outcome| is_lasting(outcome) && comparison.is_changed(outcome);
         let mut chosen: Vec<&Outcome> = Vec::new();
         for outcome in changed.chain(remaining) {
             // Lasting harm is told even if a request ends at the same event.
-            let is_harm = is_lasting(outcome) && comparison.is_changed(outcome);
-            let mut rivals = chosen.iter().filter(|other| !is_harm || is_lasting(other));
+            let mut rivals = chosen.iter().filter(|other| !is_harm(outcome) || is_lasting(other));
             if rivals.all(|other| self.event_of(other) != self.event_of(outcome)) {
                 chosen.push(outcome);
             }
         }
-        chosen.truncate(PARTS_MAX);
+        while chosen.len() > PARTS_MAX {
+            chosen.remove(chosen.iter().rposition(|it| !is_harm(it)).unwrap_or(PARTS_MAX));
+        }
         sort_by_key(&mut chosen, |outcome| outcome.event);
         chosen
     }

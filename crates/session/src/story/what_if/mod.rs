@@ -78,7 +78,11 @@ impl Session {
         let baseline = edits.baseline.as_ref()?;
         let comparison = Comparison::new(story, &self.trace, Some(baseline));
         let headings = self.headings(&edits, FaultTexts { story, trace: &self.trace });
-        let rows = rows::table(&comparison, edits.onset(), self.trace.last());
+        let violation = newly_broken(&self.trace, baseline).and_then(|it| match it.standing {
+            PropertyStatus::Broken(event, _) => Some(event),
+            _ => None,
+        });
+        let rows = rows::table(&comparison, edits.onset(), self.trace.last(), violation);
         let broken = now_broken([&self.trace, baseline], &edits, &rows);
         let spared = edits.rules.last().filter(|_| broken.is_none());
         Some(WhatIf {

@@ -24,7 +24,13 @@ pub struct Row {
 }
 
 /// Returns the rows for a change that takes effect at `onset`, in a run that ends at `last`.
-pub(super) fn table(comparison: &Comparison, onset: u32, last: u32) -> Vec<Row> {
+/// `violation` is the event that newly breaks a guarantee.
+pub(super) fn table(
+    comparison: &Comparison,
+    onset: u32,
+    last: u32,
+    violation: Option<u32>,
+) -> Vec<Row> {
     let shows_unchanged = !comparison.is_late(onset);
     let mut rows = Vec::new();
     for outcome in &comparison.now {
@@ -55,17 +61,18 @@ pub(super) fn table(comparison: &Comparison, onset: u32, last: u32) -> Vec<Row> 
         });
     }
     while rows.len() > ROWS_MAX {
-        rows.remove(least_important(comparison, &rows));
+        rows.remove(least_important(comparison, &rows, violation));
     }
     rows
 }
 
-/// Returns the index of the last unchanged row. If all have changed, lasting harm outranks the
-/// last request.
-fn least_important(comparison: &Comparison, rows: &[Row]) -> usize {
+/// Returns the index of the last unchanged row. If all have changed, lasting harm and the request
+/// that breaks a guarantee outrank the last request.
+fn least_important(comparison: &Comparison, rows: &[Row], violation: Option<u32>) -> usize {
     let is_request = |row: &Row| row_in(&comparison.now, &row.key).is_none_or(|it| !it.is_lasting);
     let unchanged = rows.iter().rposition(|row| !row.is_changed);
-    unchanged.or_else(|| rows.iter().rposition(is_request)).unwrap_or(rows.len() - 1)
+    let request = rows.iter().rposition(|row| is_request(row) && Some(row.event) != violation);
+    unchanged.or(request).unwrap_or(rows.len() - 1)
 }
 
 impl Row {
@@ -80,6 +87,12 @@ impl Row {
             Some(link) => Action::Open(Box::new(link)),
             None => Action::Go(self.event),
         }
+    }
+
+    /// Whether the story has moved on from the part that revealed this row.
+    fn is_past(&self, session: &Session) -> bool {
+        let since = self.event..session.cursor;
+        session.trace.beats.iter().filter_map(|part| part.at).any(|event| since.contains(&event))
     }
 
     fn own_part(&self, session: &Session) -> Option<&'static str> {
@@ -99,7 +112,7 @@ impl WhatIf {
     }
 
     /// Returns the row whose cause the card shows: the latest revealed one whose cause the story
-    /// does not tell. A changed row outranks the others.
+    /// does not tell. A changed row outranks the others, whose causes show for one part only.
     pub fn explained_row(&self, session: &Session) -> Option<&Row> {
         let revealed =
             self.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
@@ -108,6 +121,7 @@ impl WhatIf {
             row.has_own_part(session) || session.part().is_some_and(|it| it.title == row.subject)
         };
         let untold = revealed.filter(|row| !row.cause.is_empty() && !is_told(row));
-        untold.rev().max_by_key(|row| (row.is_changed, row.event))
+        let current = untold.filter(|row| row.is_changed || !row.is_past(session));
+        current.rev().max_by_key(|row| (row.is_changed, row.event))
     }
 }

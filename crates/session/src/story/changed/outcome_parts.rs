@@ -78,7 +78,9 @@ impl Teller<'_> {
         let goes_on = !telling.fits || (telling.has_what_if && !comparison.is_late(onset));
         let remaining = all.filter(|it| goes_on && it.event > told && it.event >= onset);
         let is_harm = |outcome: &Outcome| is_lasting(outcome) && comparison.is_changed(outcome);
-        let mut chosen: Vec<&Outcome> = Vec::new();
+        // After a fault, each changed request is told, even if several end together.
+        let requests = changed.clone().filter(|it| telling.has_what_if && !is_lasting(it));
+        let mut chosen: Vec<&Outcome> = requests.collect();
         for outcome in changed.chain(remaining) {
             // Lasting harm is told even if a request ends at the same event.
             let mut rivals = chosen.iter().filter(|other| !is_harm(outcome) || is_lasting(other));

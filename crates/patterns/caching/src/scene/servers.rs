@@ -5,6 +5,7 @@ use crate::checks::history::Outcome;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Rect, Room, Shape};
+use crate::engine::commands::Command;
 use crate::engine::message::Source;
 use crate::engine::protocol::{self, SERVER_A, database};
 use crate::engine::server::{Phase, READ_TIMEOUT};
@@ -37,6 +38,7 @@ pub(super) fn items(view: &View<'_>, server: NodeId) -> Vec<Item> {
     let speech = reads.last().and_then(|(read, state)| speech(view, *read, *state));
     let is_down = status == Status::Down;
     let speech = speech.filter(|(_, color)| !is_down || *color == Color::Bad);
+    let speech = if is_down && is_turned_away(view, server) { Some(no_page()) } else { speech };
     let shopper = protocol::shopper(server);
     let shirt = if server == SERVER_A { ANA_COLOR } else { BEN_COLOR };
     if view.layout.is_narrow() {
@@ -59,6 +61,21 @@ pub(super) fn items(view: &View<'_>, server: NodeId) -> Vec<Item> {
         things::bubble(&format!("speech-{code}: {words}"), slot, &words, color, Tail::Left)
     }));
     items
+}
+
+fn no_page() -> Speech {
+    ("The page\ndid not load.".into(), Color::Bad)
+}
+
+/// Whether the latest command to read has found `server` down.
+fn is_turned_away(view: &View<'_>, server: NodeId) -> bool {
+    let trace = view.shot.trace;
+    let read = Command::Read.to_string();
+    let latest = trace.records[..=view.shot.event as usize].iter().rev().find_map(|record| {
+        let act = trace.acts.get(record.act? as usize)?;
+        act.text.contains(&read).then_some(act.void.is_some() && record.node == Some(server))
+    });
+    latest == Some(true)
 }
 
 /// Returns the server's last reads, oldest first.
@@ -90,7 +107,11 @@ fn in_cells(view: &View<'_>, grid: Grid, reads: &Reads) -> Vec<(Rect, OpId, Stat
 fn body(view: &View<'_>, server: NodeId, reads: &Reads) -> Vec<Item> {
     let frame = view.layout.server(server);
     let (baseline, margin) = if view.layout.room == Room::Wide { (56.0, 8.0) } else { (50.0, 6.0) };
-    let heading = if reads.is_empty() { "No reads yet" } else { "Reads" };
+    let heading = match reads {
+        [] if view.shot.status(server) == Status::Down => "Takes no reads",
+        [] => "No reads yet",
+        _ => "Reads",
+    };
     let heading = Shape::text(frame.at(12.0, baseline), heading, MIN_SIZE).fill(Color::Soft);
     let mut items = vec![Item::of_text("heading", heading)];
 
@@ -152,10 +173,9 @@ fn speech(view: &View<'_>, read: OpId, state: State) -> Option<Speech> {
             let is_slow = is_behind || view.shot.now().since(began) >= SLOW;
             return is_slow.then(|| ("Why is this\nso slow?".to_string(), Color::Bad));
         }
+        State::Ended(Outcome::Failed) if view.shot.now().since(began) == READ_TIMEOUT => no_page(),
         _ if is_superseded => return None,
-        State::Lost | State::Ended(Outcome::Failed) => {
-            ("The page\ndid not load.".into(), Color::Bad)
-        }
+        State::Lost | State::Ended(Outcome::Failed) => no_page(),
         State::Ended(Outcome::Shown { price, is_stale: true, .. }) => {
             if price.dollars == database.price.dollars {
                 return Some((format!("${price}, but from\nan old copy."), Color::Bad));

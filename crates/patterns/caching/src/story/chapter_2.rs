@@ -8,7 +8,7 @@ use super::{Run, no_cache};
 use crate::Caching;
 use crate::engine::algorithm::Line;
 use crate::engine::database::FIRST_PRICE;
-use crate::engine::protocol::SERVER_A;
+use crate::engine::protocol::{DATABASE, SERVER_A};
 use crate::lesson::telling::{Plot, Question, Telling};
 use crate::live::duration;
 
@@ -32,7 +32,7 @@ fn before_the_sale(run: &Run, story: &mut Telling) -> Option<()> {
     let first_read = scripted_read(run, SERVER_A, 0)?;
     ask_the_cache(run, story, miss(run, &first_read)?);
     fills_the_cache(story, &Fill::find(run, &first_read)?)?;
-    crowd_arrives(story, &Crowd::find(run)?)
+    crowd_arrives(run, story, &Crowd::find(run)?)
 }
 
 fn from_the_sale_on(run: &Run, story: &mut Telling) -> Option<()> {
@@ -79,16 +79,18 @@ fn fills_the_cache(story: &mut Telling, fill: &Fill) -> Option<()> {
     Some(())
 }
 
-fn crowd_arrives(story: &mut Telling, crowd: &Crowd) -> Option<()> {
+fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
     let (shortest, longest) = crowd.waits().filter(|_| matches!(crowd.load, Load::Hits { .. }))?;
     let bound = if shortest == longest { "" } else { "at most " };
     let wait = duration(longest);
+    let rest =
+        if run.stoppage(DATABASE, crowd.at).is_some() { "is not needed" } else { "stays idle" };
     story
         .part("crowd-arrives", crowd.at, "The crowd arrives")
         .focus(&["cache"])
         .say(format!(
             "All 8 reads find the copy in the [[cache]]. Each of these [[hits]] takes \
-             {bound}{wait}, and the [[database]] stays idle."
+             {bound}{wait}, and the [[database]] {rest}."
         ))
         .answers(QUERIES, "0 queries", "Both servers share the cache.");
     Some(())
@@ -100,7 +102,12 @@ fn sale_begins(run: &Run, story: &mut Telling, sale: &Sale) -> Option<()> {
         Contents::Expired(ttl) => format!(", but the copy's lifetime of {ttl} is already over"),
         Contents::Copy(_) | Contents::Empty => return None,
     };
+    let is_fill_untold = story.parts.iter().all(|it| it.id != "fills-the-cache");
     let part = story.part("sale-begins", sale.at, "A sale begins").focus(&["cache"]);
+    let has_refilled = |it: Crowd| matches!(it.load, Load::Stampede { .. }) && it.at < sale.at;
+    if is_fill_untold && Crowd::find(run).is_some_and(has_refilled) {
+        part.say("Meanwhile, 8 shoppers' reads have filled the [[cache]].");
+    }
     part.say(format!("[[Server B]] saves $30 in the [[database]]{effect}."));
     part.say(match sale.notice {
         Some(Notice::Delete) if matches!(sale.contents, Contents::Expired(_)) => {

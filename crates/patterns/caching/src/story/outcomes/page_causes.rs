@@ -47,10 +47,11 @@ pub(super) fn why_timed_out(run: &Run, read: &Read) -> String {
     let is_own = |it| is_lookup(read, it) || is_query(read, it);
     let obstacle = stuck_query(run, read, read.ended);
     let obstacle = obstacle.or_else(|| delay(run, began, read.ended, &is_own));
-    let has_missed = during(run, read, &|it| it == Note::Missed(read.id)).is_some();
+    let bypass = during(run, read, &|it| it == Note::Bypasses(read.id));
+    let miss = during(run, read, &|it| it == Note::Missed(read.id)).filter(|_| bypass.is_none());
     let has_waited = during(run, read, &|it| it == Note::Waits(read.id)).is_some();
     let obstacle = match obstacle.or_else(|| outage(run, read.id.at, DATABASE, read.ended)) {
-        Some(obstacle) if has_missed || has_waited => {
+        Some(obstacle) if miss.is_some() || has_waited => {
             format!("the read finds no copy and {obstacle}")
         }
         Some(obstacle) => obstacle,
@@ -58,10 +59,29 @@ pub(super) fn why_timed_out(run: &Run, read: &Read) -> String {
         None => "the line at the database is too long".to_string(),
     };
     let cause = capitalize(&format!("{obstacle}, so the server gives up after {READ_TIMEOUT}."));
-    match during(run, read, &|it| it == Note::Bypasses(read.id)) {
-        Some(_) => format!("No reply comes from the cache. {cause}"),
-        None => cause,
+    match (bypass, miss.map(|miss| last_removal(run, miss))) {
+        (Some(at), _) if run.is_cut_off(read.id.at, CACHE, at) => {
+            format!("The cache is across the cut. {cause}")
+        }
+        (Some(_), _) => format!("No reply comes from the cache. {cause}"),
+        (None, Some((1.., removal))) => format!("{removal} {cause}"),
+        (None, _) => {
+            let is_set = |it| matches!(it, Message::Set(..));
+            match miss.and_then(|miss| undelivered(run, miss, &is_set)) {
+                Some(obstacle) => {
+                    format!("An earlier Set has not arrived, because {obstacle}. {cause}")
+                }
+                None => cause,
+            }
+        }
     }
+}
+
+/// Whether the cache's copy at `event` is stale, and was stored after the latest write.
+pub(super) fn has_late_copy(run: &Run, event: u32) -> bool {
+    let mut earlier = run.notes(0).iter().filter(|(at, ..)| *at <= event);
+    let latest = earlier.rfind(|(.., note)| matches!(note, Note::Saved(..) | Note::Stored(_)));
+    matches!(latest, Some((.., Note::Stored(_)))) && has_stale_copy(run, event)
 }
 
 pub(super) fn why_stale(run: &Run, orders: &[Order], read: &Read, page: &Page) -> String {
@@ -157,15 +177,18 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
         ));
     }
     let event_of = |wanted: Note| during(run, read, &|note| note == wanted);
+    let line = during(run, read, &|it| matches!(it, Note::Queued(id, 3..) if id == read.id));
     let bypass = event_of(Note::Bypasses(read.id));
     if let Some(obstacle) = bypass.and_then(|at| undelivered(run, at, &|it| is_lookup(read, it))) {
-        let luck = if has_stale_copy(run, read.began) {
+        let sequel = if has_stale_copy(run, read.began) {
             " By luck, that avoids a stale copy."
+        } else if line.is_some() {
+            " The queries wait in line."
         } else {
             ""
         };
         return capitalize(&format!(
-            "{obstacle}, so the server asks the database after a timeout.{luck}"
+            "{obstacle}, so the server asks the database after a timeout.{sequel}"
         ));
     }
     let is_own = |it| is_lookup(read, it) || is_query(read, it);
@@ -196,7 +219,7 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
         &format!("The page needs only {} and the database.", run.trace.name(order.server))
     };
     let is_stampede = order.size > 1 && event_of(Note::Missed(read.id)).is_some();
-    match during(run, read, &|it| matches!(it, Note::Queued(id, 3..) if id == read.id)) {
+    match line {
         Some(_) if is_stampede && !run.settings.leases => {
             format!("{sentence} The misses cause a stampede, so the queries wait in line.")
         }
@@ -226,7 +249,7 @@ fn why_empty(run: &Run, orders: &[Order], order: &Order, miss: u32) -> String {
     if orders.iter().any(|it| it.due > earlier.due && saved_before(it, miss).is_some()) {
         return format!("By luck, the old price has not reached the cache, because {obstacle}.");
     }
-    format!("No earlier read has filled the cache, because {obstacle}.")
+    format!("No earlier read had filled the cache, because {obstacle}.")
 }
 
 /// Returns the last event before `miss` that leaves the cache empty, and a sentence about it.

@@ -1,7 +1,7 @@
 //! Tells the pages that one shopper or a crowd gets.
 
 use super::obstacles::stopped_server;
-use super::page_causes::{why_served, why_stale, why_timed_out};
+use super::page_causes::{has_late_copy, why_served, why_stale, why_timed_out};
 use crate::engine::message::Source;
 use crate::engine::protocol::shopper;
 use crate::kit::words::capitalize;
@@ -121,5 +121,9 @@ fn failure(run: &Run, order: &Order, reads: &[Read]) -> (u32, String) {
         (order.event..run.trace.last()).rfind(|at| run.stoppage(order.server, *at).is_none());
     let event = begun.and(running).map_or(order.event, |running| running + 1);
     let obstacle = stopped_server(run, order, event);
-    (event, capitalize(&format!("{obstacle}, and its shoppers do not switch servers.")))
+    let mut cause = capitalize(&format!("{obstacle}, and its shoppers do not switch servers."));
+    if has_late_copy(run, event) {
+        cause += " Meanwhile, a late Set has put the old price into the cache.";
+    }
+    (event, cause)
 }

@@ -16,7 +16,9 @@ pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
     let Some(Write { saved: Some(saved), confirmed, dollars, told, .. }) = order.write else {
         let event = loss(run, order).unwrap_or(order.event);
         let obstacle = why_stuck(run, order, loss(run, order).unwrap_or(run.trace.last()));
-        return Outcome::new(event, "The new price is not saved.")
+        let server = run.trace.name(order.server);
+        let result = format!("{server} is asked to start a sale. The new price is not saved.");
+        return Outcome::new(event, result)
             .because(format!("The write does not get through, because {obstacle}."))
             .row(&order.key, SUBJECT, "Not saved");
     };

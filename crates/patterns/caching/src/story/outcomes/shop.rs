@@ -46,9 +46,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
                     mixed_cell([a.brief, b.brief]).to_string(),
                 )
             };
-            let cause =
-                if a.cause == b.cause { a.cause } else { format!("{} {}", a.cause, b.cause) };
-            (result, cause, cell)
+            (result, joint_cause(&a.cause, &b.cause), cell)
         }
     };
     if lacks_copy(run, SERVER_A) || lacks_copy(run, SERVER_B) {
@@ -61,6 +59,15 @@ pub(super) fn outcome(run: &Run) -> Outcome {
         .because(cause)
         .row("shop", "Later shoppers", &cell)
         .lasting()
+}
+
+/// Joins the causes of the two servers, and says only once what they share.
+fn joint_cause(a: &str, b: &str) -> String {
+    match (a.strip_prefix("Server A is "), b.strip_prefix("Server B is ")) {
+        (Some(state), Some(other)) if state == other => format!("Both servers are {state}"),
+        _ if a == b => a.to_string(),
+        _ => format!("{a} {b}"),
+    }
 }
 
 /// Returns the event and the price of an expiry that follows all requests.

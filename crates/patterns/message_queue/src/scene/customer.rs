@@ -7,7 +7,7 @@ use crate::draw::{Color, Item, Point, Rect};
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::progress::can_talk;
-use crate::engine::protocol::{BROKER, Cluster};
+use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::lesson::pluralize;
 
 pub fn items(view: &View<'_>, feet: Point, slot: Rect) -> Vec<Item> {
@@ -23,14 +23,15 @@ pub fn items(view: &View<'_>, feet: Point, slot: Rect) -> Vec<Item> {
     items
 }
 
-/// Whether this is the last event, and no packer reaches both the broker and the dock.
+/// Whether this is the last event, and no way leads from the shop through a packer to the dock.
 fn ends_at_standstill(view: &View<'_>) -> bool {
     let View { settings, shot, .. } = view;
     let can_work = |packer| {
         let node = settings.node_of(packer);
         can_talk(shot.world, node, BROKER) && can_talk(shot.world, node, settings.dock())
     };
-    settings.queue && shot.event == shot.trace.last() && !settings.packer_ids().any(can_work)
+    let is_open = || can_talk(shot.world, SHOP, BROKER) && settings.packer_ids().any(can_work);
+    settings.queue && shot.event == shot.trace.last() && !is_open()
 }
 
 /// Returns the customer to show, and their remark with its mood.

@@ -1,7 +1,9 @@
 //! Says why an order is lost, or is still waiting when its run ends.
 
 use super::Run;
-use super::facts::{PACKER_1, crash, event_of, job_before, lost_call, packer_of};
+use super::facts::{
+    PACKER_1, appended, broker_at, crash, event_of, is_down, job_before, lost_call, packer_of,
+};
 use crate::checks::guarantees::is_kept;
 use crate::engine::algorithm::Line;
 use crate::engine::broker::Partition;
@@ -28,6 +30,9 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
     }
     let (at, cause) = match lost_call(run, order) {
         Some((at, Loss::Down)) => (at, "Packer 1 is down when the shop calls it."),
+        Some((at, _)) if is_down(run, PACKER_1, at) => {
+            (at, "The shop’s call does not get through the network, but Packer 1 is down anyway.")
+        }
         Some((at, _)) => (at, "The shop’s call does not get through the network."),
         None => {
             let ordered = event_of(run, 0, Note::Ordered(order))?;
@@ -59,6 +64,34 @@ pub(super) fn why_waiting(run: &Run, order: Order) -> Option<String> {
         ("at its packer", packers_obstacle(run, holder)?)
     };
     Some(format!("Order {order} waits {place}, because {fault}."))
+}
+
+/// Says where the rest of `waiting` is, or which packer is stuck with an order, if
+/// [`why_waiting`] leaves that open for the first of them.
+pub(super) fn whereabouts(run: &Run, waiting: &[Order]) -> Option<String> {
+    let world = run.end.world;
+    let broker = world.broker()?;
+    let first = *waiting.first()?;
+    let partition = broker.partitions.iter().find(|it| it.backlog().contains(&first))?;
+    if let Some(unsent) = waiting.iter().find(|it| it.number > broker.appended()) {
+        return Some(format!("{unsent} is still at the shop."));
+    }
+    run.settings.packer_ids().find_map(|packer| {
+        let node = run.settings.node_of(packer);
+        let held = world.job(node).filter(|_| run.end.status(node) == Status::Up)?.order;
+        if can_talk(world, node, run.settings.dock()) {
+            return None;
+        }
+        if partition.owner == Some(packer) && can_talk(world, node, BROKER) {
+            if held != first {
+                return Some(format!("{packer} must finish {held} first."));
+            }
+            let (at, index) = appended(run, first)?;
+            let has_moved = broker_at(run, at)?.partitions[index].owner != Some(packer);
+            return has_moved.then(|| format!("A rebalance has given it to {packer}."));
+        }
+        (held == first).then(|| format!("{packer}’s copy cannot reach the dock."))
+    })
 }
 
 /// Returns a clause that says why the orders of `partition` cannot ship at the end, if so.

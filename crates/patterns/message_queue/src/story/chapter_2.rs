@@ -21,6 +21,8 @@ pub(super) const PATTERN: Plot<MessageQueue> = Plot::new("The pattern", "", tell
 const BEN_1: Order = Order { number: 2, customer: Customer::Ben, ..ANA_1 };
 const ANA_2: Order = Order { number: 3, nth: 2, ..ANA_1 };
 
+const CRASHED: &str = "[[Packer 1]] has crashed again.";
+const SPLIT: &str = "The log is split into partitions.";
 const GROUP: &str = "The packers form a consumer group, in which each partition has one owner.";
 const OTHER_QUEUES: &str = "This is how Kafka works. RabbitMQ and standard SQS queues acknowledge \
     single messages instead. Any consumer can then take the next message, so messages can finish \
@@ -42,10 +44,15 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn log(run: &Run, story: &mut Telling) -> Option<()> {
-    let (at, _) = appended(run, ANA_1)?;
+    let Some((at, _)) = appended(run, ANA_1) else {
+        let part = story.part("log", crash(run, PACKER_1, 0)?.from, "A log in between");
+        part.focus(&["broker"]).say(CRASHED);
+        part.say("Orders can wait in a log on disk, but only if they reach the [[broker]].");
+        return None;
+    };
     let part = story.part("log", at, "A log in between").focus(&["broker"]);
     if is_down(run, PACKER_1, at) {
-        part.say("[[Packer 1]] has crashed again.");
+        part.say(CRASHED);
     }
     part.say("The [[broker]] appends [[Ana]]’s order to a log on disk, where it can wait.").detail(
         "The shop resends an order until the broker answers Stored. Orders are numbered, so the \
@@ -59,11 +66,17 @@ fn share(run: &Run, story: &mut Telling) -> Option<()> {
     if partitions == 1 || packers == 1 {
         return one_owner(run, story);
     }
-    let at = event_of(run, 0, Note::Took(BEN_1))?;
+    let Some(at) = event_of(run, 0, Note::Took(BEN_1)) else {
+        // The part about the rebalance needs these terms.
+        let removed = Removal::find(run)?.at;
+        let at = event_of(run, 0, Note::Ordered(BEN_1)).unwrap_or(removed);
+        story.part("share", at, "Partitions and owners").focus(&["broker"]).say(SPLIT).say(GROUP);
+        return None;
+    };
     let packer = packer_of(run, at)?;
     let is_first_assignment = broker_at(run, at)?.generation == 1;
     let part = story.part("share", at, "Packers share the work").focus(focus_on(packer, &[]));
-    part.say("The log is split into partitions.").say(GROUP).detail(OTHER_QUEUES);
+    part.say(SPLIT).say(GROUP).detail(OTHER_QUEUES);
     part.say(format!("[[{packer}]] takes [[Ben]]’s order."));
     if is_first_assignment && packers > partitions {
         part.say("With only 2 partitions, [[Packer 3]] is an idle spare.");

@@ -176,7 +176,13 @@ impl Journey {
     /// Tells the last rebalance that takes the order's partition from another, silent packer.
     fn takeover(&self, run: &Run) -> Option<String> {
         let (packer, state) = self.former_owner(run, self.order)?;
-        Some(format!("{packer} is {state}, so a rebalance gives its partition to {}.", self.packer))
+        let heir = self.packer;
+        let removals = run.events(|note| {
+            matches!(note, Note::Rebalanced { packer, cause: Cause::Silent, .. } if *packer == heir)
+        });
+        let has_rejoined = removals.iter().any(|at| *at < self.taken);
+        let back = if has_rejoined { ", which has rejoined" } else { "" };
+        Some(format!("{packer} is {state}, so a rebalance gives its partition to {heir}{back}."))
     }
 
     /// Tells of an order that the packer has inherited from a further packer, and ships first.

@@ -1,20 +1,26 @@
 //! The meaning of the reader's faults for the shop, the broker, the packers and the dock.
 
 use super::Run;
+use super::facts::PACKER_1;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
-use crate::engine::protocol::{BROKER, Node};
+use crate::engine::protocol::{BROKER, Node, SHOP};
 use crate::lesson::telling::{Disturbance, Obstacle};
 use crate::sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
-    let is_unheard = |packer| run.is_cut_off(run.settings.node_of(packer), BROKER, event);
     let is_down = |node| run.stoppage(node, event) == Some(Obstacle::Down(node));
+    let is_unheard = |packer| {
+        let node = run.settings.node_of(packer);
+        run.is_cut_off(node, BROKER, event) && !is_down(node)
+    };
+    let is_call_cut = run.is_cut_off(SHOP, run.settings.node_of(PACKER_1), event);
     let text = match *fault {
         Disturbance::Crash(id) => match run.end.world.node(id) {
             Node::Shop(_) => "It takes no new orders, but those that it has sent travel on.",
             Node::Broker(_) => {
-                "Its log and its flags are safe on disk, but no packer can get an order or commit."
+                "Its log is safe on disk, but it accepts and hands out no more orders. Only an \
+                 order that it has already handed out can still ship."
             }
             Node::Packer(_) if run.settings.queue => {
                 "It forgets any order in its hands. The broker can notice the crash only by the \
@@ -29,7 +35,8 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "It goes on from the log on its disk. Every packer’s session timeout starts over."
         }
         Disturbance::Split(ref side) if matches!(side[..], [node] if is_down(node)) => {
-            "It has already crashed, so the cut matters only once it runs again."
+            "It has already crashed. So the messages that are lost in the cut would not reach it \
+             anyway, until it runs again."
         }
         Disturbance::Split(_)
             if run.settings.queue && run.settings.packer_ids().any(is_unheard) =>
@@ -37,7 +44,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "Requests across the cut are lost, and are repeated every second. To the broker, a \
              packer on the other side looks as if it had crashed."
         }
-        Disturbance::Split(_) if run.settings.queue => {
+        Disturbance::Split(_) if run.settings.queue || !is_call_cut => {
             "No order can cross the cut. Its sender keeps it, and tries again every second."
         }
         Disturbance::Split(_) => "Messages across the cut are lost, and the shop calls only once.",

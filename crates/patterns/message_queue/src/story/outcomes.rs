@@ -1,6 +1,6 @@
 //! Tells what became of each customer's orders in any run.
 
-use super::causes::{why_lost, why_waiting};
+use super::causes::{whereabouts, why_lost, why_waiting};
 use super::deliveries::{why_overtaken, why_repeated, why_shipped};
 use super::facts::shipped;
 use super::{Run, warehouse};
@@ -104,8 +104,9 @@ fn loss(run: &Run, orders: &[Order]) -> Option<Harm> {
 }
 
 fn wait(run: &Run, orders: &[Order]) -> Option<Harm> {
+    let causes = [why_waiting(run, *orders.first()?), whereabouts(run, orders)];
     Some(Harm {
-        cause: why_waiting(run, *orders.first()?).unwrap_or_default(),
+        cause: causes.into_iter().flatten().collect::<Vec<_>>().join(" "),
         event: run.trace.last(),
         brief: format!("{} stuck", orders.len()),
         predicate: format!("is left waiting for {}", order_count(orders.len())),

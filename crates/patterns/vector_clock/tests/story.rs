@@ -44,6 +44,8 @@ const SUBJECT: Subject = Subject {
         "do=0.drop.S1-S2.1&note=chapter.2",
         "do=0.delay.S1-S2.1.900ms&note=chapter.2",
         "do=11ms.crash.S1~20ms.restart.S1&note=chapter.2",
+        "do=41ms.crash.S1&note=chapter.2",
+        problem_with!("0.split.S1"),
         "do=85ms.crash.S1&note=chapter.2",
         "do=5ms.crash.S2&note=chapter.2",
         "do=20ms.crash.S1&note=chapter.2",
@@ -242,6 +244,9 @@ fn a_row_names_the_cause_in_its_own_run() {
         (limit_with!("0.drop.S1-S2.2"), "phone-2", "2 likes", "none counts twice"),
         (problem_with!("0.drop.S1-S2.1"), "servers", "Out of sync", "nothing of User B’s like"),
         (problem_with!("0.split.S1"), "phone-1", "1 like", "only the later count"),
+        (problem_with!("0.split.S1"), "servers", "Cannot sync", "Even without the cut"),
+        ("do=5ms.crash.S2", "phone-1", "1 like", "comes from User B"),
+        (limit_with!("43ms.crash.S2"), "phone-2", "No connection", "none counts twice"),
         ("off=own-entry", "servers", "Equal, but wrong", "one entry"),
         ("do=5ms.crash.S2", "servers", "1 of 2 running", "Server 2 is down"),
     ] {

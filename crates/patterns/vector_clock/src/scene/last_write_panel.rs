@@ -49,7 +49,10 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         Some(id) if is_wrong => ("Likes shown".to_string(), fit_number(ctx.count(id), 40.0)),
         Some(id) => (format!("{} keeps", slot::server(id)), fit_number(ctx.count(id), 40.0)),
     };
-    let given = ("Likes given".to_string(), fit_number(ctx.expected_count(), 40.0));
+    let mut refused = ctx.shot.trace.acts.iter().filter(|act| act.void.is_some());
+    let label =
+        if refused.any(|act| act.text.contains("like")) { "Accepted" } else { "Likes given" };
+    let given = (label.to_string(), fit_number(ctx.expected_count(), 40.0));
     let (label_y, value_y, size) = layout.pick((205.0, 240.0, 36.0), (109.0, 130.0, 21.0));
     for (key, share, (label, value), ink) in [
         ("given", layout.pick(0.26, 0.21), given, Color::Ink),

@@ -5,13 +5,19 @@ use crate::Disk;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Body;
 use crate::lesson::telling::Disturbance;
+use crate::run::trace::Ending;
+use crate::sim::NodeId;
 use crate::sim::fault::MessageFault;
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let loses_disk = run.settings.disk == Disk::Lost;
     let text = match fault {
         Disturbance::Crash(_) if loses_disk => {
             "Its users have no connection, and its copy is lost with its disk."
+        }
+        Disturbance::Crash(id) if is_still_heard(run, *id, event) => {
+            "Its users have no connection, but its copy is safe on its disk. The copy that it has \
+             already sent travels on."
         }
         Disturbance::Crash(_) => "Its users have no connection, but its copy is safe on its disk.",
         Disturbance::Restart(_) if loses_disk => {
@@ -30,6 +36,15 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<Str
         _ => return None,
     };
     Some(text.to_string())
+}
+
+/// Whether a copy from `sender` is on its way at `event`, and arrives later.
+fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
+    run.trace.letters.iter().zip(run.end.payloads).any(|(message, payload)| {
+        let is_sent = message.name.from == sender && message.sent_by < event;
+        let arrives_later = matches!(message.ending, Ending::Arrived(at) if at > event);
+        is_sent && arrives_later && matches!(payload.body, Body::State { .. })
+    })
 }
 
 fn message_meaning(run: &Run, body: &Body, fault: MessageFault) -> Option<&'static str> {

@@ -72,7 +72,7 @@ fn silent_origin(run: &Run, change: &Change, until: u32) -> Option<String> {
         StretchKind::Paused(id) if id == change.origin => Some("pauses"),
         _ => None,
     })?;
-    Some(format!("{} {verb} before it can pass on its copy.", server(change.origin)))
+    Some(format!("{} {verb} before it can pass on its latest copy.", server(change.origin)))
 }
 
 /// Says why server `id` ends without some like. Returns `None` if it has heard of all.

@@ -58,8 +58,11 @@ fn servers(run: &Run) -> Outcome {
         String::new()
     };
     if ids().any(|from| ids().any(|to| run.is_cut_off(from, to, last))) {
-        let cause = "Each side still accepts likes, but no copy can cross the cut.";
-        return row("Cannot sync", &format!("{error}The network stays split."), cause);
+        let mut cause = "Each side still accepts likes, but no copy can cross the cut.".to_string();
+        if ids().any(|id| phones::would_lose_anyway(run, id)) {
+            cause += " Even without the cut, a merge would keep only the count written last.";
+        }
+        return row("Cannot sync", &format!("{error}The network stays split."), &cause);
     }
     if ids().all(|id| post(id) == post(NodeId(0))) {
         if count != right {

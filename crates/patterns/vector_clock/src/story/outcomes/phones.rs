@@ -1,17 +1,19 @@
 //! The count with which each phone ends, and the merge or the fault that explains it.
 
-use super::taps::{Tap, why_uncounted};
+use super::taps::{Tap, counted_users, why_uncounted};
 use super::{NOTICED, copies};
 use crate::checks::history::expected_likes;
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction, Note};
 use crate::engine::slot::{likes, server};
+use crate::kit::words::listed;
 use crate::lesson::telling::Outcome;
 use crate::live::duration;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Status};
 use crate::story::facts::Run;
+use crate::story::phrases::plural;
 use crate::{Disk, Merge};
 
 /// The largest count that fits into a cell. Adding totals can go far beyond it.
@@ -38,8 +40,11 @@ fn halted(run: &Run, id: NodeId) -> (String, Outcome) {
             .because(format!("{name} stays paused, so it handles neither likes nor copies."));
         return ("Frozen".to_string(), outcome);
     }
+    let adds_totals = run.settings.merge == Merge::Add && broken_rule(run).is_none();
     let cause = if run.settings.disk == Disk::Lost {
         format!("{name} stays down, and its disk is lost.")
+    } else if let Some(merge) = unsafe_merge(run, id).filter(|_| adds_totals) {
+        format!("{name} stays down, with {stored} on its disk. {merge}")
     } else {
         format!("{name} stays down, with {stored} on its disk.")
     };
@@ -65,7 +70,12 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
         result += &format!(", after a wait of {}", duration(wait));
     }
     let rule = broken_rule(run).filter(|_| count != right && !copies::lacks_copy(run, id));
+    let users = counted_users(taps);
     let fault = match why_uncounted(taps) {
+        Some(uncounted) if gap.is_none() && count > 0 && count == users.len() as i128 => {
+            let ending = plural(users.len());
+            Some(format!("That count comes from User{ending} {}. {uncounted}", listed(&users)))
+        }
         Some(uncounted) if !copies::is_kept_behind(run, id) => Some(uncounted),
         _ => gap.or(detour),
     };
@@ -92,7 +102,7 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
 }
 
 /// Whether the copy that a fault keeps from server `id` would compete with its own count.
-fn would_lose_anyway(run: &Run, id: NodeId) -> bool {
+pub(super) fn would_lose_anyway(run: &Run, id: NodeId) -> bool {
     let rules = [Line::OwnEntry, Line::ByEntry, Line::KeepLarger];
     run.settings.merge == Merge::LastWriterWins
         && rules.into_iter().all(|rule| run.settings.is_enabled(rule))

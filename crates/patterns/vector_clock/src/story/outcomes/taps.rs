@@ -62,6 +62,10 @@ impl Tap {
     }
 }
 
+pub(super) fn counted_users(taps: &[Tap]) -> Vec<&'static str> {
+    taps.iter().filter(|tap| !tap.has_failed()).map(|tap| tap.user).collect()
+}
+
 /// Says why the first server that fails to count a like does so.
 pub(super) fn why_uncounted(taps: &[Tap]) -> Option<String> {
     let first = taps.iter().find(|tap| tap.has_failed())?;

@@ -83,6 +83,9 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "opening=1&off=check-stock", ""),
     changed!(3, "opening=1&off=say-what-you-read", ""),
     changed!(1, "~20ms.crash.A"),
+    changed!(1, "~0.split.A"),
+    changed!(1, "~0.split.B"),
+    "do=47ms.crash.B&note=chapter.2",
     changed!(1, "~20ms.split.C"),
 ];
 
@@ -190,6 +193,13 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("off=say-what-you-read", "Delivery of 10 at A", "Recorded", "opening stock"),
         ("do=20ms.split.B", "The final records", "Differ: 60 to 130", "neither side"),
         (changed!(1, "~20ms.crash.A"), "The final records", "Differ: 60 to 130", "B never syncs"),
+        (changed!(1, "~0.split.A"), "The final records", "Differ: 60 to 130", "B and C differ"),
+        (changed!(1, "~0.split.B"), "The final records", "Differ: 60 to 130", "Even a sync"),
+        (changed!(3, "opening=1", "~3ms.crash.A"), "The final records", "Differ: 0 to 1", "healed"),
+        ("do=80ms.split.C", "The final records", "Differ: 65 to 90", "A and B never hear"),
+        ("do=20ms.split.C", "The final records", "Differ: 90 to 100", "A and B sync, and merge"),
+        ("do=80ms.crash.C", "The final records", "90, the true stock", "already had"),
+        ("do=80ms.split.C", "Order for 25 at C", "Shipped", "said 90 after a sync from A"),
         ("off=keep-entries", "The final records", "65, false conflict", "entry"),
         ("do=1s.crash.C", "The warehouses", "C is down", "no orders"),
         (changed!(3, "opening=1", ""), "Order for 1 at B", "Sold, but no item", "own record"),

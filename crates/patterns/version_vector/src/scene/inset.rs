@@ -14,7 +14,7 @@ use crate::draw::things::{self, chip};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
 use crate::engine::record::Tag;
 use crate::engine::version::letter;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Status};
 use std::cmp::Ordering;
 
 const CARD_WIDTH: f64 = 124.0;
@@ -287,7 +287,14 @@ impl Panel<'_> {
     fn siblings_replaced(&self, siblings: usize) -> Vec<Item> {
         let all = if siblings == 2 { "both".to_string() } else { siblings.to_string() };
         let verdict = format!("{} replaces {all} siblings", letter(self.id));
-        let reason = caption(self.middle(397.0), "the others find out in a later sync");
+        let shot = self.ctx.shot;
+        let is_out_of_reach = |id| shot.is_cut(self.id, id) || shot.status(id) != Status::Up;
+        let outlook = if self.ctx.lesson.others(self.id).any(is_out_of_reach) {
+            "only a sync can tell the others"
+        } else {
+            "the others find out in a later sync"
+        };
+        let reason = caption(self.middle(397.0), outlook);
         vec![
             chip("verdict", self.middle(369.0), &verdict, Color::Answer, Some(Sign::Check)),
             Item::of_text("reason", reason),

@@ -4,12 +4,17 @@ use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::lesson::telling::Disturbance;
+use crate::run::trace::Ending;
 use crate::sim::{MessageFault, NodeId};
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let text = match *fault {
         Disturbance::Crash(id) | Disturbance::Restart(id) if id.0 >= run.settings.warehouses => {
             "A clerk keeps no record, and forgets in a crash what it has read."
+        }
+        Disturbance::Crash(id) if is_still_heard(run, id, event) => {
+            "A crashed warehouse misses orders, deliveries and syncs, but its record is safe on \
+             its disk. A record that it has already sent travels on."
         }
         Disturbance::Crash(_) => {
             "A crashed warehouse misses orders, deliveries and syncs, but its record is safe on \
@@ -34,6 +39,15 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         _ => return None,
     };
     Some(text.to_string())
+}
+
+/// Whether a record from `sender` is on its way at `event`, and arrives later.
+fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
+    run.trace.letters.iter().zip(run.end.payloads).any(|(message, payload)| {
+        let is_sent = message.name.from == sender && message.sent_by < event;
+        let arrives_later = matches!(message.ending, Ending::Arrived(at) if at > event);
+        is_sent && arrives_later && matches!(payload, Message::Sync { .. } | Message::Back { .. })
+    })
 }
 
 /// Whether `event` cuts or restores any connection.

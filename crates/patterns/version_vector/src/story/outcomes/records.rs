@@ -1,8 +1,8 @@
 //! The outcomes that the records show at the end of a run, with their causes.
 
 use super::requests::{BLIND_WRITES, Request};
-use super::syncs::{late_catch_up, why_behind};
-use crate::checks::guarantees::shown_at;
+use super::syncs::{late_catch_up, silent_neighbor, stopped, why_behind};
+use crate::checks::guarantees::{all_warehouses, shown_at};
 use crate::engine::algorithm::Line;
 use crate::engine::message::ShownStock;
 use crate::engine::version::number;
@@ -12,6 +12,9 @@ use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Resolution, has_vectors, true_stock};
 use crate::text::names::letters;
+
+/// The most words of a result and its cause that leave room for a remark.
+const BRIEF_WORDS: usize = 38;
 
 pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
     let end = run.trace.last();
@@ -54,7 +57,47 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
                 "The newer version has dropped an entry, so it no longer looks newer.".to_string();
         }
     }
+    let is_brief = result.split(' ').count() + cause.split(' ').count() <= BRIEF_WORDS;
+    if is_brief
+        && why_behind(run).is_some()
+        && let Some(remark) = remark(run)
+    {
+        cause = format!("{cause} {remark}");
+    }
     Outcome::new(end, result).because(cause).row("stock", "The final records", &cell).lasting()
+}
+
+/// Tells what else has shaped the records of a run in which some warehouse stays behind.
+fn remark(run: &Run) -> Option<String> {
+    let repair = || has_healed(run).then(|| "The partition itself has healed by now.".to_string());
+    silent_neighbor(run).or_else(repair).or_else(|| conflict(run))
+}
+
+fn has_healed(run: &Run) -> bool {
+    let cuts = || run.trace.stretches.iter().filter(|it| matches!(it.kind, StretchKind::Cut(_)));
+    cuts().next().is_some() && cuts().all(|cut| cut.to.is_some())
+}
+
+/// Says what the running warehouses make of conflicting writes.
+fn conflict(run: &Run) -> Option<String> {
+    let history = run.end.world.history();
+    if !has_vectors(run) {
+        let first = history.acknowledged().next()?;
+        let has_rival = history.acknowledged().any(|write| write.who != first.who);
+        return (has_rival && history.losses() == 0)
+            .then(|| "Even a sync would keep only the write with the latest timestamp.".into());
+    }
+    let stopped = stopped(run);
+    let holders: Vec<NodeId> = all_warehouses(run.settings, run.end.world)
+        .filter(|(id, it)| !stopped.contains(id) && it.record.dots().len() > 1)
+        .map(|(id, _)| id)
+        .collect();
+    (holders.len() > 1 && matches!(Resolution::of(run), Resolution::MERGES)).then(|| {
+        format!(
+            "{} sync, and merge the changes of conflicting versions (siblings).",
+            letters(&holders)
+        )
+    })
 }
 
 fn why_true(run: &Run, requests: &[Request]) -> String {
@@ -65,6 +108,8 @@ fn why_true(run: &Run, requests: &[Request]) -> String {
         "That is luck: some record lacks a write."
     } else if history.max_versions() < 2 {
         "No two writes conflict in this run, so the syncs lose nothing."
+    } else if !stopped(run).is_empty() {
+        "A stopped warehouse is still right, because it already had every change."
     } else {
         "Syncs bring every change to every warehouse, and the vectors keep conflicting writes from \
          being lost."

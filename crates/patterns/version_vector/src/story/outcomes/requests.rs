@@ -1,8 +1,9 @@
 //! The outcomes of orders, deliveries and reads.
 
+use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Read, StoredWrite};
-use crate::engine::version::{letter, warehouse};
+use crate::engine::version::{letter, number, warehouse};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
 use crate::sim::Time;
@@ -90,12 +91,8 @@ impl<'r> Request<'r> {
         };
         match note {
             Note::TooFew { known, .. } => {
-                let sync =
-                    news(run).filter(|it| it.node == self.order.node && it.at < event).last();
-                let since =
-                    sync.map(|it| format!(" after a sync from {}", letter(it.comparison.from)));
-                let cause =
-                    format!("{who} knows of {}{}.", items(*known), since.unwrap_or_default());
+                let since = self.latest_sync(run, event).unwrap_or_default();
+                let cause = format!("{who} knows of {}{since}.", items(*known));
                 told(event, &format!("rejects the {}", self.noun()), &cause, "Rejected")
             }
             Note::Said { held } | Note::HasRead { held, .. } => {
@@ -115,13 +112,28 @@ impl<'r> Request<'r> {
                 let cause = why_oversold(run, event);
                 told(event, "sells an item that does not exist", &cause, "Sold, but no item")
             }
-            _ => told(
-                event,
-                &describe_movement(self.delta),
-                &why_shipped(run, all, self.due),
-                SHIPPED,
-            ),
+            _ => {
+                let mut cause = why_shipped(run, all, self.due);
+                cause.extend(self.booking(run, event, note));
+                told(event, &describe_movement(self.delta), &cause, SHIPPED)
+            }
         }
+    }
+
+    /// Names the last sync that brings news to its warehouse before `event`.
+    fn latest_sync(&self, run: &Run, event: u32) -> Option<String> {
+        let sync = news(run).filter(|it| it.node == self.order.node && it.at < event).last()?;
+        Some(format!(" after a sync from {}", letter(sync.comparison.from)))
+    }
+
+    /// Returns a further sentence with the stock before and after the write of `note`.
+    fn booking(&self, run: &Run, event: u32, note: &Note) -> Option<String> {
+        let Note::Booked(write) = note else { return None };
+        let old = run.before(event, |world| shown_at(run.settings, world, self.order.node));
+        let [old, new] = [old.agreed()?, write.held.shows.agreed()?].map(number);
+        let since = self.latest_sync(run, event).unwrap_or_default();
+        let who = letter(self.order.node);
+        Some(format!(" {who}'s record said {old}{since}, and now says {new}."))
     }
 
     /// Returns the note that ends the request, which its node takes at `start`.

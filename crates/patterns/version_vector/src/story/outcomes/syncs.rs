@@ -29,7 +29,7 @@ fn behind(run: &Run) -> Vec<NodeId> {
 }
 
 /// Returns the warehouses that end down or paused.
-fn stopped(run: &Run) -> Vec<NodeId> {
+pub(super) fn stopped(run: &Run) -> Vec<NodeId> {
     run.settings.ids().filter(|id| run.end.status(*id) != Status::Up).collect()
 }
 
@@ -92,8 +92,13 @@ pub(super) fn why_behind(run: &Run) -> Option<String> {
         if is_cut && history.seen_only_by(id, holder).is_some() {
             causes.push("No sync crosses the cut, so neither side knows every change.".to_string());
         } else if is_cut {
+            let unaware: Vec<NodeId> = running()
+                .filter(|it| run.end.is_cut(holder, *it) && !history.has_seen(*it, write))
+                .collect();
+            let verb = if unaware.len() > 1 { "hear" } else { "hears" };
             causes.push(format!(
-                "No sync crosses the cut, so {who} never hears of {writer}'s change."
+                "No sync crosses the cut, so {} never {verb} of {writer}'s change.",
+                letters(&unaware)
             ));
         } else if !causes.is_empty() && !has_sent {
             causes
@@ -109,6 +114,20 @@ pub(super) fn why_behind(run: &Run) -> Option<String> {
         }
     }
     (!causes.is_empty()).then(|| causes.join(" "))
+}
+
+/// Explains why two running warehouses on the same side of a lasting cut differ, if they do.
+pub(super) fn silent_neighbor(run: &Run) -> Option<String> {
+    let running = || run.settings.ids().filter(|id| run.end.status(*id) == Status::Up);
+    let is_silent = |id: &NodeId| run.trace.letters.iter().all(|it| it.name.from != *id);
+    running().filter(is_silent).find_map(|holder| {
+        running().find(|id| run.end.is_cut(holder, *id))?;
+        let mut neighbors = behind(run).into_iter().filter(|id| !run.end.is_cut(holder, *id));
+        let history = run.end.world.history();
+        let id = neighbors.find(|id| history.seen_only_by(holder, *id).is_some())?;
+        let silent = letter(holder);
+        Some(format!("{silent} and {} differ too, because {silent} never syncs.", letter(id)))
+    })
 }
 
 /// Names the `stopped` warehouses that have the only copy of a write, or else are `behind`.

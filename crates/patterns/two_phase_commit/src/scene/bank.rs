@@ -10,7 +10,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::{Bank, Stage};
 use crate::engine::record::{Task, account, money, node, signed};
 use crate::live;
-use crate::sim::{NodeId, Status};
+use crate::sim::{NodeId, Span, Status};
 
 /// Number of banknote icons that together stand for the initial total of all accounts.
 const BANKNOTES: i64 = 10;
@@ -67,8 +67,8 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
             .filter(|_| ctx.has_asked(id, *tx))
         {
             let span = time_in_doubt.until(ctx.shot.now());
-            let is_live = ctx.shot.has_cue(live::CUE);
-            let time = if is_live { live::duration(span) } else { span.to_string() };
+            let is_rounded = ctx.shot.has_cue(live::CUE) || span >= Span::seconds(1);
+            let time = if is_rounded { live::duration(span) } else { span.to_string() };
             wordings.insert(0, format!("in doubt {time}"));
         }
         return Some((wordings, Color::Warn, Sign::Wait));

@@ -130,7 +130,8 @@ fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
             (format!("Crashed before {} was credited", account(id)), Color::Bad)
         }
         (Status::Down, ..) if decides_alone && lesson.banks().any(in_doubt) => {
-            let label = match lesson.banks().filter(|id| in_doubt(*id)).collect::<Vec<_>>()[..] {
+            let is_waiting = |id: &NodeId| in_doubt(*id) && ctx.shot.status(*id) != Status::Down;
+            let label = match lesson.banks().filter(is_waiting).collect::<Vec<_>>()[..] {
                 [one] => format!("{} waits for its decision", node(one)),
                 _ => "The nodes wait for its decision".to_string(),
             };

@@ -124,8 +124,12 @@ fn crash(
                 .sent(|it| matches!(it, Message::Yes { tx: TX, .. } | Message::No { tx: TX }));
             let losses = || sent.iter().filter_map(|it| loss(it)).filter(|at| *at < outage.end());
             let at = losses().fold(outage.crash.max(votes.cast), u32::max);
-            let fate = if losses().count() == sent.len() { ", so they are lost" } else { "" };
-            let text = format!("The coordinator [[crashes]] before the votes arrive{fate}.");
+            let (arrival, lost) = match sent.len() {
+                1 => ("that vote arrives", ", so it is lost"),
+                _ => ("the votes arrive", ", so they are lost"),
+            };
+            let fate = if losses().count() == sent.len() { lost } else { "" };
+            let text = format!("The coordinator [[crashes]] before {arrival}{fate}.");
             (at, "A crash before the votes arrive", text)
         }
         Progress::ToldPayer(at) => {
@@ -166,10 +170,14 @@ fn blocked(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
         );
     } else {
         part.say(format!(
-            "are [[in doubt]]. If one committed alone and {} aborted, the total would be wrong. \
-             So they keep their locks and wait for the coordinator.",
+            "are [[in doubt]]. If one committed alone and {} aborted, the total would be wrong.",
             by_size(lesson, "the other", "another")
         ));
+        part.say(if in_doubt.iter().any(|id| transfer.run.stoppage(*id, blocking.at).is_some()) {
+            "So the locks stay, even on a node that has stopped."
+        } else {
+            "So they keep their locks and wait for the coordinator."
+        });
     }
     let reason = if blocking.asker == PAYER && lesson.is_enabled(Line::AllVotes) {
         "Node\u{a0}1 sees only its own vote. It cannot commit, because Node\u{a0}2 may have voted \

@@ -7,6 +7,7 @@ use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::account;
 use crate::lesson::telling::Disturbance;
 use crate::live::duration;
+use crate::run::trace::Ending;
 use crate::sim::{MessageFault, NodeId};
 use crate::{TwoPhaseCommit, Variant};
 
@@ -14,23 +15,32 @@ use crate::{TwoPhaseCommit, Variant};
 pub(crate) fn outage(id: NodeId, node: &Node) -> String {
     match node {
         Node::Desk(_) => "No new transfer can start until it is back.".to_string(),
-        Node::Bank(_) => format!("Account {} cannot change until its bank is back.", account(id)),
+        Node::Bank(_) => format!("Account {} cannot change until its node is back.", account(id)),
         Node::Backup(_) => "Decisions still need a majority of the coordinators.".to_string(),
     }
 }
 
-pub(super) fn meaning(run: &Run, fault: &Disturbance, _event: u32) -> Option<String> {
+pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let has_log = run.settings.variant != Variant::None && run.settings.reads_log();
     let effect = |id| outage(id, run.end.world.node(id));
     Some(match *fault {
         Disturbance::Crash(id) => {
-            format!("It loses everything that is not on its disk. {}", effect(id))
+            let mut sent =
+                run.trace.letters.iter().filter(|it| it.name.from == id && it.sent_by < event);
+            let is_underway = sent.any(|it| matches!(it.ending, Ending::Arrived(at) if at > event));
+            let rest = if is_underway { ", but what it has sent can still arrive" } else { "" };
+            format!("It loses everything that is not on its disk{rest}. {}", effect(id))
         }
         Disturbance::Restart(COORDINATOR) if !has_log => {
             "It takes requests again, but remembers nothing of earlier ones.".to_string()
         }
         Disturbance::Restart(_) => {
             "Its memory is gone, so it knows only what the log on its disk says.".to_string()
+        }
+        Disturbance::Split(_) if run.stoppage(COORDINATOR, event).is_some() => {
+            "Every message across the cut is lost. Even once the coordinator runs again, it cannot \
+             reach a node on the other side."
+                .to_string()
         }
         Disturbance::Split(_) => "Every message across the cut is lost. To the coordinator, a \
                                   node on the other side looks as if it had crashed."

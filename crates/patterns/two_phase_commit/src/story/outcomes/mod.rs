@@ -97,7 +97,9 @@ impl Order<'_> {
             Some(event) if Some(run.trace.record(event).time) > self.act.time => {
                 "The coordinator is paused, and crashes before it takes the request."
             }
-            Some(_) => "The coordinator is down when the request arrives.",
+            Some(_) => {
+                "Every request goes to the coordinator, which is down when this one arrives."
+            }
         };
         (self.act.event.unwrap_or(run.trace.last()), cause.to_string())
     }
@@ -113,7 +115,10 @@ fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
     let name = if number == 1 { "The audit".to_string() } else { format!("Audit {number}") };
     let key = format!("audit-{number}");
     let unanswered = |(event, cause): (u32, String)| {
-        let outcome = Outcome::new(event, format!("{name} gets no result."));
+        let outcome = Outcome::new(
+            event,
+            format!("{name} tries to add up all balances, but gets no result."),
+        );
         outcome.because(cause).row(&key, &name, "No result")
     };
     let Some(audit) = &order.taken else { return unanswered(order.refusal(run)) };
@@ -134,7 +139,7 @@ fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
         let finding = format!("{} instead of {}", money(sum), money(initial));
         (finding, "It sees debits and credits that do not match.")
     };
-    let outcome = Outcome::new(event, format!("{name} finds {finding}."));
+    let outcome = Outcome::new(event, format!("{name} adds up all balances and finds {finding}."));
     match audit.holdup(event).filter(|_| audit.is_late(event)) {
         Some(holdup) => outcome.because(holdup).row(&key, &name, &format!("{}, late", money(sum))),
         None => outcome.because(cause).row(&key, &name, &format!("Finds {}", money(sum))),

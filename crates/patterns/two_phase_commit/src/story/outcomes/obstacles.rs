@@ -89,6 +89,11 @@ impl<'r> Transaction<'r> {
         if prepares.peek().is_some() && prepares.all(|(message, _)| is_cut(message)) {
             return Some("No PREPARE gets across the cut.".to_string());
         }
+        let votes =
+            all.iter().filter(|(_, it)| matches!(it, Message::Yes { .. } | Message::No { .. }));
+        if votes.clone().count() > 1 && votes.clone().all(|(message, _)| is_cut(message)) {
+            return Some("No vote gets across the cut to the coordinator.".to_string());
+        }
         let missing = all.iter().find_map(|(message, content)| {
             self.run.obstacle_of(message, event)?;
             let way = (message.name.from, message.name.to);
@@ -172,9 +177,20 @@ impl<'r> Transaction<'r> {
                 "A node makes its change only once it gets COMMIT.".to_string()
             }
             None if self.in_doubt().is_empty() => String::new(),
-            None => "A prepared node waits for a decision that never comes.".to_string(),
+            None => sentences(
+                &self.undecided_crash().unwrap_or_default(),
+                "A prepared node waits for a decision that never comes.",
+            ),
         };
         (last, sentences(&reason, &self.why_waiting()))
+    }
+
+    /// Tells a crash of the only coordinator before it has decided.
+    fn undecided_crash(&self) -> Option<String> {
+        let outage = Outage::find(self.run, self.begun)?;
+        let is_undecided = self.history.verdict.is_none() && !self.run.settings.is_replicated();
+        let verb = if outage.restart.is_some() { "restarts" } else { "crashes" };
+        is_undecided.then(|| format!("The coordinator {verb} with no decision on its disk."))
     }
 
     /// Explains a transaction that no node knows of after the coordinator's crash.
@@ -215,8 +231,9 @@ impl<'r> Transaction<'r> {
             Some((_, Decision::Abort)) => "turns the saga back, but ",
             _ => "",
         };
-        let cause =
-            format!("{fault} The coordinator {turn}gets no answer to {}.", self.title(step));
+        let has_restarted = Outage::find(run, 0).is_some_and(|outage| outage.restart.is_some());
+        let sender = if has_restarted { "restarted coordinator" } else { "coordinator" };
+        let cause = format!("{fault} The {sender} {turn}gets no answer to {}.", self.title(step));
         sentences(&cause, &skipped_rule(run))
     }
 

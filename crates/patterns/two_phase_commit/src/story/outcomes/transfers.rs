@@ -47,7 +47,13 @@ pub(super) fn single(run: &Run, order: &Order, number: usize) -> Outcome {
     let name = if number == 1 { "The transfer".to_string() } else { format!("Transfer {number}") };
     let [cell, predicate, _] = order.fate().words();
     let (event, cause) = order.explain(run);
-    let outcome = Outcome::new(event, format!("{name} {predicate}.")).because(cause);
+    // The part that introduces the customer may be missing from such a run.
+    let result = if number == 1 && order.fate() == Fate::Dropped {
+        format!("A customer sends money, but the transfer {predicate}.")
+    } else {
+        format!("{name} {predicate}.")
+    };
+    let outcome = Outcome::new(event, result).because(cause);
     outcome.row(&format!("transfer-{number}"), &name, cell)
 }
 
@@ -102,7 +108,9 @@ impl Transaction<'_> {
         if changed.is_empty() {
             return "No money has moved so far.".to_string();
         }
-        format!("So far, it has changed only {}.", accounts(self.run.settings, &changed))
+        let added: i64 = changed.iter().filter_map(|id| self.history.changes.get(id)).sum();
+        let excess = if added > 0 { ", so the money shows twice" } else { "" };
+        format!("So far, it has changed only {}{excess}.", accounts(self.run.settings, &changed))
     }
 
     pub(super) fn fate(&self) -> Fate {

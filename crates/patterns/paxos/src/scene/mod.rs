@@ -21,9 +21,12 @@ use crate::engine::cast::{MIA, ROBOTS, TOM};
 use crate::engine::protocol::{attempt, slot};
 use crate::lesson::Shot;
 use crate::settings::Settings;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Span};
 use crate::story::facts::round::Round;
 use layout::Layout;
+
+/// The time after its Accept for which a robot still shows its promises, if no Accept arrives.
+const PROMISES_SHOWN: Span = Span::ms(100);
 
 /// Shows whether Tom's promises meet the acceptors of Mia's ballot.
 pub const OVERLAP_CUE: &str = "overlap";
@@ -110,7 +113,9 @@ impl<'s> View<'s> {
     fn shows_promises(&self, round: &Round) -> bool {
         let has_arrived = !round.accepted.0.is_empty() || !round.rejected.0.is_empty();
         let is_accepting = round.asked.is_some() && (has_arrived || !round.accepts.is_empty());
-        self.settings.is_paxos() && !is_accepting
+        let wait = round.asked.map(|at| self.shot.now().since(self.shot.trace.record(at).time));
+        let is_overdue = wait.is_some_and(|wait| wait > PROMISES_SHOWN);
+        self.settings.is_paxos() && !is_accepting && !is_overdue
     }
 
     /// Returns the number of the highest ballot that any node has.

@@ -28,12 +28,15 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
     let delay = pause(run, request).or_else(|| setback(run, failed.as_ref()?));
     let has_won = color == request.own_color || failed.is_some();
     let rival = rivals_trouble(run, request).filter(|_| has_won);
-    if let (None, Some(rival), Some((_, stall))) = (&delay, &rival, stall(run))
+    if let (None, Some(rival), Some(stall)) = (&delay, &rival, why_stalled(run))
         && request.id.at == TOM
         && request.tries == TRIES_MAX
     {
-        let verb = if round.adopted.is_some() { "adopts" } else { "keeps" };
-        return format!("{stall} {rival} Tom {verb} {color}.");
+        let choice = match round.adopted {
+            Some(_) => format!("adopts the reported {color}, in case it is already chosen"),
+            None => format!("keeps {color}"),
+        };
+        return format!("{stall} {rival} Tom {choice}.");
     }
     let rejection =
         failed.map(|_| "The other robot's higher ballot closes an earlier try.".to_string());
@@ -50,20 +53,25 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
 /// Explains a try that has failed because of a fault.
 fn setback(run: &Run, failed: &Round) -> Option<String> {
     timeout(run, failed, "An earlier try").or_else(|| {
-        let (_, stall) = stall(run).filter(|_| failed.ballot.number == 1)?;
-        Some(format!("{stall} She must retry."))
+        let stall = why_stalled(run).filter(|_| failed.ballot.number == 1)?;
+        Some(format!("{stall} Tom's ballot closes it."))
     })
 }
 
 pub(super) fn why_given_up(run: &Run, round: &Round) -> String {
-    let duel = || match stall(run) {
-        Some((_, stall)) => format!("{stall} {DUEL}"),
+    let duel = || match why_stalled(run) {
+        Some(stall) => format!("{stall} {DUEL}"),
         None => DUEL.to_string(),
     };
     timeout(run, round, "The last try").unwrap_or_else(duel)
 }
 
-/// Returns the start of Tom's first ballot, if faults have kept Mia's open until then, and says so.
+fn why_stalled(run: &Run) -> Option<String> {
+    stall(run)
+        .map(|(_, faults)| format!("Mia's first ballot stalls until Tom starts, because {faults}."))
+}
+
+/// Returns the start of Tom's first ballot, and the faults that have kept Mia's open until then.
 pub(super) fn stall(run: &Run) -> Option<(u32, String)> {
     let starts = run.events(|note| matches!(note, Note::Started(it, _) if it.number <= 2));
     let [hers, his] = starts[..] else { return None };
@@ -72,7 +80,7 @@ pub(super) fn stall(run: &Run) -> Option<(u32, String)> {
     let is_overdue = is_open && run.span(hers, his) > OVERDUE.times(3);
     let faults =
         silence(run, &mia, his).filter(|_| is_overdue && run.stoppage(MIA, his).is_none())?;
-    Some((his, format!("Mia still lacks a quorum when Tom starts, because {faults}.")))
+    Some((his, faults))
 }
 
 fn pause(run: &Run, request: &Request) -> Option<String> {
@@ -95,7 +103,7 @@ fn origin(run: &Run, request: &Request, round: &Round, color: Paint) -> String {
     }
     let mut reports = round.promises.iter().filter_map(|reply| reply.vote);
     let finding = if round.adopted.is_some() {
-        format!("learns of {color}, and adopts it")
+        format!("and must adopt the reported {color}")
     } else if !reports.any(|report| report.color != color) {
         "and learns of no other color".to_string()
     } else if settings.is_on(Line::Adopt) {
@@ -126,6 +134,12 @@ fn rivals_trouble(run: &Run, request: &Request) -> Option<String> {
         _ => {
             let round = run.at(request.ended, |it| Round::latest(it, rival, request.id.number))?;
             let faults = silence(run, &round, request.ended)?;
+            let settings = &run.settings.0;
+            let near =
+                acceptors(settings.n).filter(|id| !run.is_cut_off(rival, *id, request.ended));
+            if near.count() < settings.largest_quorum().into() {
+                return Some(format!("The cut leaves {name} too few acceptors for a quorum."));
+            }
             return Some(format!("{name} is held up, because {faults}."));
         }
     };
@@ -154,6 +168,10 @@ fn silence(run: &Run, round: &Round, event: u32) -> Option<String> {
         match run.obstacle_of(message, event) {
             Some(Obstacle::Late(..)) if !is_delayed => {}
             Some(Obstacle::Late(from, to)) if run.is_cut_off(from, to, event) => {
+                obstacles.push((acceptor, Obstacle::Cut(from, to)));
+            }
+            // The loss makes no difference if the message could not have crossed anyway.
+            Some(Obstacle::Lost(from, to)) if run.is_cut_off(from, to, message.sent_by) => {
                 obstacles.push((acceptor, Obstacle::Cut(from, to)));
             }
             obstacle => obstacles.extend(obstacle.map(|it| (acceptor, it))),

@@ -55,9 +55,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 
     let mia = Round::numbered(run.end, 1).filter(|mia| mia.witnesses().is_empty())?;
     mias_ballot::tell(run, story, &mia);
-    if let Some((event, cause)) = stall(run) {
-        story.part("mia-stalls", event, "Mia is still waiting").focus(&["robot-Mia"]).say(cause);
-    }
+    mia_stalls(run, story, &mia);
 
     let toms_first = Round::numbered(run.end, 2)?;
     let promised = tom_starts(settings, story, &toms_first)?;
@@ -69,6 +67,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if toms_first.abandoned.is_some() && timeout(run, &toms_first, "Tom").is_none() {
         return None;
     }
+    let mia = adopted_retry(run, &tom).filter(|_| toms_first.asked.is_none()).unwrap_or(mia);
     let cause = Cause::find(settings, &mia, &tom)?;
     match cause {
         Cause::Adopts => {
@@ -83,6 +82,24 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let painted = tom.painted?;
     let is_second = mia.painted.is_some_and(|hers| hers < painted);
     is_second.then(|| second_half(settings, story, painted, cause))
+}
+
+fn mia_stalls(run: &Run, story: &mut Telling, mia: &Round) {
+    let Some((event, faults)) = stall(run) else { return };
+    let part = story.part("mia-stalls", event, "Mia is still waiting").focus(&["robot-Mia"]);
+    part.say(if mia.asked.is_some_and(|asked| asked < event) {
+        "To paint, Mia needs a second quorum (Q2), of replies to her Accept."
+    } else {
+        "Mia needs a quorum of promises (Q1)."
+    });
+    part.say(format!("She lacks it when Tom starts, because {faults}."));
+}
+
+/// Returns a later ballot of Mia, if it has chosen her color and `tom` adopts that from it.
+fn adopted_retry(run: &Run, tom: &Round) -> Option<Round> {
+    let retry = Round::of(run.end, tom.adopted?.ballot)?;
+    let is_hers = retry.ballot.owner() != TOM && retry.color() == retry.own_color;
+    (is_hers && retry.painted? < tom.asked?).then_some(retry)
 }
 
 fn tom_retries(run: &Run, story: &mut Telling, first: &Round) {

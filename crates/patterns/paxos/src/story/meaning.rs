@@ -14,7 +14,11 @@ use crate::sim::MessageFault;
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let settings = &run.settings.0;
     let has_disk = settings.is_on(Line::SavePromise) && settings.is_on(Line::SaveAccepted);
-    let quorum = format!("A robot needs {} of {}.", settings.largest_quorum(), settings.n);
+    let quorum = format!(
+        "A robot needs replies from a quorum: {} of the {} acceptors.",
+        settings.largest_quorum(),
+        settings.n
+    );
     Some(match *fault {
         Disturbance::Crash(id) if is_robot(id) => {
             "It forgets any unfinished proposal, but the acceptors keep their votes.".into()

@@ -95,7 +95,7 @@ fn commands<'r>(run: &Run<'r>, robot: NodeId) -> impl Iterator<Item = &'r Planne
 fn missed_command(run: &Run, robot: NodeId) -> Option<Outcome> {
     let name = person(robot);
     let event = commands(run, robot).next()?.event.unwrap_or(run.trace.last());
-    let down = format!("{name}'s robot is down, so it misses the command.");
+    let down = format!("{name}'s robot is down when its turn comes.");
     let cause = lasting_pause(run, robot).unwrap_or(down);
     let outcome = Outcome::new(event, format!("{name} cannot propose.")).because(cause);
     Some(with_row(outcome, robot, FIRST_CAR, "Bare, never starts"))
@@ -162,7 +162,9 @@ fn next_car(run: &Run) -> Outcome {
     let robot = worst.unwrap_or(ROBOTS[0]);
     let (count, faults) = usable_acceptors(run, robot);
     let stopped = ROBOTS.into_iter().find(|robot| !run.end.world.is_up(*robot));
-    let reach = format!("{} reaches {}", person(robot), pluralize(count, "acceptor"));
+    let is_alike = usable_acceptors(run, ROBOTS[0]) == usable_acceptors(run, ROBOTS[1]);
+    let who = if is_alike { "each robot" } else { person(robot) };
+    let reach = format!("{who} reaches {}", pluralize(count, "acceptor"));
     let cause = match (stopped, faults) {
         (Some(robot), _) => {
             let state = if run.end.status(robot) == Status::Down { "down" } else { "paused" };

@@ -57,6 +57,8 @@ const OTHER_RUNS: &[&str] = &[
     changed!("3", "130ms", "n=3", "~450ms.crash.T"),
     // Causes and meanings
     "do=110ms.crash.A&note=chapter.2",
+    "do=0.crash.B&note=chapter.2",
+    "do=0.drop.M-A.1~0.drop.M-B.1&note=chapter.2",
     "do=110ms.split.M&note=chapter.2",
     "do=110ms.pause.M~1s.resume.M&note=chapter.2",
     "do=120ms.crash.M~1s.restart.M&note=chapter.2",

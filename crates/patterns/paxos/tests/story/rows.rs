@@ -18,6 +18,10 @@ const CASES: &[[&str; 4]] = &[
     ["do=180ms.pause.M", "The next car", "Cannot be finished", "stays paused"],
     ["off=adopt", "The car", "Ruined", "ignores reported colors"],
     ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "A is down"],
+    ["do=0.crash.A", "Tom's half", "Gold on try 6", "in case it is already chosen"],
+    ["do=0.crash.A", "The next car", "No acceptor to spare", "each robot reaches 2"],
+    ["do=110ms.split.T,B", "Mia's half", "Gold", "leaves Tom too few acceptors"],
+    ["do=0.drop.M-A.1~0.drop.M-B.1", "Tom's half", "Purple", "Mia is held up"],
     ["off=highest", "The next car", "Can be painted", "with a rule off"],
 ];
 

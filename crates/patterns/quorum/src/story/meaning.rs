@@ -1,7 +1,7 @@
 //! The meaning of the reader's faults for the clinics.
 
 use super::Run;
-use super::facts::{Clinics, Request, largest_group};
+use super::facts::{Clinics, Order, Request, largest_group};
 use super::phrases::{counted, no_quorum, replies, spelled};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
@@ -48,6 +48,11 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         ),
         _ => return None,
     };
+    if let Disturbance::Crash(id) = *fault
+        && Order::all(run, &Request::all(run)).iter().any(|order| order.clinic == id)
+    {
+        text += " The coordinator that handles a doctor’s requests there stops too.";
+    }
     if let Some(harm) = no_quorum(run, largest_group(run, event)) {
         text = format!("{text} {harm}");
     }

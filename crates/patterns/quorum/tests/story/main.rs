@@ -66,6 +66,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=4ms.crash.A&note=chapter.2",
     "do=10ms.crash.A&note=chapter.2",
     "do=25ms.crash.D&note=chapter.2",
+    "do=35.441ms.split.D&note=chapter.2",
     "do=30ms.split.D&note=chapter.2",
     "w=5&off=give-up&note=chapter.2",
     "timeout=12ms&note=chapter.2",

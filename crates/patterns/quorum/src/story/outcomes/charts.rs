@@ -1,5 +1,6 @@
 //! The state in which a run ends: how many charts are up to date, and whether a quorum is left.
 
+use super::has_room;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
@@ -13,6 +14,8 @@ use crate::story::facts::{
 use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
+
+const READ_REPAIR: &str = "Read repair means that a successful read updates old charts.";
 
 pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outcome {
     let n = run.settings.n;
@@ -31,6 +34,7 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
         ),
     };
     let mut cell = format!("{} of {n}", fresh.len());
+    let is_repair_on = run.settings.is_enabled(Line::ReadRepair);
     let mut causes = Vec::new();
     if !stale.is_empty() {
         causes.push(why_stale(run, stale, requests));
@@ -43,13 +47,20 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
     } else if !fresh.is_empty() {
         causes.extend(why_unrepaired(run, stale, requests));
         let stopped = Clinics::matching(run, &|id| run.stoppage(id, last).is_some()).among(fresh);
-        let has_room = stale.is_empty() || !run.settings.is_enabled(Line::ReadRepair);
-        if !stopped.is_empty() && has_room {
+        let is_brief = stale.is_empty() || !is_repair_on;
+        if !stopped.is_empty() && is_brief {
             causes
                 .push(format!("{} the write, but cannot answer.", subject(stopped, "has", "have")));
         }
     }
-    let outcome = Outcome::new(last, result).because(causes.join(" "));
+    let mut outcome = Outcome::new(last, result).because(causes.join(" "));
+    // Without a repair, no written part has introduced the term.
+    let has_repair =
+        run.end.deliveries().any(|(_, it)| matches!(it.message, Message::Repair { .. }));
+    let has_term = outcome.cause.to_lowercase().contains("read repair");
+    if has_term && !has_repair && is_repair_on && has_room(&outcome, READ_REPAIR) {
+        outcome.cause = format!("{} {READ_REPAIR}", outcome.cause);
+    }
     outcome.row("charts", "Up-to-date charts", &cell).lasting()
 }
 
@@ -131,7 +142,7 @@ fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<Str
         return None;
     }
     if !run.settings.is_enabled(Line::ReadRepair) {
-        return Some("Read repair is off.".to_string());
+        return Some("Read repair, which updates old charts, is off.".to_string());
     }
     if stale.iter().all(|id| run.stoppage(id, last).is_some()) {
         let stopped = subject(stale, "is", "are");

@@ -1,5 +1,6 @@
 //! The result of one write or read, and its cause.
 
+use super::background;
 use super::charts::{why_unwritten, write_obstacles};
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
@@ -43,6 +44,7 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], all: &[Request
             other => other,
         };
     }
+    background::add(run, order, all, &mut outcome);
     outcome.row(&order.key, &name, cell)
 }
 
@@ -66,6 +68,9 @@ fn write(run: &Run, order: &Order, name: &str, all: &[Request]) -> (Outcome, &'s
         Some(write) if write.sent.is_none() => ("fails before any clinic has stored it", "Fails"),
         Some(write) if keepers(run, write).is_empty() => ("fails", "Fails"),
         Some(_) => ("fails but is not undone", "Fails"),
+        None if order.taken.is_none() => {
+            ("should record an allergy, but gets no answer", "No answer")
+        }
         None => ("gets no answer", "No answer"),
     };
     let (event, cause) = failure(run, order);
@@ -194,7 +199,7 @@ fn why_missed(run: &Run, read: &Request, all: &[Request]) -> String {
     }
 }
 
-/// Names the faults that have left a write without a quorum, other than past outages.
+/// Names the faults that have left a write without a quorum, unless they are all past outages.
 fn why_few_holders(run: &Run, read: &Request, holders: Clinics, all: &[Request]) -> Option<String> {
     let write = all.iter().rfind(|it| it.sent.is_some() && it.begin < read.begin)?;
     let is_unacknowledged = write.status == Status::Confirmed && write.replies.is_empty();
@@ -209,7 +214,9 @@ fn why_few_holders(run: &Run, read: &Request, holders: Clinics, all: &[Request])
     if blocked.is_empty() || write.status == Status::Confirmed {
         return None;
     }
-    Some(why_unwritten(&write_obstacles(run, write, blocked, read.end)))
+    // A sentence about outages alone names them all.
+    let told = if blocked.without(found.down).is_empty() { found.down } else { blocked };
+    Some(why_unwritten(&write_obstacles(run, write, told, read.end)))
 }
 
 /// Returns the event and the cause of a request that does not succeed.

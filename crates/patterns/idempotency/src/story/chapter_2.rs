@@ -273,7 +273,12 @@ fn totals(run: &Run, story: &mut Telling, payment: &Payment) {
          practice."
     ));
     if payment.confirmed.is_none() {
-        part.say("But the [[phone]] has no “Paid” yet.");
+        let has_given_up = payment.gave_up.is_some_and(|at| at <= part.event);
+        part.say(if has_given_up {
+            "But the [[phone]] gives up without “Paid”."
+        } else {
+            "But the [[phone]] has no “Paid” yet."
+        });
     }
     if requests.len() <= FUNNEL_MAX {
         part.cues(&[ONCE]);

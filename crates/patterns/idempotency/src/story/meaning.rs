@@ -1,6 +1,7 @@
 //! The meaning of the reader's faults for a purchase.
 
 use super::Run;
+use super::facts::Payment;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE};
@@ -9,10 +10,12 @@ use crate::sim::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let has_outbox = run.settings.is_on(Line::Outbox);
+    let has_shipped = Payment::of_ana(run, 1).parcels.iter().any(|shipped| *shipped < event);
+    let blocks_orders = run.is_cut_off(SERVICE, WAREHOUSE, event);
     let sentence = match fault {
         Disturbance::Crash(SERVICE) if has_outbox => {
             "The service loses any request that it is working on, and answers no new one. \
-             Everything in its database is safe."
+             Everything in its database is safe, and what it has already sent can still arrive."
         }
         Disturbance::Crash(SERVICE) if run.stoppage(SERVICE, run.trace.last()).is_none() => {
             "The service is down until its restart later in this run. Saved charges are safe, but \
@@ -21,6 +24,10 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Crash(SERVICE) => {
             "Saved charges are safe in the database. But the service loses any running request, \
              and any OrderPaid that waits in its memory."
+        }
+        Disturbance::Crash(WAREHOUSE) if has_shipped => {
+            "Ana's parcel has already left, but a crashed warehouse ships nothing more. That does \
+             not stop payments, because the service does not wait for it."
         }
         Disturbance::Crash(WAREHOUSE) => {
             "A crashed warehouse ships nothing. That does not stop payments, because the service \
@@ -41,11 +48,19 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Restart(ANA) => {
             "The phone finds any open purchase on its disk, and treats it as timed out."
         }
+        Disturbance::Split(_) if blocks_orders && run.is_cut_off(ANA, SERVICE, event) => {
+            "Requests, replies and orders for the warehouse are all lost at the cut. The phone \
+             cannot tell that from a slow or crashed service."
+        }
         Disturbance::Split(_) if run.is_cut_off(ANA, SERVICE, event) => {
             "Requests and replies across the cut are lost. The phone cannot tell that from a slow \
              or crashed service."
         }
-        Disturbance::Split(_) if run.is_cut_off(SERVICE, WAREHOUSE, event) => {
+        Disturbance::Split(_) if blocks_orders && has_shipped => {
+            "Ana's parcel has already left, and the cut does not affect payments. But no further \
+             OrderPaid reaches the warehouse while it lasts."
+        }
+        Disturbance::Split(_) if blocks_orders => {
             "The cut does not affect payments, but no OrderPaid reaches the warehouse while it \
              lasts."
         }

@@ -9,13 +9,15 @@ use crate::lesson::telling::{Obstacle, Outcome};
 use crate::live::duration;
 use crate::run::trace::Ending;
 use crate::sim::{Span, Status, Time};
-use crate::story::facts::{Charge, Payment, Repeat, messages};
+use crate::story::facts::{Charge, Payment, Repeat, messages, unshipped};
 use crate::story::{Run, second_charge};
 
 /// The time after its charge from which a parcel counts as late.
 const LATE: Span = Span::ms(900);
 /// The step in which the waits for “Paid” are compared.
 const WAIT_STEP: Span = Span::seconds(1);
+/// The most words in a cause that leaves its result room to tell that the phone gives up.
+const BRIEF_CAUSE_MAX: usize = 34;
 
 /// Writes the rows about a command to pay once.
 pub(super) struct PurchaseRows {
@@ -73,8 +75,16 @@ impl PurchaseRows {
         };
         let is_open = !has_ended || payment.charges.iter().any(is_awaited);
         let event = if is_open { run.trace.last() } else { payment.settled() };
-        self.row("purchase", event, &format!("Ana pays {deal}."), &cell)
-            .because(why_deal(run, payment))
+        let cause = why_deal(run, payment);
+        // The phone's outcome gets no part of its own at the same event.
+        let gives_up = payment.gave_up == Some(event) && payment.confirmed.is_none();
+        let result = if gives_up && cause.split(' ').count() <= BRIEF_CAUSE_MAX {
+            let attempts = counted(payment.retries.len() + 1, "attempt");
+            format!("Ana's phone gives up after {attempts}, and she pays {deal}.")
+        } else {
+            format!("Ana pays {deal}.")
+        };
+        self.row("purchase", event, &result, &cell).because(cause)
     }
 
     fn screen(&self, run: &Run, payment: &Payment) -> Outcome {
@@ -109,7 +119,10 @@ pub(super) fn why_flawed(run: &Run, payment: &Payment) -> String {
 
 fn why_screen(run: &Run, payment: &Payment) -> String {
     let Some(end) = payment.confirmed.or(payment.gave_up) else {
-        return stopped(run, payment.id.at, run.trace.last()).unwrap_or_default();
+        let stop = stopped(run, payment.id.at, run.trace.last());
+        return stop
+            .map(|it| format!("{it} It can neither take a reply nor retry."))
+            .unwrap_or_default();
     };
     let attempts = counted(payment.retries.len() + 1, "attempt");
     let setbacks = of_requests(run, payment, 0, end);
@@ -203,12 +216,15 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
     let Some(charge) = payment.charges.first() else {
         let setbacks = of_requests(run, payment, 0, end);
         return setbacks
-            .map(|it| format!("The service completes no request, because of {it}."))
+            .map(|it| format!("No attempt leads to a charge, because of {it}."))
             .unwrap_or_default();
     };
     let wants_retry = payment.confirmed.is_none() && run.settings.has_retries();
     let replied = charge.ordered(run).unwrap_or(charge.at);
     match of_requests(run, payment, replied + 1, end).filter(|_| wants_retry) {
+        Some(_) if recognizes_retries(run) && run.stoppage(payment.id.at, end).is_some() => {
+            "Once a request is sent, neither the charge nor the parcel depends on the phone.".into()
+        }
         Some(setbacks) if recognizes_retries(run) => {
             format!("The charge is safe on disk, but no retry gets through, because of {setbacks}.")
         }
@@ -246,7 +262,8 @@ fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
                 "waits at the service"
             };
             let setbacks = of_order(run, charge, run.trace.last())?;
-            &format!("The order for the missing parcel {fate}, because of {setbacks}.")
+            let which = if has_outbox && unshipped(run, &|_| true) > 1 { "each" } else { "the" };
+            &format!("The order for {which} missing parcel {fate}, because of {setbacks}.")
         }
         [shipped] => match of_order(run, charge, shipped) {
             Some(it) if needs_no_retry(run, charge, shipped) => {

@@ -119,9 +119,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
             count(trace, asked.decided, "receives-result") == 0
         }
         "A result without Feed B" | "A result marked as partial" => is_partial,
-        "About $166" | "A result with the primary's price" => !is_partial && has_new_prices,
+        "About $166" | "A result with the primary's price" => {
+            !is_partial && has_new_prices == Some(true)
+        }
         "Still $180.00" | "A full result with the old price" | "A full result with old prices" => {
-            !is_partial && !has_new_prices
+            !is_partial && has_new_prices == Some(false)
         }
         _ => panic!("no oracle for {option}"),
     }
@@ -148,13 +150,13 @@ fn is_wait(asked: &Asked, option: &str) -> bool {
 }
 
 /// Whether the last rows that the engine took from Feed B up to `event` left its primary after the
-/// fall.
-fn has_new_prices(trace: &Trace, event: u32) -> bool {
+/// fall. Returns `None` if it took none.
+fn has_new_prices(trace: &Trace, event: u32) -> Option<bool> {
     let fall = trace.records.iter().find(|it| it.text.contains("fall by 8%")).expect("the fall");
     let taken = (0..=event).filter(|at| count(trace, *at, "gets-rows") > 0);
     let mut rows = taken.filter_map(|at| trace.letters.get(trace.record(at).message? as usize));
-    let last = rows.rfind(|it| trace.name(it.name.from).starts_with("Feed B")).expect("rows");
-    Some(last.name.from) == trace.node("FB1") && last.sent > fall.time
+    let last = rows.rfind(|it| trace.name(it.name.from).starts_with("Feed B"))?;
+    Some(Some(last.name.from) == trace.node("FB1") && last.sent > fall.time)
 }
 
 fn run(query: &str) -> Trace {

@@ -87,6 +87,10 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "traffic=24&hot=50%", "~0.split.R"),
     changed!(2, "do=420ms.crash.R"),
     OVERTAKEN,
+    changed!(2, "do=420ms.split.B"),
+    changed!(2, "do=214ms.split.K"),
+    changed!(2, "do=214ms.split.K,C"),
+    changed!(3, "traffic=24&hot=50%", "~0.split.A,B"),
     // Message faults, and the causes that they lead to
     changed!(2, "do=300ms.crash.K"),
     changed!(2, "off=hand-off&do=0.delay.R-C.1.170ms"),
@@ -243,8 +247,15 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("do=300ms.crash.K", "The coordinator", "Down", "never finishes"),
         ("do=1s.crash.K", "The coordinator", "Down", "join or leave"),
         (changed!(3, "traffic=24&hot=50%", "~0.split.R"), "Node E’s join", "Finishes", "is lost"),
+        (OVERTAKEN, "Ana’s first look", "No answer", "is sent to Node A"),
         (OVERTAKEN, "Ana’s first look", "No answer", "a later request"),
         ("do=420ms.crash.R", "Adding tea", "No answer", "never added"),
+        ("do=456ms.crash.R", "Adding tea", "No answer", "Node D still adds the tea"),
+        ("do=420ms.crash.D", "Adding tea", "No answer", "busy with a later request"),
+        ("do=214ms.split.K", "Node D’s join", "Never finishes", "Nodes A, B, C and D"),
+        ("do=420ms.split.B", "Node D’s join", "Finishes", "Node B did so before"),
+        (changed!(3, "traffic=24&hot=50%", "~0.split.A,B"), "The crowd", "No answer", "fans"),
+        (changed!(3, "traffic=24&hot=50%", "~1912ms.split.A,E"), "The crowd", "Served", "A and E"),
     ] {
         let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));

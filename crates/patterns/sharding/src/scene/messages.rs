@@ -20,7 +20,16 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
             matches!((flight.progress, sent.message), (Progress::Moving(_), Message::NewMap(_)))
                 && sent.to != APP
         });
+    let mut losses = Vec::new();
     for (flight, sent) in flights {
+        // One lost message stands for all its resends, whose labels would crowd each other out.
+        if flight.progress == Progress::Lost && sent.message.request().is_none() {
+            let loss = (sent.from, sent.to, std::mem::discriminant(sent.message));
+            if losses.contains(&loss) {
+                continue;
+            }
+            losses.push(loss);
+        }
         if matches!(sent.message, Message::Done { .. }) && view.shot.has_cue(NO_MOVE) {
             continue;
         }

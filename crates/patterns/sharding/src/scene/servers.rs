@@ -43,15 +43,15 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
 
 fn outage(view: &View<'_>, id: NodeId) -> Option<StatusLine> {
     let status = view.shot.status(id);
-    if id == APP && status == Status::Up && is_app_isolated(view) {
+    if matches!(id, APP | COORDINATOR) && status == Status::Up && is_isolated(view, id) {
         return Some(plain(&["cut off"], Color::Bad));
     }
     let (word, color, _) = things::outage(status)?;
     Some(plain(&[word, if status == Status::Down { "off" } else { "idle" }], color))
 }
 
-fn is_app_isolated(view: &View<'_>) -> bool {
-    view.store.all_nodes().iter().all(|id| view.shot.is_cut(APP, id))
+fn is_isolated(view: &View<'_>, server: NodeId) -> bool {
+    view.store.all_nodes().iter().all(|id| view.shot.is_cut(server, id))
 }
 
 fn front_server(
@@ -251,7 +251,7 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
     if let Some(outage) = outage(view, id) {
         outage
     } else if view.shot.is_cut(APP, id)
-        && (view.shot.is_cut(COORDINATOR, id) || !is_app_isolated(view))
+        && (view.shot.is_cut(COORDINATOR, id) || !is_isolated(view, APP))
     {
         plain(&["cut off", "cut"], Color::Bad)
     } else if !incoming.is_empty() {
@@ -279,19 +279,30 @@ pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusL
     } else if let Some(key) = view.highlighted_cart().filter(is_misplaced_here) {
         (vec![format!("cart {key} is still here"), format!("still has {key}")], color(id))
     } else if view.store.settings.traffic > 0 && !view.shot.has_cue(EVEN) {
-        if !view.shot.world.is_up(APP) && shard.queue.is_empty() {
-            return plain(&["idle"], Color::Soft);
-        }
-        let percent = (100.0 * load::Load::of(view, id).served() / f64::from(CAPACITY)).round();
-        if percent > 100.0 {
-            return plain(&["overloaded", "too busy", "full"], Color::Bad);
-        }
-        (vec![format!("{}% busy", percent as u32), format!("{}%", percent as u32)], Color::Soft)
+        busyness(view, id, shard)
     } else if shard.carts.is_empty() && view.map.joined() == Some(id) {
         plain(&["new and empty", "empty", "new"], Color::Soft)
     } else {
         plain(&[""], Color::Soft)
     }
+}
+
+/// Returns a node's load, in the past tense once the last request of the traffic has ended.
+fn busyness(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusLine {
+    if !view.shot.world.is_up(APP) && shard.queue.is_empty() {
+        return plain(&["idle"], Color::Soft);
+    }
+    let percent = (100.0 * load::Load::of(view, id).served() / f64::from(CAPACITY)).round() as u32;
+    let (mut wordings, color) = if percent > 100 {
+        plain(&["overloaded", "too busy", "full"], Color::Bad)
+    } else {
+        (vec![format!("{percent}% busy"), format!("{percent}%")], Color::Soft)
+    };
+    let app = app(view.shot.world);
+    if app.traffic_generated == view.store.traffic_total() && app.open.is_empty() && percent > 0 {
+        wordings.insert(0, format!("was {}", wordings[0]));
+    }
+    (wordings, color)
 }
 
 /// Returns the chip above a node for the requests that wait for a cart or a map.

@@ -55,7 +55,7 @@ fn wait_at(run: &Run, visit: &Visit, node: NodeId, event: u32) -> Option<String>
     let owner = name(node);
     if shard.waiting.iter().all(|(_, message)| !visit.has(message)) {
         let queue = shard_at(run, node, visit.arrival(run, node)?)?.queue;
-        return (queue.len() > 1).then(|| format!("Requests pile up in the queue of {owner}."));
+        return (queue.len() > 1).then(|| format!("Requests have had to queue at {owner}."));
     }
     let map_for = |to: NodeId| {
         of_messages(run, event, &|it, sent| it.name.to == to && matches!(sent, Message::NewMap(_)))

@@ -5,7 +5,7 @@ use super::Run;
 use super::chapter_scripts::{follow_anas_cart, two_views};
 use super::facts::join::{Join, Move};
 use super::facts::visits::{Visit, anas_visits};
-use super::phrases::{focus, marked, of_the_carts, random_hashes};
+use super::phrases::{focus, join_begins, marked, of_the_carts, random_hashes};
 use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::placement::{Key, letter};
@@ -31,6 +31,14 @@ const NEW_OWNERS: Question = Question {
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     follow_anas_cart(run, story);
     too_many_carts(run, story);
+    let told = two_looks(run, story);
+    if told.is_none() {
+        join_begins(run, story);
+    }
+    told
+}
+
+fn two_looks(run: &Run, story: &mut Telling) -> Option<()> {
     let visits = anas_visits(run);
     let first = visits.first()?;
     let found = finds_her_cart(run, story, first);

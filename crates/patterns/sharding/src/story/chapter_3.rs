@@ -6,7 +6,7 @@ use super::facts::join::Join;
 use super::facts::shard_at;
 use super::facts::traffic::{Traffic, event_at, last_request, queue_timeouts};
 use super::further_runs::{FURTHER_RUNS, WITH_A_CACHE};
-use super::phrases::{busiest_node, focus, marked, rate, shoppers_get};
+use super::phrases::{busiest_node, focus, join_begins, marked, rate, shoppers_get};
 use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::placement::{APP, letter};
@@ -37,6 +37,14 @@ const OTHER_PLACEMENT: Question = Question {
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     famous_cart(run, story)?;
+    let told = load_and_join(run, story);
+    if told.is_none() {
+        join_begins(run, story);
+    }
+    told
+}
+
+fn load_and_join(run: &Run, story: &mut Telling) -> Option<()> {
     let before = Traffic::at(run, last_request(run, BEFORE_JOIN)?)?;
     match before.hot_node() {
         Some(owner) => hot_key(run, story, &before, owner)?,

@@ -1,10 +1,13 @@
 //! The meaning of the reader's faults for the store.
 
 use super::Run;
+use super::facts::join::Join;
 use super::facts::shard_at;
+use super::obstacles::{cut_off_from, named};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::placement::{APP, COORDINATOR};
+use crate::engine::protocol::coordinator;
 use crate::lesson::telling::Disturbance;
 use crate::sim::fault::MessageFault;
 
@@ -33,16 +36,45 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Restart(_) => {
             "It answers again with what is on its disk, but has lost any waiting requests."
         }
-        Disturbance::Split(_) => {
-            "Shoppers reach only the nodes on the app server’s side of the cut. A join needs the \
-             coordinator and every node."
-        }
+        Disturbance::Split(_) => return Some(split(run, event)),
         Disturbance::Message(_, MessageFault::Deliver) => return None,
         Disturbance::Message(index, MessageFault::Duplicate) => second_copy(run, index)?,
         Disturbance::Message(index, _) => missing_message(run, index)?,
         _ => return None,
     };
     Some(sentence.to_string())
+}
+
+/// Says what a cut means for the shoppers, and for a change of nodes that is under way.
+fn split(run: &Run, event: u32) -> String {
+    let unreachable = cut_off_from(run, APP, event);
+    let shoppers = if unreachable.is_empty() {
+        "The coordinator keeps the list of nodes, but no shopper’s request passes through it."
+            .to_string()
+    } else if unreachable.len() == run.settings.all_nodes().len() as usize {
+        "The app server routes every request, and now reaches no node.".to_string()
+    } else {
+        format!(
+            "The app server cannot reach {}. No other node steps in for a cart that belongs there.",
+            named(&unreachable)
+        )
+    };
+    let pending = run.at(event, |shot| coordinator(shot.world).pending);
+    let silent = cut_off_from(run, COORDINATOR, event);
+    if silent.is_empty() {
+        format!("{shoppers} The nodes still reach each other and the coordinator.")
+    } else if Join::find(run).is_some_and(|join| join.at > event) {
+        format!("{shoppers} To finish adding a node, the coordinator must reach every node.")
+    } else if pending.is_empty() {
+        shoppers
+    } else if silent.iter().any(|node| pending.contains(*node)) {
+        format!(
+            "{shoppers} The coordinator still needs a report from across the cut to finish the \
+             change of nodes."
+        )
+    } else {
+        format!("{shoppers} The change of nodes needs nothing more from {}.", named(&silent))
+    }
 }
 
 /// Says how the store deals with a message that is lost or late.

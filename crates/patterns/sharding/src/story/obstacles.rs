@@ -6,21 +6,30 @@ use crate::engine::placement::{APP, letter};
 use crate::kit::words::listed;
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, Ending};
-use crate::sim::Span;
+use crate::sim::{NodeId, Span};
 use pieces::causes;
 
 /// The transit time from which a message counts as delayed.
 const DELAYED: Span = Span::ms(200);
 
+/// Returns the storage nodes that a cut separates from `server` after `event`.
+pub(super) fn cut_off_from(run: &Run, server: NodeId, event: u32) -> Vec<NodeId> {
+    run.settings.all_nodes().iter().filter(|it| run.is_cut_off(server, *it, event)).collect()
+}
+
+/// Returns "Node A" or "Nodes A and B".
+pub(super) fn named(nodes: &[NodeId]) -> String {
+    let letters: Vec<String> = nodes.iter().map(|node| letter(*node).to_string()).collect();
+    let noun = if letters.len() == 1 { "Node" } else { "Nodes" };
+    format!("{noun} {}", listed(&letters))
+}
+
 /// Words `obstacle`. A lasting cut at the app server names every node behind it.
 pub(super) fn clause(run: &Run, obstacle: Obstacle, event: u32) -> String {
     match obstacle {
         Obstacle::Cut(APP, node) | Obstacle::Cut(node, APP) if run.is_cut_off(APP, node, event) => {
-            let nodes =
-                run.settings.all_nodes().iter().filter(|it| run.is_cut_off(APP, *it, event));
-            let letters: Vec<String> = nodes.map(|node| letter(node).to_string()).collect();
-            let noun = if letters.len() == 1 { "Node" } else { "Nodes" };
-            format!("the app server is cut off from {noun} {}", listed(&letters))
+            let nodes = cut_off_from(run, APP, event);
+            format!("the app server is cut off from {}", named(&nodes))
         }
         _ => causes::clause(run, obstacle, event),
     }

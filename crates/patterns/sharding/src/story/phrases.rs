@@ -1,12 +1,13 @@
 //! Names, counts and sentences that several chapters use.
 
 use super::Run;
+use super::facts::join::Join;
 use super::facts::traffic::Traffic;
 use crate::engine::message::Items;
-use crate::engine::placement::{letter, name};
+use crate::engine::placement::{APP, COORDINATOR, letter, name};
 use crate::engine::shard::CAPACITY;
 use crate::kit::words::{listed, pluralize};
-use crate::lesson::telling::labels;
+use crate::lesson::telling::{Telling, labels};
 use crate::scene::Load;
 use crate::settings::Hashes;
 use crate::sim::NodeId;
@@ -69,4 +70,23 @@ pub(super) fn busiest_node(traffic: &Traffic) -> String {
     } else {
         format!("The busiest node gets {}, so each stays within its limit.", rate(load))
     }
+}
+
+/// Tells the start of the join, for a chapter that stops before its own part about it.
+pub(super) fn join_begins(run: &Run, story: &mut Telling) -> Option<()> {
+    let told = story.parts.last()?.event;
+    let join = Join::find(run).filter(|join| join.at > told)?;
+    // A later fault leaves the parts before it as they are.
+    run.trace.stretches.iter().find(|fault| fault.from <= join.at)?;
+    let part = story.part("join-begins", join.at, "A new node is added").focus(&["coordinator"]);
+    part.say(format!(
+        "The [[coordinator]] starts adding {}. It sends out a new list of nodes, which gives {} a \
+         new owner.",
+        marked(join.node),
+        of_the_carts(run, join.moves.len())
+    ));
+    if run.is_cut_off(COORDINATOR, APP, join.at) {
+        part.say("The cut keeps that list from the [[app server]].");
+    }
+    Some(())
 }

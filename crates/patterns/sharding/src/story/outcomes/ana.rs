@@ -49,27 +49,33 @@ fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -
         let has_left = asked == from && Progress::after(run, visit.began).sent.contains(&cart);
         let is_owner_out = barrier(run, APP, to, visit.ended).is_some();
         if asked == to && is_owner_out && run.stoppage(APP, visit.ended).is_none() {
-            cause = format!("The join has made {} her cart’s owner. {cause}", name(to));
+            cause = format!("The new list of nodes makes {} her cart’s owner. {cause}", name(to));
         } else if has_left && barrier(run, APP, to, visit.ended).is_none() {
             cause = format!("The old map still points to {}. {cause}", name(asked));
+        } else if asked == from && barrier(run, APP, from, visit.began).is_some() {
+            cause = format!("Her request is sent to {}. {cause}", name(asked));
         }
     }
-    if let Some(item) = order.item()
-        && visit.served(run).is_none()
-    {
-        cause = format!("{cause} The {item} is never added.");
+    if let Some(item) = order.item() {
+        cause = match visit.served(run) {
+            Some((_, node)) => format!("{cause} {} still adds the {item}.", name(node)),
+            None => format!("{cause} The {item} is never added."),
+        };
     }
-    if is_overtaken(run, visit) {
-        cause.push_str(" Her phone shows a later request’s answer.");
-    }
+    cause.push_str(later_request(run, visit).unwrap_or_default());
     Outcome::new(visit.ended, result).because(cause)
 }
 
-/// Whether Ana's latest request has its answer by the time that the unanswered `visit` ends.
-fn is_overtaken(run: &Run, visit: &Visit) -> bool {
-    let latest = anas_visits(run).into_iter().rfind(|it| it.began <= visit.ended);
-    run.stoppage(APP, visit.ended).is_none()
-        && latest.is_some_and(|it| it.answer.is_some() && it.ended < visit.ended)
+/// Explains Ana's phone, if it shows a later request when the unanswered `visit` ends.
+fn later_request(run: &Run, visit: &Visit) -> Option<&'static str> {
+    let latest = anas_visits(run).into_iter().rfind(|it| it.began <= visit.ended)?;
+    if run.stoppage(APP, visit.ended).is_some() {
+        return None;
+    }
+    if latest.ended > visit.ended {
+        return Some(" Her phone is busy with a later request.");
+    }
+    latest.answer.map(|_| " Her phone shows a later request’s answer.")
 }
 
 fn add(run: &Run, order: &Order, visit: Option<&Visit>, item: &str) -> Outcome {

@@ -12,8 +12,8 @@ use crate::sim::Span;
 use crate::story::Run;
 use crate::story::facts::join::Progress;
 use crate::story::facts::order::Order;
-use crate::story::obstacles::{clause, of_messages};
-use pieces::causes::setbacks;
+use crate::story::obstacles::{clause, cut_off_from, named, of_messages};
+use pieces::causes::{barrier, setbacks};
 
 /// The transit time from which a message without carts counts as delayed.
 const OVERDUE: Span = Span::ms(100);
@@ -117,6 +117,12 @@ fn why_finished(run: &Run, order: &Order, began: u32, event: u32) -> String {
         if run.is_cut_off(COORDINATOR, APP, began) {
             return format!("{cause} The app server’s copy is lost, but nobody waits for that.");
         }
+        let nodes = coordinator(run.end.world).map.involved().iter();
+        let out: Vec<_> =
+            nodes.filter(|it| barrier(run, COORDINATOR, *it, event).is_some()).collect();
+        if !out.is_empty() && Order::all(run, COORDINATOR).len() == 1 {
+            return format!("{cause} {} did so before the fault.", named(&out));
+        }
         return cause.into();
     };
     let cause = format!("The change takes longer, because {}.", clause(run, obstacle, event));
@@ -131,17 +137,25 @@ fn why_unfinished(run: &Run, began: u32) -> String {
     if run.notes(began + 1).iter().any(|(.., note)| matches!(note, Note::Published(_))) {
         return "The next change does not wait for this one, and overtakes it.".to_string();
     }
+    let mut silent = cut_off_from(run, COORDINATOR, end);
+    silent.retain(|node| coordinator(run.end.world).pending.contains(*node));
     let obstacle = match obstacle(run, began, end) {
         Some(it @ (Obstacle::Down(node) | Obstacle::Paused(node)))
             if !run.end.world.is_up(node) =>
         {
             Some(clause(run, it, end))
         }
+        _ if !silent.is_empty() => Some(format!("the coordinator cannot reach {}", named(&silent))),
         other => blocking_outage(run.end.world).or(other.map(|it| clause(run, it, end))),
     };
     let obstacle = obstacle.map(|it| format!(", but {it}")).unwrap_or_default();
-    let rule =
-        if run.settings.is_on(Line::Resend) { "" } else { " No lost message is sent again." };
+    let rule = if !run.settings.is_on(Line::Resend) {
+        " No lost message is sent again."
+    } else if run.end.world.is_up(COORDINATOR) {
+        " Resending the list of nodes does not help."
+    } else {
+        ""
+    };
     if has_moved_all_carts(run) {
         return format!("The carts have moved. Each node must also report that{obstacle}.{rule}");
     }

@@ -9,6 +9,7 @@ use crate::sim::Span;
 use crate::story::Run;
 use crate::story::causes::{why_missing, why_slow, why_unanswered};
 use crate::story::facts::visits::{Visit, visits};
+use crate::story::obstacles::named;
 use crate::story::phrases::shoppers_get;
 use pieces::causes::barrier;
 
@@ -38,8 +39,19 @@ pub(super) fn outcome(run: &Run) -> Outcome {
         Some(_) => why_missing(run, visit),
         None => Some(why_unanswered(run, visit)),
     });
-    let cause = if unsent > 0 { stopped(run, APP, event, APPS_ROLE) } else { first_causes(causes) };
+    let cause = if unsent > 0 {
+        stopped(run, APP, event, APPS_ROLE)
+    } else {
+        fans_node(run, &flawed).unwrap_or_default() + &first_causes(causes)
+    };
     Outcome::new(event, result).because(cause).row("crowd", "The crowd", &cell)
+}
+
+/// Names the node that the fans ask, if they are among the `flawed` because it is out of reach.
+fn fans_node(run: &Run, flawed: &[&Visit]) -> Option<String> {
+    let fan = flawed.iter().rfind(|visit| visit.request.key == run.settings.hashing.hot_cart)?;
+    barrier(run, APP, fan.asked, fan.ended).filter(|_| run.settings.settings.hot > 0)?;
+    Some(format!("Mia’s many fans all need {}. ", name(fan.asked)))
 }
 
 fn all_answered(run: &Run, visits: &[Visit]) -> Outcome {
@@ -51,8 +63,9 @@ fn all_answered(run: &Run, visits: &[Visit]) -> Outcome {
     let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
     let mut cause = cause.unwrap_or("No request has to wait long for its cart’s owner.".into());
     let nodes = run.settings.all_nodes();
-    if let Some(node) = nodes.iter().find(|node| barrier(run, APP, *node, event).is_some()) {
-        cause += &format!(" By luck, no request needs {} while it is out of reach.", name(node));
+    let out: Vec<_> = nodes.iter().filter(|it| barrier(run, APP, *it, event).is_some()).collect();
+    if !out.is_empty() {
+        cause += &format!(" By luck, no remaining request needs {}.", named(&out));
     }
     Outcome::new(event, format!("Every shopper in the crowd gets an answer within {limit}."))
         .because(cause)

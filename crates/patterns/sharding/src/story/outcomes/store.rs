@@ -11,7 +11,7 @@ use crate::lesson::telling::{Obstacle, Outcome};
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
-use crate::story::obstacles::clause;
+use crate::story::obstacles::{clause, cut_off_from};
 use crate::story::phrases::of_the_carts;
 use pieces::causes::barrier;
 
@@ -99,10 +99,11 @@ fn explain(run: &Run, flaw: &Flaw, lost: Option<(Key, &str)>) -> String {
 pub(super) fn coordination(run: &Run) -> Outcome {
     let end = run.trace.last();
     let nodes = run.settings.all_nodes();
-    let cut_off = nodes.iter().filter(|node| run.is_cut_off(COORDINATOR, *node, end)).count();
+    let cut_off = cut_off_from(run, COORDINATOR, end).len();
     let (cell, state) = match run.stoppage(COORDINATOR, end) {
         Some(Obstacle::Down(_)) => ("Down", "down"),
         Some(_) => ("Paused", "paused"),
+        None if cut_off == nodes.len() as usize => ("Cut off", "cut off from every node"),
         None if cut_off * 2 > nodes.len() as usize => ("Cut off", "cut off from most nodes"),
         None => ("Running", "running"),
     };

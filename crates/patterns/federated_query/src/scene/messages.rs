@@ -85,7 +85,9 @@ pub(super) fn outcome(ctx: &SceneContext<'_>, attempt: &Attempt, center: Point) 
     let (label, color, icon) = match (attempt.outcome, attempt.why) {
         (Outcome::TooOld, _) => ("too old", Color::Bad, Sign::Cross),
         (Outcome::TimedOut, _) => ("no reply", Color::Bad, Sign::Cross),
-        (Outcome::Rows, Why::Rejected) => ("fresh", Color::Answer, Sign::Check),
+        (Outcome::Rows, Why::Rejected) if ctx.shot.world.is_up(attempt.to) => {
+            ("fresh", Color::Answer, Sign::Check)
+        }
         _ => return None,
     };
     let to = attempt.to;

@@ -3,7 +3,7 @@
 use super::chapters::ENGINE;
 use super::durations::{age, bound, seconds};
 use super::facts::feed::{Feed, Price};
-use super::facts::query::{Order, Origin, Query, sent_by};
+use super::facts::query::{Order, Origin, Query, asked, sent_by};
 use super::facts::{first_note, is_central};
 use super::{Run, first_query, market};
 use crate::Federation;
@@ -78,8 +78,16 @@ fn from_copy<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Query<'r>> {
 /// Tells the first query if it is federated.
 fn from_sources<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Query<'r>> {
     data_stays(run, story);
-    let query = Query::find(run, 1).filter(|it| it.wait(run) < run.settings.manager_timeout())?;
-    split(run, story, &query);
+    let query = Query::find(run, 1).filter(|it| it.wait(run) < run.settings.manager_timeout());
+    let Some(query) = query else {
+        // Later parts need this one's terms, even if the result never arrives.
+        let (planned, _) = first_note(run, 0, &|it| matches!(it, Note::Planned { number: 1, .. }))?;
+        if asked(run, 2).is_none_or(|second| planned < second) {
+            split(run, story, planned);
+        }
+        return None;
+    };
+    split(run, story, query.planned);
     if !query.is_sound(run) || !query.is_uninterrupted(run) {
         return None;
     }
@@ -109,10 +117,10 @@ fn data_stays(run: &Run, story: &mut Telling) {
     }
 }
 
-fn split(run: &Run, story: &mut Telling, query: &Query) {
+fn split(run: &Run, story: &mut Telling, planned: u32) {
     let it = run.settings;
     let title = label(format!("One query becomes {}", spelled(it.split.parts.len())));
-    let part = story.part("four-sub-queries", query.planned, title).focus(ENGINE);
+    let part = story.part("four-sub-queries", planned, title).focus(ENGINE);
     let count = it.split.queried.len();
     let all = if count > 2 && count == usize::from(it.sources) { "all " } else { "" };
     match Order::of(run) {

@@ -56,7 +56,10 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if third.answer.absent.is_empty() {
         return stale_but_complete(run, story, &feed, &third);
     }
-    waits_for_primary(run, story, &feed, second.as_ref(), &third)?;
+    if waits_for_primary(run, story, &feed, second.as_ref(), &third).is_none() {
+        crash(run, story, &feed, third.asked).say("so it cannot answer the next query.");
+        return None;
+    }
     partial_result(run, story, &feed, &third)
 }
 
@@ -178,6 +181,7 @@ fn second_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) -> 
         feed.name
     ));
     part.say(market::aged_rows(query));
+    market::add_delay(run, part, feed, query);
     Some(())
 }
 

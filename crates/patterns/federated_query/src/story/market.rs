@@ -72,6 +72,10 @@ pub(super) fn next_result(
         let shown = marked(&mut part, price.shown, feed.color);
         let has_retry = query.sub_query(feed.source).is_some_and(|it| it.retry.is_some());
         part.cues(if has_retry { &[FEED, LATENCY, RESULT] } else { &[FEED, RESULT] });
+        let is_resent = query.wait(run) >= run.settings.manager_timeout();
+        if is_resent && price.origin == Origin::Copy && query.answer.stale.is_empty() {
+            part.say("Her second query got no result, so her laptop has sent it again.");
+        }
         part.say(why_fresh(run, feed, query, price)?);
         part.say(format!("The [[manager]] sees {symbol}'s lower price, {shown}."));
         part.say(aged_rows(query));
@@ -91,8 +95,30 @@ pub(super) fn next_result(
         let live = marked(&mut part, price.live, feed.color);
         part.say(format!("The result shows {symbol} at {shown}, although it trades at {live}."));
         part.say(why_stale(run, price)?);
+        add_delay(run, &mut part, feed, query);
     }
     Some(part)
+}
+
+/// Names the sources besides `source` at which `query` retries after a timeout.
+pub(super) fn other_timeouts(run: &Run, query: &Query, source: u8) -> Option<String> {
+    let others = query.sub_queries.iter().filter(|it| it.source != source);
+    let mut late = others.filter(|it| it.retry.is_some_and(|retry| retry.why == Why::TimedOut));
+    let first = late.next()?.source;
+    if late.any(|it| it.source != first) {
+        return Some("other sources".to_string());
+    }
+    Some(run.settings.source_name(first))
+}
+
+/// Adds the reason for a wait that `feed` has not caused, if `part` has room for it.
+pub(super) fn add_delay(run: &Run, part: &mut ToldPart, feed: &Feed, query: &Query) {
+    const WORDS_BEFORE_MAX: usize = 32;
+    if let Some(sources) = other_timeouts(run, query, feed.source)
+        && part.text.split(' ').count() <= WORDS_BEFORE_MAX
+    {
+        part.say(format!("A timeout at {sources} delays the result."));
+    }
 }
 
 /// Explains a warning on a result whose sources all met the bound.
@@ -131,10 +157,14 @@ fn why_fresh(run: &Run, feed: &Feed, query: &Query, price: &Price) -> Option<Str
              answers instead.",
             bound(run)?
         ),
-        (Origin::Primary, Some(_)) => format!(
-            "{name}'s prices have fallen. By luck, its stale {replica} times out, so the engine \
-             asks the primary."
-        ),
+        (Origin::Primary, Some(_)) => {
+            // A bound would have kept the replica out anyway.
+            let its = if run.settings.freshness.is_some() { "Its" } else { "By luck, its" };
+            format!(
+                "{name}'s prices have fallen. {its} stale {replica} times out, so the engine asks \
+                 the primary."
+            )
+        }
         _ => return None,
     })
 }

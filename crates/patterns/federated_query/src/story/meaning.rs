@@ -6,7 +6,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::Message;
 use crate::lesson::telling::Disturbance;
+use crate::sim::NodeId;
 use crate::sim::fault::MessageFault;
+use crate::text::short_duration;
 
 pub(super) const LAPTOP: &str = "the manager's laptop";
 
@@ -28,7 +30,7 @@ pub(super) const NOUNS: &[(&str, &str)] = &[
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let text = match *fault {
         Disturbance::Crash(MANAGER) => {
-            "The manager loses the result on her screen, and cannot query or sell until her \
+            "The manager loses any result on her screen, and cannot query or sell until her \
              laptop is back."
         }
         Disturbance::Crash(ENGINE) if is_central(run) => {
@@ -57,13 +59,16 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Restart(ENGINE) if is_central(run) => {
             "It has lost its copy in the crash, so it starts a new one at once."
         }
-        Disturbance::Split(_) if run.is_cut_off(MANAGER, ENGINE, event) => {
-            "While the cut lasts, the manager's queries and their results are lost. Her laptop \
-             sends a query again only after a long timeout."
+        Disturbance::Split(ref side) if run.is_cut_off(MANAGER, ENGINE, event) => {
+            return Some(manager_cut_off(run, side));
         }
         Disturbance::Split(_) if is_central(run) => {
             "Queries read the central copy, so they need not cross the cut. A new copy or a sale \
              has to reach the source."
+        }
+        Disturbance::Split(ref side) if side.iter().all(|id| is_replicated_primary(run, *id)) => {
+            "The engine asks replicas first, and this cut spares them. But a cut-off primary \
+             cannot update its replica, or answer in its place."
         }
         Disturbance::Split(_) => {
             "No sub-query, update or sale crosses the cut. To the engine, a machine on the other \
@@ -79,6 +84,27 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         _ => return None,
     };
     Some(text.to_string())
+}
+
+fn is_replicated_primary(run: &Run, node: NodeId) -> bool {
+    node > ENGINE && run.settings.replicas > 1 && run.settings.replica_of(node) == 0
+}
+
+/// Explains a cut between the manager and the engine, whose smaller side is `side`.
+fn manager_cut_off(run: &Run, side: &[NodeId]) -> String {
+    let timeout = short_duration(run.settings.manager_timeout());
+    let text = format!(
+        "While the cut lasts, the manager's queries and their results are lost. Her laptop sends a \
+         query again only after {timeout}."
+    );
+    if !side.contains(&ENGINE) {
+        return text;
+    }
+    let engine = run.trace.name(ENGINE).to_ascii_lowercase();
+    format!(
+        "{text} Sources across the cut are out of reach for the {engine} too. A sale does not pass \
+         through it."
+    )
 }
 
 /// Says how the federation deals with a message that is lost or late.

@@ -11,7 +11,7 @@ use crate::scene::{cue, format, manager, screen};
 
 pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
     let (ctx, seats) = (view.ctx, &view.seats);
-    let speaks = view.has(cue::RESULT) || !ctx.shot.world.is_up(MANAGER);
+    let speaks = shows_result(view) || !ctx.shot.world.is_up(MANAGER);
     let speech = manager::speech(ctx, view.shown).filter(|_| speaks);
     let mood = speech.as_ref().map_or(Mood::Plain, |it| it.mood);
     let slot = Rect::new(seats.screen.x - 6.0, 0.0, seats.screen.width + 12.0, seats.feet.y - 70.0);
@@ -22,6 +22,12 @@ pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
     });
     let person = manager::figure(seats.feet, "Manager", mood).node(MANAGER);
     [laptop(view), person].into_iter().chain(bubble).chain(live_price(view)).collect()
+}
+
+/// Whether the result is shown in full. Only the first one waits for a part about it.
+fn shows_result(view: &CloseUp<'_, '_>) -> bool {
+    let has_asked_again = view.ctx.manager().is_some_and(|it| it.queries_sent > 1);
+    view.has(cue::RESULT) || (has_asked_again && view.shown.is_some())
 }
 
 fn laptop(view: &CloseUp<'_, '_>) -> Item {
@@ -42,7 +48,7 @@ fn laptop(view: &CloseUp<'_, '_>) -> Item {
 /// Returns the price of the share that the story follows, and its age.
 fn followed_row<'s>(view: &CloseUp<'_, 's>, shown: &ShownResult<'s>, frame: Rect) -> Option<Item> {
     let row =
-        shown.rows(view.ctx, 1).0.pop().filter(|_| view.has(cue::RESULT) && view.has(cue::FEED))?;
+        shown.rows(view.ctx, 1).0.pop().filter(|_| shows_result(view) && view.has(cue::FEED))?;
     let (center, ink) = (frame.center(), row.highlight.unwrap_or(Color::Ink));
     let price = Shape::label(center.offset(0.0, -9.0), format!("{} {}", row.name, row.value), 20.0);
     let age = row.age.map(|age| {
@@ -55,7 +61,7 @@ fn followed_row<'s>(view: &CloseUp<'_, 's>, shown: &ShownResult<'s>, frame: Rect
 /// the manager does not know it.
 fn live_price(view: &CloseUp<'_, '_>) -> Option<Item> {
     let (ctx, frame) = (view.ctx, view.seats.screen);
-    let (rows, _) = view.shown.filter(|_| view.has(cue::RESULT))?.rows(ctx, 1);
+    let (rows, _) = view.shown.filter(|_| shows_result(view))?.rows(ctx, 1);
     let feed = rows.first().filter(|row| row.is_stale).map(|_| ctx.lesson.last_feed())?;
     let (_, cents) = ctx.quote(feed, ctx.source(ctx.lesson.replica(feed, 0))?.ticks.len())?;
     let center = frame.at(frame.width / 2.0, frame.height + 28.0);

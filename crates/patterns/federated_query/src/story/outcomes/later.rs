@@ -4,9 +4,16 @@ use super::Told;
 use super::obstacles::{clause, name};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
+use crate::kit::words::listed;
+use crate::run::trace::{Ending, StretchKind};
+use crate::sim::NodeId;
+use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
 use crate::story::facts::is_central;
 use pieces::causes::barrier;
+
+/// The most words for the effects of several harms, which leaves room for two causes.
+const EFFECT_WORDS_MAX: usize = 14;
 
 pub(super) fn tell(run: &Run) -> Told {
     let end = run.trace.last();
@@ -14,18 +21,47 @@ pub(super) fn tell(run: &Run) -> Told {
         let cause = format!("{}, and every query needs that machine.", clause(run, obstacle));
         return Told::new(end, "would get no result", "No result", &cause);
     }
-    let sources = run.settings.split.queried.iter();
-    let mut harms: Vec<Told> = sources.filter_map(|source| harm(run, *source)).collect();
-    if let [first, .., last] = &harms[..] {
-        let count = harms.len();
-        let predicate = format!("would have trouble with {count} sources");
-        let cause = format!("{} {}", first.cause, last.cause);
-        return Told::new(end, &predicate, &format!("Trouble at {count} sources"), &cause);
+    // The chapters explain the feed that they follow, so the causes at other sources come first.
+    let mut sources = run.settings.split.queried.clone();
+    sort_by_key(&mut sources, |source| *source == run.settings.last_feed());
+    let mut harms: Vec<Told> = sources.iter().filter_map(|source| harm(run, *source)).collect();
+    if let [first, second, ..] = &harms[..] {
+        let mut machines = (ENGINE.0 + 1..run.trace.cast.len() as u16).map(NodeId);
+        let cause = if machines.all(|id| run.is_cut_off(ENGINE, id, end)) {
+            format!("{} is cut off from every source.", name(run, ENGINE))
+        } else {
+            format!("{} {}", first.cause, second.cause)
+        };
+        let cell = format!("Trouble at {} sources", harms.len());
+        return Told::new(end, &all_effects(&harms), &cell, &cause);
     }
-    harms.pop().unwrap_or_else(|| {
-        let cause = "At the end, every source that the query needs can be reached.";
-        Told::new(end, "would work as usual", "Work as usual", cause)
-    })
+    harms
+        .pop()
+        .unwrap_or_else(|| Told::new(end, "would work as usual", "Work as usual", why_usual(run)))
+}
+
+/// Joins the predicates of `harms`, or counts them if that would be too long.
+fn all_effects(harms: &[Told]) -> String {
+    let mut effects: Vec<&str> =
+        harms.iter().map(|it| it.predicate.trim_start_matches("would ")).collect();
+    effects.dedup();
+    let effects = listed(&effects);
+    if effects.split(' ').count() > EFFECT_WORDS_MAX {
+        return format!("would have trouble with {} sources", harms.len());
+    }
+    format!("would {effects}")
+}
+
+fn why_usual(run: &Run) -> &'static str {
+    let has_cut = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Cut(_)));
+    let has_loss = run.trace.letters.iter().any(|it| matches!(it.ending, Ending::Lost(..)));
+    if has_cut && !has_loss {
+        "The cut has done no harm, because no message had to cross it while it lasted."
+    } else if is_central(run) {
+        "At the end, the central database can reach every source for its next copy."
+    } else {
+        "At the end, every source that the query needs can be reached."
+    }
 }
 
 /// Tells the lasting harm at one source, if it has any.

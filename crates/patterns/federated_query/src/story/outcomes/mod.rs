@@ -58,10 +58,16 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
         all.push((Time(0), summary(run)));
     }
     for (due, order) in commands(run, &Command::Sell(MANAGER)) {
-        let told = match taken(run, &order) {
+        let start = taken(run, &order);
+        let which = match &start {
+            Ok((_, Note::Sells { shares, symbol, .. })) => format!("of {shares} {symbol} shares"),
+            _ => "that the manager has planned".to_string(),
+        };
+        let mut told = match start {
             Ok((event, note)) => sales::tell(run, note, event, due),
             Err((event, cause)) => sales::no_sale(event, &cause),
         };
+        told.predicate = format!("{which} {}", told.predicate);
         all.push((due, told.outcome(&key(&order), "The sale")));
     }
     sort_by_key(&mut all, |(due, _)| *due);

@@ -15,6 +15,7 @@ use crate::story::Run;
 use crate::story::facts::feed::Feed;
 use crate::story::facts::query::{Origin, Query};
 use crate::story::facts::{interruption, is_central};
+use crate::story::market::other_timeouts;
 use crate::story::script::FALL;
 use crate::text::short_duration;
 
@@ -38,6 +39,8 @@ pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
     let hold_up = hold_up(run, &query, wait, &obstacles);
     if told.cause.is_empty() && (wait < LONG_WAIT || hold_up.is_some()) {
         told.cause = how_served(run, &query);
+    } else if told.cause.is_empty() && !is_partial {
+        told.cause = caught_up(run, &query).unwrap_or_default();
     }
     if wait < LONG_WAIT || (is_partial && hold_up.is_none()) {
         return told;
@@ -95,7 +98,9 @@ fn slowest_source(run: &Run, query: &Query) -> String {
         (Some(retry), Some(why)) if retry.why == Why::TimedOut => {
             let is_primary = run.settings.replica_of(retry.to) == 0;
             let next = if is_primary { "the primary" } else { "another replica" };
-            format!("{why}, so the engine times out and asks {next}.")
+            let others = other_timeouts(run, query, slowest.source);
+            let others = others.map(|it| format!(", likewise at {it}")).unwrap_or_default();
+            format!("{why}, so the engine times out and asks {next}{others}.")
         }
         _ => {
             let source = run.settings.source_name(slowest.source);
@@ -253,6 +258,20 @@ fn follows_fall(run: &Run, query: &Query) -> bool {
     Feed::find(run).is_some_and(|feed| feed.fall < query.planned)
 }
 
+/// Says that the followed feed's replica has the fallen prices, if it serves them after a cut.
+fn caught_up(run: &Run, query: &Query) -> Option<String> {
+    let read = query.read(run.settings.last_feed())?;
+    let is_healed_cut = |fault: &Stretch| {
+        matches!(fault.kind, StretchKind::Cut(_)) && fault.to.is_some_and(|to| to < query.planned)
+    };
+    let has_caught_up = query.origin(run, read) == Origin::Replica
+        && follows_fall(run, query)
+        && run.trace.stretches.iter().any(is_healed_cut);
+    let replica = name(run, read.from);
+    has_caught_up
+        .then(|| format!("By then the network has healed, so {replica} has the new prices."))
+}
+
 /// Says where a correct and prompt result comes from.
 fn how_served(run: &Run, query: &Query) -> String {
     let it = run.settings;
@@ -262,9 +281,6 @@ fn how_served(run: &Run, query: &Query) -> String {
         return format!("A replica is too old, so {} answers instead.", name(run, read.from));
     }
     let all_from = |origin| query.answer.reads.iter().all(|read| query.origin(run, read) == origin);
-    let is_healed_cut = |fault: &Stretch| {
-        matches!(fault.kind, StretchKind::Cut(_)) && fault.to.is_some_and(|to| to < query.planned)
-    };
     let text = if all_from(Origin::Copy) {
         "The central copy answers, so the query needs no source."
     } else if is_central(run) {
@@ -273,13 +289,13 @@ fn how_served(run: &Run, query: &Query) -> String {
         "The engine's cache still has rows for this query."
     } else if !all_from(Origin::Replica) {
         "The engine gets rows from every source."
-    } else if follows_fall(run, query) && run.trace.stretches.iter().any(is_healed_cut) {
+    } else if let Some(recovery) = caught_up(run, query) {
         let mut primaries = query.answer.reads.iter().map(|read| it.replica(read.source, 0));
         if let Some(outage) = primaries.find_map(|id| run.stoppage(id, query.planned)) {
             let outage = capitalize(&clause(run, outage));
-            return format!("{outage}, but its replica answers with the last data that it got.");
+            return format!("{outage}, but its replica has missed no big change. {recovery}");
         }
-        "By then the network has healed, and an update has brought the replica the new prices."
+        return recovery;
     } else {
         "A replica of each source answers, so the query needs no primary."
     };

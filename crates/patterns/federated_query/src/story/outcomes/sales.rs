@@ -77,7 +77,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
 fn why_no_result(run: &Run, event: u32) -> String {
     let obstacle = barrier(run, MANAGER, ENGINE, event);
     let why = obstacle.map(|it| format!(", because {}", clause(run, it))).unwrap_or_default();
-    format!("The manager has no result on her screen to choose a holding from{why}.")
+    format!("She has no result on her screen to choose a holding from{why}.")
 }
 
 /// Tells the sale from `start`, if the reply with this `ending` confirms it.

@@ -1,13 +1,15 @@
 //! Says why a clerk's transaction ends as it does.
 
 use super::Run;
+use super::facts::Attempt;
 use crate::checks::requests::{Progress, Request};
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Message, Statement, TxId};
+use crate::engine::message::{Message, Reply, Statement, TxId};
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, Ending, StretchKind};
+use crate::settings::Level;
 use crate::sim::{NodeId, Span};
 
 /// A message that takes longer than this has been held up.
@@ -26,7 +28,8 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
             // Ana goes first, so her trouble can leave the seats to another clerk.
             let has_seats = clerk != ANA && !request.sold.is_empty();
             let is_overbooked = run.end.world.history().boat.overbooked() > 0;
-            let is_affected = wait.is_some() || (has_seats && !is_overbooked);
+            let is_affected =
+                wait.is_some() || (has_seats && !is_overbooked && !sells_beside_ana(run, request));
             let fault = own.or_else(|| theirs().filter(|_| is_affected));
             let fault = fault.or_else(|| earlier_crash(run, request));
             let effect = wait.or_else(|| abort(request));
@@ -98,10 +101,16 @@ fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> 
         return None;
     }
     let what = match content {
+        Message::Statement(id, Statement::Read(_)) if id.tx.attempt > 1 => {
+            format!("{} retries after the abort, but the new read", id.tx)
+        }
         Message::Statement(id, Statement::Read(_)) => format!("{}'s read", id.tx),
         Message::Statement(id, Statement::Write(..)) => format!("{}'s write", id.tx),
         Message::Statement(id, Statement::Commit) => format!("{}'s COMMIT", id.tx),
         Message::Statement(id, Statement::Rollback) => format!("{}'s ROLLBACK", id.tx),
+        Message::Reply(id, Reply::Aborted) => {
+            format!("The reply that tells {} of the abort", id.tx)
+        }
         Message::Reply(id, _) => format!("A reply to {}", id.tx),
     };
     let end = if let Ending::Arrived(at) = message.ending { at.min(event) } else { event };
@@ -176,10 +185,21 @@ fn leftovers(run: &Run, request: &Request) -> String {
             "After 5\u{a0}s of silence, the database's idle timeout aborts the transaction and \
              frees any locks."
         }
-        _ if request.progress == Progress::TimedOut => "A clerk never resends a statement.",
-        _ => "Without a commit, nothing is sold.",
+        _ if request.progress == Progress::TimedOut => {
+            "“Retry” applies only when the clerk hears of an abort, not when a reply is missing."
+        }
+        _ => "Without a commit, this clerk sells nothing.",
     };
     text.to_string()
+}
+
+/// Whether Ben writes after Ana and before her end, which then cannot affect him at this level.
+fn sells_beside_ana(run: &Run, request: &Request) -> bool {
+    let ana = Attempt::first(run, ANA);
+    let writes = ana.saved.zip(Attempt::first(run, BEN).saved);
+    run.settings.0.level == Level::Snapshot
+        && request.tx == TxId { clerk: BEN, number: 1, attempt: 1 }
+        && writes.is_some_and(|(hers, his)| hers < his && ana.is_open_at(his))
 }
 
 fn first_writer(run: &Run) -> Option<TxId> {
@@ -203,6 +223,8 @@ fn count(run: &Run, request: &Request) -> String {
         format!("The database finds no conflict, so {tx} commits.")
     } else if tx.clerk == BEN && first_writer(run) == Some(tx) {
         "Ana has written no sale yet, so Ben finds the seats free and writes first.".to_string()
+    } else if sells_beside_ana(run, request) {
+        "Ben's snapshot does not show Ana's sale, so the seats still look free to him.".to_string()
     } else {
         format!("The seats still look free to {tx}, and the database accepts the sale.")
     }

@@ -5,6 +5,7 @@ use super::facts::Attempt;
 use super::further_runs::{AFTER_PROBLEM, ONE_LEVEL_UP};
 use super::two_sales::with_level;
 use crate::Isolation;
+use crate::engine::message::{Message, Statement};
 use crate::engine::note::End;
 use crate::engine::protocol::{ANA, BEN};
 use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
@@ -38,13 +39,33 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         "[[Ana]] sells them in a transaction: statements that become final together (commit) or \
          are undone together (roll back).",
     );
-    if ben.is_dirty {
+    let told = if ben.is_dirty {
         dirty_read(story, &ana, &ben)
     } else if ben.read_waits.is_some() {
         locked_read(run, story, &ana, &ben)
     } else {
         committed_read(run, story, &ana, &ben)
+    };
+    if told.is_none() {
+        sends_rollback(run, story, &ben);
     }
+    told
+}
+
+/// Tells why Ana rolls back, if a fault keeps the chapter from its own ending.
+fn sends_rollback(run: &Run, story: &mut Telling, ben: &Attempt) -> Option<()> {
+    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let (rollback, _) = messages.find(|(it, content)| {
+        it.name.from == ANA && matches!(content, Message::Statement(_, Statement::Rollback))
+    })?;
+    let at = rollback.sent_by;
+    story.parts.last().filter(|last| last.event < at)?;
+    let part = story.part("sends-rollback", at, "The payment fails").focus(&["view-A"]);
+    part.say("Her customers cannot pay, so [[Ana]] sends ROLLBACK to undo the sale.");
+    if ben.is_dirty && ben.sold_out.is_some() {
+        part.say("[[Ben]] has counted those uncommitted tickets, which is a dirty read.");
+    }
+    Some(())
 }
 
 fn dirty_read(story: &mut Telling, ana: &Attempt, ben: &Attempt) -> Option<()> {

@@ -17,22 +17,45 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "The clerk has no open transaction, so nothing is undone. Committed sales are safe in \
              the database."
         }
+        Disturbance::Crash(clerk) if begins_retry(run, clerk, event) => {
+            "After the abort, the clerk has begun to retry the transaction. The computer forgets \
+             that retry, but the database is not told."
+        }
         Disturbance::Crash(_) => {
             "The clerk's computer forgets any open transaction. The database is not told, so it \
-             keeps that transaction's writes and locks for now."
+             keeps that transaction open for now, with any writes and locks."
         }
         Disturbance::Restart(DATABASE) => {
             "It keeps every committed sale, and aborts any transaction that was open."
         }
         Disturbance::Restart(_) => "The clerk's next statement begins a new transaction.",
+        Disturbance::Split(_) if cuts_transaction(run, event) => {
+            "Statements and replies across the cut are lost. The database is not told, so it keeps \
+             a cut-off clerk's transaction and any locks for now."
+        }
         Disturbance::Split(_) => {
-            "Statements and replies across the cut are lost, and are never sent again. A cut-off \
-             clerk keeps any locks for now."
+            "Statements and replies across the cut are lost. Committed sales are safe, and no \
+             cut-off clerk has an unfinished write."
         }
         Disturbance::Message(index, fault) => message_fault(run.end.payloads.get(index)?, fault)?,
         _ => return None,
     };
     Some(text.to_string())
+}
+
+/// Whether `clerk` has begun a retry that has not reached the database by `event`.
+fn begins_retry(run: &Run, clerk: NodeId, event: u32) -> bool {
+    let latest = run.events(|note| note.0.clerk == clerk).into_iter().rfind(|at| *at < event);
+    let retries = run.events(|note| note.0.clerk == clerk && note.1 == Step::Retries);
+    latest.is_some_and(|at| retries.contains(&at))
+}
+
+fn cuts_transaction(run: &Run, event: u32) -> bool {
+    run.settings.0.clerk_ids().iter().any(|&clerk| {
+        run.is_cut_off(clerk, DATABASE, event)
+            && !begins_retry(run, clerk, event)
+            && !is_between_transactions(run, clerk, event)
+    })
 }
 
 fn is_between_transactions(run: &Run, clerk: NodeId, event: u32) -> bool {

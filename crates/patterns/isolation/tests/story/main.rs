@@ -53,6 +53,12 @@ const OTHER_RUNS: &[&str] = &[
     write_skew!("retry=on", "~420ms.crash.B"),
     "do=0.drop.D-B.4&note=chapter.2",
     "do=0.delay.B-D.4.207ms&note=chapter.2",
+    "do=410ms.split.B&note=chapter.2",
+    "do=520ms.crash.B&note=chapter.2",
+    "do=520ms.split.B&note=chapter.2",
+    write_skew!("retry=on", "~420ms.split.A"),
+    "level=read-uncommitted&skip=all&do=100ms.sell.A.kids.2~200ms.sell.B.adults.2~300ms.commit.B\
+     ~400ms.rollback.A~140ms.split.A&note=chapter.1",
     "do=0.dup.A-D.1&note=chapter.2",
     "do=0.dup.D-A.1&note=chapter.2",
 ];

@@ -88,6 +88,7 @@ const SUBJECT: Subject = Subject {
         "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000~0.delay.S3-M.2.100ms&\
          note=chapter.3",
         "detector=swim&do=1s.split.M1&note=chapter.2",
+        limit_with!("0.split.S2"),
         limit_with!("0.split.S3"),
         limit_with!("1s.pause.B"),
         limit_with!("3.7s.crash.M"),
@@ -313,6 +314,9 @@ fn a_row_names_the_cause_in_its_own_run() {
         (problem_with!("1s.split.O,B"), "clients-S2", "Get answers", "despite the alarm"),
         (problem_with!("0.split.S2"), "in-use", "3 of 4", "none crosses the cut"),
         (limit_with!("0.hold.S3-M.5"), "in-use", "3 of 4, late", "first heartbeat"),
+        (limit_with!("0.split.S2"), "false-alarms", "2", "before its real crash"),
+        (limit_with!("0.split.S4"), "false-alarms", "2", "every heartbeat of Service 4"),
+        (problem_with!("0.split.O"), "in-use", "3 of 4", "Service 2 runs, but"),
         ("do=10.4s.crash.M", "false-alarms", "None", "within the limit"),
         ("off=skip-outage", "next-crash", "May be noticed late", "learned an outage"),
         ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),

@@ -89,6 +89,9 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "", "~0.crash.B"),
     changed!(3, "", "~375ms.crash.B"),
     changed!(3, "", "~0.crash.A"),
+    changed!(3, "", "~0.split.Ana,Ben"),
+    changed!(3, "", "~0.split.Ana,B"),
+    changed!(3, "", "~0.split.M"),
     "do=120ms.split.A&note=chapter.2",
     "do=120ms.split.M&note=chapter.2",
     // Faults of single messages
@@ -221,10 +224,24 @@ fn the_chapters_fit_where_a_copy_coincides_with_another_event() {
 }
 
 #[test]
+fn a_fault_does_not_hide_the_scripted_crash_or_the_end_of_a_wait() {
+    let story = guide::lesson().story().expect("a story");
+    for (chapter, query, words) in [
+        (2, changed!(3, "", "~0.split.Ana,Ben"), "lost its network and crashed"),
+        (1, "do=430ms.crash.Ben", "sees her own change"),
+    ] {
+        let parts = story.tell((chapter, None), &run(query)).parts;
+        assert!(parts.iter().any(|part| part.text.contains(words)), "{query}");
+    }
+}
+
+#[test]
 fn a_row_names_the_result_of_a_fault_and_its_cause() {
     let story = guide::lesson().story().expect("a story");
     for (query, key, cell, cause) in [
         (changed!(3, "", "~310ms.crash.C"), "Ana: save Elm St 1", "Saved", "Node C is down"),
+        (changed!(3, "", "~0.crash.B"), "Ana: save Elm St 1", "Saved", "and Node A was down"),
+        (changed!(3, "", "~0.split.M"), "Ana: save Elm St 1", "Saved", "from every follower"),
         ("do=110ms.hold.A-B.1", "Ben: reload at Node B 1", "Oak St (stale)", "held back"),
         ("do=0.drop.B-Ben.1", "Ben: reload at Node C 1", "Oak St (stale)", "got no page"),
         ("reads=any&do=0.delay.Ana-C.1.207ms", "Ana: reload at Node C 1", "Elm St", "delayed"),

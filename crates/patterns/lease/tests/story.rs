@@ -75,6 +75,8 @@ const OTHER_RUNS: &[&str] = &[
     "do=0.hold.L-A.1~0.hold.L-A.2~0.hold.L-A.3&note=chapter.2",
     "coordinator=replicated&do=1s.crash.L1&note=chapter.2",
     paused!("", "~2s.crash.B"),
+    paused!("", "~0.split.L"),
+    paused!("", "~0.split.A"),
     paused!("", "~6.54s.crash.S"),
     "do=9.056739s.split.T2&note=chapter.2",
     "do=0.split.S&note=chapter.2",
@@ -199,6 +201,7 @@ fn a_trade_at_another_price_names_the_fault_behind_it() {
     for (query, subject, cause) in [
         ("do=0.drop.A-S.2", "Trader 1’s first trade", "to the store was lost"),
         ("do=0.split.L", "Trader 2’s first trade", "cut off from the coordinator"),
+        ("do=133.208ms.split.A,L", "Trader 2’s second trade", "cut off from the store"),
         ("off=one-at-a-time", "Trader 1 at Node A", "a newer lease"),
         (paused!("off=reject-lower"), "Trader 2’s second trade", "accepted a late write"),
     ] {
@@ -220,6 +223,8 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         ("off=one-at-a-time", "Node A: set the price to $95 1", "Store rejects it", "Every node"),
         (unleased!("do=1.54s.crash.S"), "saving", "Cannot be saved", "the store is down"),
         (unleased!("do=0.split.S"), "saving", "Cannot be saved", "No node can reach"),
+        (paused!("", "~0.split.L"), "holder", "None", "every node"),
+        (paused!("", "~8s.crash.B"), "holder", "Node A", "lease of Node B has expired"),
         ("do=1.5s.split.A", "holder", "Node B", "Node A is cut off"),
         ("do=0.split.S", "trading", "Not possible", "from the store"),
         ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),

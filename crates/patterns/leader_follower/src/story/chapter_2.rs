@@ -28,6 +28,26 @@ const COMPARES: &str = "It compares its position with her session";
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     positions(run, story);
+    let fits = save_and_reloads(run, story);
+    if fits.is_none() {
+        lone_wait_ends(run, story);
+    }
+    fits
+}
+
+/// Tells the page of the only held read, in a run whose other reads have left the chapter.
+fn lone_wait_ends(run: &Run, story: &mut Telling) -> Option<()> {
+    let reads = [Request::reload(run, ANA, 0), Request::reload(run, BEN, 1)];
+    let mut held = reads.iter().flatten().filter(|read| read.held.is_some());
+    let read = held.next()?;
+    if held.next().is_none() && read.shows_change()? && !read.is_slow(run) {
+        let part = next_part(story, "both-see-elm", read.ended, "The wait ends");
+        part.focus(keys(&[read.user])).say("The change arrives.").say(answers(run, &[read]));
+    }
+    Some(())
+}
+
+fn save_and_reloads(run: &Run, story: &mut Telling) -> Option<()> {
     let save = Request::anas_save(run)?;
     ana_saves(run, story, &save)?;
     let ana = Request::reload(run, ANA, 0);

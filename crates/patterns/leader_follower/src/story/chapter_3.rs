@@ -37,6 +37,10 @@ const LOSS: &str = "Changing leaders (failover) has lost her saved change.";
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     same_store(run, story);
+    if gets_change(run, FIRST_LEADER).is_none() {
+        without_change(run, story);
+        return None;
+    }
     let save = Request::anas_save(run)?;
     leader_fails(run, story, &save)?;
     let failover = Failover::find(run)?;
@@ -75,10 +79,32 @@ fn same_store(run: &Run, story: &mut Telling) {
     }
 }
 
-fn leader_fails(run: &Run, story: &mut Telling, save: &Request) -> Option<()> {
+/// Tells the crash and the failover of a run in which Ana's save never reaches the first leader.
+fn without_change(run: &Run, story: &mut Telling) -> Option<()> {
+    story.part("fails-too-soon", before_failover(run)?, "The leader fails").focus(&["node-A"]).say(
+        "[[Node A]] has lost its network and crashed, so a failover is due. No save from [[Ana]] \
+         has reached it, so there is no saved change to lose.",
+    );
+    let failover = Failover::find(run)?;
+    follower_takes_over(run, story, &failover, None);
+    let at = steps_down(run)?;
+    failover.old_leaders_restart(run)?;
+    next_part(story, "old-leader-forgets", at, "The old leader steps down")
+        .focus(&["node-A"])
+        .say("[[Node A]] has restarted. It learns of the new leader and becomes a follower.");
+    Some(())
+}
+
+/// Returns the last event before the failover is due, if the first leader is down then.
+fn before_failover(run: &Run) -> Option<u32> {
     let order = Order::all(run.trace).into_iter().find(|it| it.node == run.settings.manager())?;
     let at = order.due - u32::from(order.event == Some(order.due));
-    if gets_change(run, FIRST_LEADER)? > at || status(run, FIRST_LEADER, at) != Status::Down {
+    (status(run, FIRST_LEADER, at) == Status::Down).then_some(at)
+}
+
+fn leader_fails(run: &Run, story: &mut Telling, save: &Request) -> Option<()> {
+    let at = before_failover(run)?;
+    if gets_change(run, FIRST_LEADER)? > at {
         return None;
     }
     let holders = Transit::Arrived.followers(run, at);

@@ -24,7 +24,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Split(ref side) if *side == [manager] => NO_MANAGER,
         Disturbance::Crash(id) if id == leader => {
             "Only the leader takes changes, so saving needs its restart or a failover. Its log is \
-             safe on its disk."
+             safe on its disk, and a copy that it has already sent can still arrive."
         }
         Disturbance::Crash(_) => {
             "This node keeps its log on disk. But while it is down, it answers no reads and \

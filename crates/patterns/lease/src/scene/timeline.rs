@@ -291,6 +291,9 @@ impl Timeline<'_> {
         let is_over = last.end() <= now;
         let is_next = |it: &Term| it.holder.is_some_and(|it| it != last.by) && it.to > now;
         let previous = self.held.iter().rfind(|it| it.by != last.by);
+        let store = self.ctx.lease.store();
+        let reaches_store =
+            self.ctx.shot.world.is_up(store) && !self.ctx.shot.is_cut(last.by, store);
         match (reserved(last), previous) {
             _ if last.to.0 == u64::MAX && !is_over => line("The holder never stops", Color::Bad),
             (Some(end), _) if end < last.to && !is_over => {
@@ -301,7 +304,7 @@ impl Timeline<'_> {
             }
             _ if is_over && self.terms.iter().any(is_next) => line(NO_OVERLAP, Color::Answer),
             _ if is_over => line(NO_HOLDER, Color::Soft),
-            (_, Some(earlier)) if earlier.crash.is_some() => {
+            (_, Some(earlier)) if earlier.crash.is_some() && reaches_store => {
                 let gap = seconds(last.from.since(earlier.end()));
                 (format!("No writes for {gap} after the crash"), Color::Ink)
             }

@@ -48,10 +48,17 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     from_the_start(run, story);
-    let late = Update::find(run, A, 95).filter(|it| it.token > 0)?;
+    let late = Update::find(run, A, 95)?;
+    let pause = next_stretch(run, late.began, &StretchKind::Paused(A))?;
+    if late.fate == Fate::NoLease {
+        story.part("worst-pause", pause.from, "A pause without a write").focus(NODE_A).say(
+            "[[Node A]] [[pauses]], as any program can for seconds. But it has rejected the \
+             change to $95, so that write cannot arrive late.",
+        );
+    }
+    (late.token > 0).then_some(())?;
     let sends = |_, note: &Note| matches!(note, Note::Writing { op, .. } if *op == late.op);
     let sent = first_event(run, late.began, &sends);
-    let pause = next_stretch(run, late.began, &StretchKind::Paused(A))?;
     if sent.unwrap_or(late.ended) < pause.from {
         return None;
     }

@@ -99,8 +99,10 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
         part.cues(&[cue::GRANT_SENT, cue::TIMELINE]);
     }
     let token = marked_token(part, grant.token);
+    let is_safe = Margin::of(lease) == Margin::Safe && !has_clock_fault(run, at);
+    let safely = if is_safe { " safely" } else { "" };
     part.say(cause).say(format!(
-        "{} can now safely grant a new lease. It goes to [[{}]], with {token}.",
+        "{} can now{safely} grant a new lease. It goes to [[{}]], with {token}.",
         capitalize(grantor(lease)),
         node(grant.to)
     ));

@@ -25,7 +25,14 @@ pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     if ctx.is_live() {
         return is_in_use(ctx, id);
     }
+    // An added part marks no node, and may tell the answer that the operator gets.
+    let is_told = ctx.shot.named().next().is_none()
+        && id == ctx.raft.operators()
+        && ctx.shot.trace.record(ctx.shot.event).node == Some(id)
+        && ctx.factory.last_request[id.index()].is_some()
+        && super::remarks::item(ctx).is_none();
     !ctx.shot.has_cue(GUIDED)
+        || is_told
         || have_fault(ctx)
         || (!ctx.is_replicated() && ctx.factory.last_request[id.index()].is_some())
 }

@@ -115,7 +115,9 @@ fn split(run: &Run, story: &mut Telling, partition: &Partition) {
     let Some(leader) = leaders.iter().find(|leader| near.has(*leader)) else {
         part.say("There is no leader on the side of [[Sensor 1]].");
         if let Some(leader) = leaders.iter().next() {
-            part.say(format!("In this run, {} leads on the other side.", name(leader)));
+            let side = reached(run, partition.at, leader).count() + 1;
+            let others = if side < voters.majority() { " or a majority" } else { "" };
+            part.say(format!("{} leads, but cannot reach the sensor{others}.", name(leader)));
         }
         return;
     };

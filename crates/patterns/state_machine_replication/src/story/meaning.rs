@@ -33,7 +33,10 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         {
             "This leader’s heartbeats stop, and only an election can replace it."
         }
-        Disturbance::Crash(_) => "The node neither votes nor stores entries while it is down.",
+        Disturbance::Crash(_) => {
+            "The node neither votes nor stores entries while it is down, and keeps only what is \
+             already on its disk."
+        }
         Disturbance::Restart(id) if id.0 < raft.nodes => {
             "The node starts again from its disk, and needs a leader to send it what it has missed."
         }
@@ -60,7 +63,7 @@ fn other_crash(run: &Run, id: NodeId) -> &'static str {
         "The event stream only passes news on to the database and the operator, so the nodes do \
          not depend on it."
     } else {
-        "The sensor forgets any open request, and reports nothing while it is down. No node can \
-         act on an alert that is never sent."
+        "The sensor forgets any open request, and reports nothing while it is down. A message \
+         that it has already sent can still arrive."
     }
 }

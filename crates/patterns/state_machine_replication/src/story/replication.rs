@@ -176,6 +176,18 @@ fn ask_for_copies(run: &Run, part: &mut ToldPart, crash: &Crash, asked: u32) {
     part.answers(Question { text, options: labels(options) }, &answer, reason);
 }
 
+/// Tells an election by the event `end` that replaces a leader which has stopped or is cut off.
+fn leader_is_replaced(run: &Run, story: &mut Telling, end: u32) -> Option<()> {
+    let told = story.parts.last()?.event;
+    let old = wins(run, 0, told).pop()?.node;
+    let win = wins(run, told, end).pop()?;
+    if win.node != old && !reached(run, win.at, win.node).has(old) {
+        takeover(run, story, ["leader-is-replaced", "An early election"], &win)
+            .say(format!("It replaces {}, whose heartbeats no longer arrive.", name(old)));
+    }
+    Some(())
+}
+
 /// Tells whether the crashed node gets the alert, which is entry `index`, before the event `end`.
 pub(super) fn same_state(
     run: &Run,
@@ -204,6 +216,7 @@ pub(super) fn same_state(
     let alerted = alerted(run, at);
     let title =
         if alerted.has(crash.node) { "The followers catch up" } else { "The crashed node returns" };
+    leader_is_replaced(run, story, at);
     let part = story.part("same-state", at, title).focus(LOGS);
     if alerted == voters && run.settings.is_enabled(Line::CommittedOnly) {
         part.say("The followers learn that the alert is committed, and apply it too.");

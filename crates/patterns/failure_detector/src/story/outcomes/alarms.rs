@@ -1,5 +1,6 @@
 //! The monitor's false alarms, and why it raises them or avoids them.
 
+use super::orders::{Order, holdup};
 use super::{alarm_row, few, nodes_are};
 use crate::Model;
 use crate::engine::message::{GapHandling, Level, MONITOR, Note, name};
@@ -21,18 +22,25 @@ pub(super) fn outcome(facts: &Facts) -> Outcome {
     let victims: Vec<NodeId> = alarms.iter().map(|alarm| alarm.service).collect();
     let accounts = facts.run.end.world.history().accounts.values();
     let cost = match accounts.map(|account| account.needless as usize).sum() {
-        0 => ", but no restart follows".to_string(),
+        0 => {
+            let is_blocked = holdup(facts, Order::Restart, latest, NEVER).is_some();
+            format!(
+                ", but no restart {}",
+                if is_blocked { "order gets through" } else { "follows" }
+            )
+        }
         restarts => format!(", which costs {}", counted(restarts, "needless restart")),
     };
     let result =
         format!("{} declared dead while alive{cost}.", nodes_are(facts, &victims, "service"));
-    let cause = few(&mut alarms.iter().rev().map(|alarm| why_raised(facts, alarm)));
+    let cause = few(&mut alarms.iter().rev().map(|alarm| why_raised(facts, alarm, latest.at)));
     let outcome = alarm_row(facts, Outcome::new(latest.at, result).because(cause), &victims);
     // A written part tells only one alarm, so it cannot stand in for the run's total.
     if victims.len() > 1 { outcome.lasting() } else { outcome }
 }
 
-fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
+/// Explains `alarm` to a reader who is at the event `told`.
+fn why_raised(facts: &Facts, alarm: &Alarm, told: u32) -> String {
     let Alarm { service, since, at, .. } = *alarm;
     let name = name(service);
     let is_cut = (since..=at).any(|event| facts.run.is_cut_off(service, MONITOR, event));
@@ -46,7 +54,14 @@ fn why_raised(facts: &Facts, alarm: &Alarm) -> String {
         Cause::Impatience => "The monitor’s limit is too short for an ordinary gap.".to_string(),
         Cause::Outage(_) => format!("To the monitor, the pause of {name} looks like a crash."),
         Cause::LostHeartbeat | Cause::Unknown if is_cut => {
-            "Every heartbeat across the cut is lost, which looks like a crash.".into()
+            let is_apart = |id: &NodeId| facts.run.is_cut_off(*id, MONITOR, at);
+            if facts.trouble(service, told, told) == Some(Trouble::Crash) {
+                format!("The cut made {name} look dead even before its real crash.")
+            } else if facts.settings.watched().filter(is_apart).count() == 1 {
+                format!("The cut stops every heartbeat of {name}, which looks like a crash.")
+            } else {
+                "Every heartbeat across the cut is lost, which looks like a crash.".into()
+            }
         }
         _ if facts.trouble(MONITOR, since, at) == Some(Trouble::Pause) => {
             "The monitor hears no heartbeat during its own pause.".to_string()

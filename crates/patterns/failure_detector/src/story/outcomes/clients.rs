@@ -41,8 +41,18 @@ pub(super) fn unharmed(facts: &Facts, service: NodeId) -> Outcome {
     } else {
         format!("Their requests need only the gateway and {name}, not the monitor.")
     };
-    let result = format!("The clients of {name} keep getting answers.");
-    row(Outcome::new(facts.run.trace.last(), result).because(cause), service, "Get answers")
+    let crash = facts.outages.iter().find(|it| it.node == service && it.kind == Trouble::Crash);
+    let outcome = match crash.filter(|it| moved.is_some_and(|at| at < it.from)) {
+        Some(crash) => {
+            let result = format!("{name} crashes, but its clients keep getting answers.");
+            Outcome::new(crash.from, result)
+        }
+        None => {
+            let result = format!("The clients of {name} keep getting answers.");
+            Outcome::new(facts.run.trace.last(), result)
+        }
+    };
+    row(outcome.because(cause), service, "Get answers")
 }
 
 /// Returns `None` if the clients of `service` notice no outage.

@@ -38,9 +38,23 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
         let is_covered = unused.iter().all(|service| history.accounts[service].down.is_none());
         let cover = if is_covered { ", so the standby has to keep filling in" } else { "" };
         let result = format!("{} still out of use{cover}.", nodes_are(facts, &unused, "service"));
-        Outcome::new(last, result).because(few(&mut unused.iter().map(|it| why_unused(facts, *it))))
+        let awaited = unused.iter().find_map(|it| awaited_restart(facts, *it)).unwrap_or_default();
+        let reasons = few(&mut unused.iter().map(|it| why_unused(facts, *it)));
+        Outcome::new(last, result).because(awaited + &reasons)
     };
     outcome.row("in-use", "Services in use", &cell).lasting()
+}
+
+/// Returns a sentence and a space if the monitor hears `service`, but its restart is held up.
+fn awaited_restart(facts: &Facts, service: NodeId) -> Option<String> {
+    let last = facts.run.trace.last();
+    let alarm = facts.alarms.iter().rfind(|alarm| alarm.service == service)?;
+    holdup(facts, Order::Restart, alarm, NEVER)?;
+    let all_run =
+        [service, MONITOR, GATEWAY].iter().all(|it| facts.trouble(*it, last, last).is_none());
+    let is_heard = all_run && !facts.run.is_cut_off(service, MONITOR, last);
+    (is_heard && facts.restart(service, alarm.at).is_none())
+        .then(|| format!("{} runs, but the monitor awaits its restart. ", name(service)))
 }
 
 fn has_no_later_fault(facts: &Facts, event: u32) -> bool {

@@ -31,7 +31,13 @@ pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
         return row(outcome.because(why_unfinished(run, start)), "Does not finish");
     };
     let node = name(*leader);
-    let cause = if is_on(run, Line::PromoteNewest) {
+    let cause = if run.stoppage(*leader, start) == Some(Obstacle::Down(*leader)) {
+        let why = why_few_reports(run, start, *at);
+        format!(
+            "At first the manager gets too few reports{why}. After its restart, {node} \
+             reports too, and is chosen."
+        )
+    } else if is_on(run, Line::PromoteNewest) {
         format!("Of the nodes that report to the manager in time, none is ahead of {node}.")
     } else {
         format!("The manager compares no logs, and picks {node} because it reports first.")
@@ -42,19 +48,35 @@ pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
 
 fn why_unfinished(run: &Run, start: u32) -> String {
     let last = run.trace.last();
-    let manager = run.settings.manager();
     let mut promotions = setbacks(run, last, HOP, &|_, it| matches!(it, Message::Promote { .. }));
     if run.events(|note| matches!(note, Note::Chose { .. })).pop() > Some(start) {
         let why = because(run, promotions.pop(), last);
         return format!("The chosen node does not learn of its promotion{why}.");
     }
-    // The failover is meant to do without the old leader.
-    let mut reports = setbacks(run, last, HOP, &|message, it| {
+    let why = why_few_reports(run, start, last);
+    format!("The manager needs the positions of all nodes but one. It gets too few{why}.")
+}
+
+/// Returns a clause about the faults that keep reports from the manager between two events.
+fn why_few_reports(run: &Run, start: u32, end: u32) -> String {
+    let manager = run.settings.manager();
+    if let Some(obstacle) = outage(run.trace, manager, start, end) {
+        return because(run, Some(obstacle), end);
+    }
+    if run.settings.peers(FIRST_LEADER).all(|id| run.is_cut_off(manager, id, start)) {
+        return ", because it was cut off from every follower".to_string();
+    }
+    let mut reports = setbacks(run, end, HOP, &|message, it| {
         let is_report = matches!(it, Message::NewEpoch { .. } | Message::Report { .. });
         is_report && message.name.to != FIRST_LEADER
     });
-    let why = because(run, outage(run.trace, manager, start, last).or(reports.pop()), last);
-    format!("The manager needs the positions of all nodes but one. It gets too few{why}.")
+    // The failover is meant to do without the old leader, so that one alone is no cause.
+    let report = reports.pop();
+    let why = because(run, report, end);
+    match report.and(run.stoppage(FIRST_LEADER, start)) {
+        Some(obstacle) => format!("{why}, and {}", clause(run, obstacle, end)),
+        None => why,
+    }
 }
 
 pub(super) fn further_saves(run: &Run) -> Outcome {
@@ -75,7 +97,10 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
         let why = because(run, news.pop(), last);
         let who = name(id);
         let outcome = Outcome::new(last, format!("{who}’s next save would go to the old leader."));
-        let cause = format!("{who}’s app has not heard that {node} leads{why}.");
+        let cause = format!(
+            "{who}’s app has not heard that {node} leads{why}. An app asks the manager only \
+             after one of its requests to the leader has timed out."
+        );
         return row(outcome.because(cause), &format!("{who}’s goes astray"));
     }
     let (who, cell) = match blocked {
@@ -107,7 +132,10 @@ fn why_no_saves(run: &Run) -> Option<String> {
         ));
     }
     if !state.is_leader {
-        return Some(format!("{node} has stepped down for a failover that does not finish."));
+        return Some(format!(
+            "{node} has learned that a failover has begun, so it has stepped down. But that \
+             failover does not finish, so no node leads."
+        ));
     }
     let peers = run.settings.peers(leader);
     let blocked: Vec<Obstacle> = peers.filter_map(|id| barrier(run, id, leader, last)).collect();

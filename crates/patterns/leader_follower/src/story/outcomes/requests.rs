@@ -115,7 +115,8 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
         orders.iter().find(|it| it.node == run.settings.manager() && it.due > save.began)?;
     let cause = if promoted.is_none() {
         let why = failover(run, order).cause;
-        format!("No new leader overwrites the log of {}. {why}", name(FIRST_LEADER))
+        let restarts = if leaders_return(run, orders).is_some() { ", which restarts" } else { "" };
+        format!("No new leader overwrites the log of {}{restarts}. {why}", name(FIRST_LEADER))
     } else if leader_waits(run) {
         format!("“Saved” waited for a copy, and the new leader, {node}, has the change.")
     } else {

@@ -8,6 +8,7 @@ use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
 use crate::story::Run;
+use crate::story::facts::first_event;
 use crate::story::facts::leases::{Margin, time_left};
 use crate::story::wording::drift;
 use crate::text::node;
@@ -61,8 +62,16 @@ pub(super) fn how_obtained(run: &Run, holder: NodeId, event: u32) -> String {
     let is_rival = |id: &NodeId| *id != holder && (*id == A || holder == A);
     let mut rivals = run.settings.clients().filter(is_rival);
     let has_lapsed = holder != A || lease_setback(run, A, event).is_some();
-    match rivals.find_map(|id| loss_of_lease(run, id, event)).filter(|_| has_lapsed) {
-        Some(obstacle) => {
+    let has_expired = |of| {
+        first_event(run, 0, &|_, note| *note == Note::RanOut { of }).is_some_and(|at| at <= event)
+    };
+    match rivals.find_map(|id| Some((id, loss_of_lease(run, id, event)?))).filter(|_| has_lapsed) {
+        Some((rival, obstacle)) if has_expired(rival) => format!(
+            "The lease of {} has expired without a renewal, because {}. So {name} got a new one.",
+            node(rival),
+            clause(run, obstacle, event)
+        ),
+        Some((_, obstacle)) => {
             format!("The lease has gone to {name}, because {}.", clause(run, obstacle, event))
         }
         None => format!("{name} holds a valid lease, so it may set the price."),
@@ -115,7 +124,11 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     };
     let Some(holder) = holder_at(run, last) else {
         let running = lease.clients().filter(|id| run.stoppage(*id, last).is_none());
+        let is_cut_off = |id| matches!(lease_barrier(run, id, last), Some(Obstacle::Cut(..)));
         let cause = match running.min_by_key(|id| lease_barrier(run, *id, last).is_some()) {
+            _ if lease.clients().all(is_cut_off) => {
+                "Writing needs a lease, and the cut keeps every node from getting one.".to_string()
+            }
             Some(id) => why_no_lease(run, id, last),
             None => "Every node is down or paused, so none is left to take over.".to_string(),
         };

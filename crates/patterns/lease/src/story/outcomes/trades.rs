@@ -77,7 +77,10 @@ fn why_unsaved(run: &Run, order: &Order, updates: &[Update], event: u32) -> Stri
         _ => {
             let end = update.ended.min(event);
             let path = [order.node, run.settings.store()];
-            outage(run.trace, order.node, order.due, end).or(setback(run, &path, update.began, end))
+            let setback = setback(run, &path, update.began, end);
+            // The writer's later crash is not to blame for a write that could not arrive anyway.
+            let blocked = barrier(run, order.node, run.settings.store(), update.began);
+            blocked.and(setback).or(outage(run.trace, order.node, order.due, end)).or(setback)
         }
     };
     because(run, obstacle, event)

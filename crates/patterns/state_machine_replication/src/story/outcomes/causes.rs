@@ -8,7 +8,7 @@ use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, StretchKind};
 use crate::sim::NodeId;
 use crate::story::Run;
-use crate::story::facts::cluster::{candidacies, nodes_where, reached, running, steps, wins};
+use crate::story::facts::cluster::{Win, candidacies, nodes_where, reached, running, steps, wins};
 use crate::story::facts::requests::{Request, requests};
 use crate::text::{self, names};
 use pieces::causes::{Order, barrier, because, clause, noun, outage, setbacks};
@@ -37,6 +37,9 @@ pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obst
 
 /// Returns a clause about the fault that stops `client`, or its open request, at `event`.
 pub(super) fn why_stuck(run: &Run, client: NodeId, event: u32) -> String {
+    if run.settings.servers().all(|id| run.is_cut_off(client, id, event)) {
+        return format!(", because {} is cut off from every node", noun(run, client));
+    }
     let latest = requests(run).into_iter().rfind(|it| it.op.at == client && it.sent <= event);
     let open = latest.filter(|it| it.answer(run).is_none_or(|(at, _)| at > event));
     let setback = open.and_then(|it| own_setbacks(run, &it, event).first().copied());
@@ -152,17 +155,18 @@ pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) 
     if let Some(at) = stalemate(run, order.due, event)
         && let Some(win) = wins.last().filter(|win| win.at > at)
     {
-        // With three sides, naming the nodes beyond one cut would suggest a majority there.
-        let is_any_stopped = run.settings.servers().any(|id| run.stoppage(id, at).is_some());
-        let absent = if is_any_stopped { absences(run, at) } else { String::new() };
+        let stoppage = run.settings.servers().find_map(|id| run.stoppage(id, at));
+        let why = because(run, stoppage, event);
         return format!(
-            "No side has a majority.{absent} So the request waits for the network to heal, and \
+            "No side had a majority{why}. So the request waited for the network to heal, and \
              then for {} to win an election.",
             text::node(win.node)
         );
     }
     let start = if has_split_first_votes(run, order.due) {
         "Equal timers split the votes, so at first there is no leader.".to_string()
+    } else if near.count() == 0 {
+        format!("At first, {client} cannot reach any node.")
     } else if near.count() < voters.majority() {
         let far = names::nodes(nodes_where(run, &|id| voters.has(id) && !near.has(id)));
         format!("At first, {client} cannot reach {far}, which leaves no majority.")
@@ -177,7 +181,17 @@ pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) 
     } else {
         "At first, no leader hears from a majority.".to_string()
     };
+    let is_reconnected = |win: &Win| {
+        let is_apart = |at| run.is_cut_off(order.node, win.node, at);
+        is_apart(win.at)
+            && request.appends(run, event).iter().any(|it| it.node == win.node && it.at > win.at)
+    };
     let end = match (wins.last(), request.tries(run, event)) {
+        (Some(win), _) if is_reconnected(win) => format!(
+            " {} wins term {}, but the request reaches it only after the network heals.",
+            text::node(win.node),
+            win.term
+        ),
         (Some(win), _) => format!(
             " The request succeeds after {} has won term {}.",
             text::node(win.node),

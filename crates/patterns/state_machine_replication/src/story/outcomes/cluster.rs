@@ -116,8 +116,12 @@ pub(super) fn agreement(run: &Run) -> Outcome {
     };
     let leader = final_leader(run);
     let source = leader.or(running_where(run, last, &|it| it.applied == newest).iter().next());
+    let are_cut_off = |to| behind.iter().all(|id| run.is_cut_off(id, to, last));
     let cause = match (leader, source.and_then(|id| barrier(run, first, id, last))) {
         (None, None) => why_leaderless(run),
+        (_, Some(Obstacle::Cut(_, to))) if behind.count() > 1 && are_cut_off(to) => {
+            format!("They are cut off from {}, which has the latest entries.", text::node(to))
+        }
         (_, obstacle) => {
             format!(
                 "The latest entries are not applied everywhere{}.",

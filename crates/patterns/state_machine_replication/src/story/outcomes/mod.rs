@@ -18,17 +18,20 @@ type Task<'r> = (Order<'r>, Option<Request>);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();
+    let mut checks = Vec::new();
     let mut readings = Vec::new();
     for task in tasks(run) {
         let (order, _) = &task;
         if asks_for(order, Action::Alert) {
             all.push(requests::alert(run, &task));
         } else if asks_for(order, Action::Read) || asks_for(order, Action::Reset) {
-            all.push(requests::operator(run, &task));
+            checks.push(requests::operator(run, &task));
         } else if (run.settings.sensor(1)..run.settings.stream()).contains(&order.node) {
             readings.push(task);
         }
     }
+    // Of the outcomes at one event, only the first gets a part, and an alert matters most.
+    all.extend(checks);
     all.extend(requests::readings(run, &readings));
     all.extend([cluster::further_alerts(run), cluster::agreement(run)]);
     if is_replicated(run) {

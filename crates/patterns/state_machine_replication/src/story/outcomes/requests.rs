@@ -26,7 +26,7 @@ pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
     let Some((alert, first)) = request.zip(applied) else {
         let (result, cell) = match order.time {
             None => ("No alert is raised.", "No alert"),
-            Some(_) => ("The alert never shuts the machine down.", "Not shut down"),
+            Some(_) => ("The machine overheats, but is never shut down.", "Not shut down"),
         };
         // Without replication, the sensor does not retry, so a loss is final.
         let loss = request.and_then(|it| it.loss(run)).filter(|_| !is_replicated(run));
@@ -43,7 +43,7 @@ pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
         let cause = if is_replicated(run) {
             let copies = nodes_of(run, until(&alert.copies(run), first.at + 1));
             let holders = names::nodes(copies.after(Change::Add(first.node)));
-            format!("{node} leads, and a majority is enough to commit. The alert is on {holders}.")
+            format!("A majority is enough. When {node} committed the alert, it was on {holders}.")
         } else {
             format!("The alert reaches {node}, which acts alone.")
         };
@@ -101,8 +101,9 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
 fn why_no_alert(run: &Run, event: u32) -> String {
     let is_due = |it: &Order| asks_for(it, Action::Alert) && it.due < event;
     let alert = Order::all(run.trace).into_iter().find(is_due);
+    let opening = if alert.is_some() { "It overheats, but no" } else { "No" };
     let why = alert.map(|it| why_stuck(run, it.node, event)).unwrap_or_default();
-    format!("No alert has taken effect by then{why}.")
+    format!("{opening} alert has taken effect by then{why}.")
 }
 
 fn why_one_answer(run: &Run, read: &Request, heard: Voters) -> String {

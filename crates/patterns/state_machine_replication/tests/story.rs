@@ -89,7 +89,8 @@ const OTHER_RUNS: &[&str] = &[
      do=400ms.split.B,C,OP~900ms.alert.S1~2s.read.OP&note=chapter.2",
     "do=0.split.A,E&note=chapter.2",
     "do=551.322ms.split.C&note=chapter.2",
-    "do=234.328ms.split.S1&note=chapter.2",
+    "do=234.328ms.split.S1~464.439ms.crash.E~658.091ms.restart.E~\
+     1.165083s.reading.S1.temperature.64&skip=2~4~12&note=chapter.2",
     "do=0.split.D&note=chapter.2",
     "off=entry-before,own-term&note=chapter.2",
     changed!(3, "&off=random-timeout", ""),
@@ -262,7 +263,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
             "no majority",
         ),
         ("do=0.split.A,E", "alerts", "Cannot be committed", "cuts off Nodes A and E"),
-        ("do=0.split.A,E", "agreement", "Two nodes behind", "They are cut off"),
+        ("do=0.split.A,E", "agreement", "Two nodes behind", "A and E are cut off"),
         (changed!(3, "", "~848.289ms.split.S2"), "readings", "1 of 2 late", "Sensor 2"),
         (changed!(1, "", "~200ms.split.S1,B"), "alerts", "Not from 2 sensors", "Sensor 2 is cut"),
         (changed!(1, "", "~108ms.split.A,ES"), "readings", "0 of 1 confirmed", "cut off"),

@@ -70,10 +70,10 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
     let has_gate = lease.is_leased() && (has_accepted || !shot.has_cue(cue::GRADUAL));
     let layout = Layout { has_gate, ..Layout::new(lease, room) };
     // The large timeline leaves no room for the bubbles that show a trader's trouble, or the
-    // trade that an added part tells. Such a part marks no node.
+    // trade that the text tells.
     let record = shot.trace.record(shot.event);
     let recipient = record.message.and(record.node);
-    let trades = |id| shot.named().next().is_none() && recipient == Some(id);
+    let trades = |id| shot.named().any(|it| it == id) && recipient == Some(id);
     let is_well = |id| shot.world.is_up(id) && !trader::has_given_up(shot, id) && !trades(id);
     let is_large = shot.has_cue(cue::TIMELINE) && (1..=2).all(|it| is_well(lease.trader_id(it)));
     let ctx = SceneContext {

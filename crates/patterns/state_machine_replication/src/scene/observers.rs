@@ -25,10 +25,8 @@ pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     if ctx.is_live() {
         return is_in_use(ctx, id);
     }
-    // An added part marks no node, and may tell the answer that the operator gets.
-    let is_told = ctx.shot.named().next().is_none()
-        && id == ctx.raft.operators()
-        && ctx.shot.trace.record(ctx.shot.event).node == Some(id)
+    // A changed chapter may tell the operator's check.
+    let is_told = ctx.shot.named().any(|it| it == id)
         && ctx.factory.last_request[id.index()].is_some()
         && super::remarks::item(ctx).is_none();
     !ctx.shot.has_cue(GUIDED)

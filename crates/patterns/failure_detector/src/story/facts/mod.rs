@@ -217,7 +217,7 @@ impl<'r> Facts<'r> {
         };
         let usual = self.settings.delay.0 + self.wobble().0;
         match next.ending {
-            Ending::Lost(..) => Cause::LostHeartbeat,
+            Ending::Lost(at, _) if at < alarm.at => Cause::LostHeartbeat,
             _ if self.run.span(next.sent_by, alarm.at).0 > usual => Cause::LateHeartbeat,
             _ => Cause::Unknown,
         }

@@ -133,6 +133,8 @@ fn relief(facts: &Facts, Wait { service, from, to }: Wait) -> &'static str {
         "until the gateway is back"
     } else if facts.is_on_standby(service, to + 1) {
         "until the standby answers them"
+    } else if facts.moved(service, Site::Own, from) == Some(to) {
+        "until they move back to it"
     } else if facts.restart(service, from).is_some_and(|at| at < to) {
         "until its restart is complete"
     } else {
@@ -179,7 +181,10 @@ fn silence_start(facts: &Facts, alarm: &Alarm, outage: u32) -> String {
     } else if alarm.since < outage {
         format!("a heartbeat {} before the outage", seconds(facts.run.span(alarm.since, outage)))
     } else {
-        "the last heartbeat".to_string()
+        format!(
+            "a heartbeat arriving {} into the outage",
+            seconds(facts.run.span(outage, alarm.since))
+        )
     }
 }
 

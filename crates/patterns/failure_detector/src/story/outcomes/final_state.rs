@@ -110,7 +110,8 @@ fn why_unused(facts: &Facts, service: NodeId) -> String {
         let state = trouble.state();
         format!("The monitor is {state}, so it gives no order to bring {name} back into use.")
     } else if is_cut {
-        "Clients move back only after a new heartbeat, and none crosses the cut.".to_string()
+        "Cut-off services regain clients only after a heartbeat, and none crosses the cut."
+            .to_string()
     } else if facts.settings.action == Action::Alert {
         "The monitor is set to order no restart.".to_string()
     } else {

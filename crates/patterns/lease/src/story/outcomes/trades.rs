@@ -73,7 +73,10 @@ fn why_unsaved(run: &Run, order: &Order, updates: &[Update], event: u32) -> Stri
         Fate::Fenced(_) if update.ended < event && update.token > 0 => {
             return ", because a newer lease has made its token outdated".to_string();
         }
-        Fate::NoLease => lease_obstacle(run, order.node, update.ended),
+        Fate::NoLease => match lease_obstacle(run, order.node, update.ended) {
+            None => return format!(", because {} had no lease", node(order.node)),
+            obstacle => obstacle,
+        },
         _ => {
             let end = update.ended.min(event);
             let path = [order.node, run.settings.store()];

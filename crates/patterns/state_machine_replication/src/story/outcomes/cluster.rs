@@ -120,7 +120,8 @@ pub(super) fn agreement(run: &Run) -> Outcome {
     let cause = match (leader, source.and_then(|id| barrier(run, first, id, last))) {
         (None, None) => why_leaderless(run),
         (_, Some(Obstacle::Cut(_, to))) if behind.count() > 1 && are_cut_off(to) => {
-            format!("They are cut off from {}, which has the latest entries.", text::node(to))
+            let nodes = names::nodes(behind);
+            format!("{nodes} are cut off from {}, which has the latest entries.", text::node(to))
         }
         (_, obstacle) => {
             format!(

@@ -30,7 +30,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
             readings.push(task);
         }
     }
-    // Of the outcomes at one event, only the first gets a part, and an alert matters most.
+    // A full card drops its last requests, and an alert matters most.
     all.extend(checks);
     all.extend(requests::readings(run, &readings));
     all.extend([cluster::further_alerts(run), cluster::agreement(run)]);

@@ -63,3 +63,13 @@ fn a_recorded_message_is_in_front_of_its_cut_or_drawn_as_lost() {
     }
     assert!(seen > 10, "only {seen} messages met the cut");
 }
+
+#[test]
+fn a_story_shows_only_the_latest_retry_in_each_direction() {
+    let link = Link::parse("two-phase-commit?do=19.544ms.split.C");
+    let trace = catalog().get(&link.pattern).unwrap().run(&link);
+    let direction = Direction { losses_after: Some(trace.last() / 2), ..Direction::default() };
+    let scene = stage::scene(&trace, trace.last(), Room::Wide, &direction).unwrap();
+    // Each of the two banks asks for the decision, and the coordinator sends it to each.
+    assert_eq!(scene.capsules.len(), 4);
+}

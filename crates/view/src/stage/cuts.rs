@@ -12,6 +12,22 @@ const STEPS: u32 = 40;
 /// The preferred position of a stopped message, as a fraction of the way to the cross.
 const IN_FRONT: f64 = 0.5;
 
+/// Removes each message that a cut has lost and a later one repeats. Retries would pile up.
+pub(super) fn remove_repeated_losses(scene: &mut Scene, trace: &Trace) {
+    for index in (0..scene.capsules.len()).rev() {
+        let old = &scene.capsules[index];
+        let repeats = |new: &Capsule| {
+            new.flight.id > old.flight.id && new.content == old.content && new.track == old.track
+        };
+        if old.flight.progress == Progress::Lost
+            && scene.capsules.iter().any(repeats)
+            && stopping_cross(old, &scene.items, trace).is_some()
+        {
+            scene.capsules.remove(index);
+        }
+    }
+}
+
 /// Moves each stopped message in front of its cross. Call it before the messages are placed.
 pub(super) fn hold_back(scene: &mut Scene, trace: &Trace) {
     for capsule in &mut scene.capsules {
@@ -32,10 +48,15 @@ pub(super) fn mark_overshoots(scene: &mut Scene, trace: &Trace) {
 }
 
 fn stopping_cross(capsule: &Capsule, items: &[Item], trace: &Trace) -> Option<f64> {
-    match trace.letters.get(capsule.flight.id as usize)?.ending {
-        Ending::Lost(_, Loss::Cut) => cross_position(capsule, items),
-        _ => None,
-    }
+    let message = trace.letters.get(capsule.flight.id as usize)?;
+    let cross = cross_position(capsule, items)?;
+    let connection = (message.name.from, message.name.to);
+    let is_stopped = match message.ending {
+        Ending::Arrived(_) | Ending::Open(None) => false,
+        Ending::Lost(_, loss) => loss == Loss::Cut,
+        Ending::Open(Some(_)) => trace.stage().cuts(trace.last()).contains(&connection),
+    };
+    is_stopped.then_some(cross)
 }
 
 /// Returns the fraction at which the track of `capsule` first meets the cross of a cut.
@@ -43,6 +64,9 @@ pub(super) fn cross_position(capsule: &Capsule, items: &[Item]) -> Option<f64> {
     let mut crosses = Vec::new();
     for cut in items.iter().filter(|item| item.key.starts_with("cut-")) {
         crosses.extend(cut.shapes.iter().find_map(cross_bounds));
+    }
+    if crosses.is_empty() {
+        return None;
     }
     let is_crossed = |at: &f64| crosses.iter().any(|cross| cross.contains(spot(capsule, *at)));
     (0..STEPS).map(|step| f64::from(step) / f64::from(STEPS)).find(is_crossed)

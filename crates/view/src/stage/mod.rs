@@ -43,12 +43,16 @@ pub use placement::{menu_position, sides_of_line};
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
     let event = event.min(trace.last());
     let mut scene = trace.stage().scene(trace, event, room, direction)?;
+    // Only a story leaves things out. Elsewhere, the reader may want to click any message.
+    let is_story = direction.losses_after.is_some();
+    if is_story {
+        cuts::remove_repeated_losses(&mut scene, trace);
+    }
     cuts::hold_back(&mut scene, trace);
     scene.place_capsules();
     spacing::spread_messages(&mut scene);
     cuts::mark_overshoots(&mut scene, trace);
-    // Only a story leaves things out. Elsewhere, the reader may want to click any message.
-    if direction.losses_after.is_some() {
+    if is_story {
         spacing::hide_stray_dots(&mut scene);
         spacing::remove_covered_crosses(&mut scene);
     }

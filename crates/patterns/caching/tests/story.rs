@@ -106,6 +106,7 @@ const OTHER_RUNS: &[&str] = &[
     // The meanings of message faults
     "do=0.hold.B-D.1&note=chapter.2",
     "on_write=nothing&do=0.drop.D-B.1&note=chapter.2",
+    changed!(1, "cache=off", "~100ms.dup.A-D.1"),
     "do=0.dup.A-D.1&note=chapter.2",
     "do=0.dup.C-A.1&note=chapter.2",
     "leases=on&do=110ms.read.B~0.dup.C-B.1&note=chapter.2",
@@ -281,6 +282,7 @@ fn a_row_shows_the_result_and_names_its_cause() {
         (changed!(3, "leases=on&off=wait", ""), "The 8 shoppers", "$30", "told to wait"),
         (changed!(3, "ttl=5s", "~430ms.crash.B"), "Ben's page", "No page", "late Set"),
         (changed!(3, "ttl=5s", "~2s.crash.D"), "The 8 shoppers", "No page", "has expired"),
+        (changed!(1, "cache=off", "~100ms.dup.A-D.1"), "The 8 shoppers", "$40", "delays none"),
         ("do=0.split.B", "The 8 shoppers", "No page", "cache is across the cut"),
         ("do=0.crash.C~0.crash.D", "The 8 shoppers", "No page", "No reply comes"),
         ("do=0.crash.C", "The 8 shoppers", "Pages", "wait in line"),

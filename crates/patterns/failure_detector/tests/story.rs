@@ -71,6 +71,7 @@ const SUBJECT: Subject = Subject {
         "detector=swim&workload=empty&note=chapter.2",
         "detector=swim&periods=1&note=chapter.2",
         // Added faults.
+        "do=875ms.hold.S4-M.1&note=chapter.2",
         "do=0.drop.S1-M.3&note=chapter.2",
         "do=0.drop.S1-M.8&note=chapter.2",
         "do=0.drop.M-G.1&note=chapter.2",
@@ -320,6 +321,8 @@ fn a_row_names_the_cause_in_its_own_run() {
         (limit_with!("0.split.S4"), "false-alarms", "2", "every heartbeat of Service 4"),
         (problem_with!("0.split.O"), "in-use", "3 of 4", "Service 2 runs, but"),
         (problem_with!("2.895s.split.S2"), "false-alarms", "1 (Service 2)", "delayed"),
+        ("do=875ms.hold.S4-M.1", "false-alarms", "None", "first heartbeat of Service 4"),
+        ("do=875ms.hold.S4-M.1", "false-alarms", "None", "Service 2 was once silent"),
         ("do=10.4s.crash.M", "false-alarms", "None", "within the limit"),
         ("off=skip-outage", "next-crash", "May be noticed late", "learned an outage"),
         ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),

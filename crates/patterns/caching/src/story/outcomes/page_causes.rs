@@ -169,6 +169,19 @@ fn harmless_holdup(run: &Run, order: &Order, read: &Read) -> Option<String> {
     is_harmless.then_some(obstacle)
 }
 
+/// Whether duplicates join the database's line while `read` is open, and all behind its query.
+fn is_ahead_of_duplicates(run: &Run, read: &Read) -> bool {
+    let mut queued = Vec::new();
+    for (.., note) in run.notes(0).iter().take_while(|(event, ..)| *event < read.ended) {
+        let Note::Queued(id, _) = note else { continue };
+        if queued.contains(id) {
+            return queued.contains(&read.id);
+        }
+        queued.push(*id);
+    }
+    false
+}
+
 fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
     if let Some(obstacle) = harmless_holdup(run, order, read) {
         return capitalize(&format!(
@@ -220,6 +233,9 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
     };
     let is_stampede = order.size > 1 && event_of(Note::Missed(read.id)).is_some();
     match line {
+        Some(_) if order.size > 1 && is_ahead_of_duplicates(run, read) => {
+            format!("{sentence} Their queries line up ahead of the duplicate, so it delays none.")
+        }
         Some(_) if is_stampede && !run.settings.leases => {
             format!("{sentence} The misses cause a stampede, so the queries wait in line.")
         }

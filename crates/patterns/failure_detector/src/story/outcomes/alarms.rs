@@ -88,16 +88,36 @@ fn why_none(facts: &Facts) -> String {
              only by luck."
         );
     }
-    match longest {
+    let cause = match longest {
         Some((gap, service, at)) => format!(
-            "{} is silent for {}, which is still within the limit for that service.{}",
+            "{} was once silent for {}, still within the limit for that service.{}",
             name(service),
             seconds(gap),
             learned_patience(facts, service, at),
         ),
         None if facts.alarms.is_empty() => "No silence reaches the monitor’s limit.".to_string(),
         None => "Every service that the monitor declares dead has really crashed.".to_string(),
+    };
+    match missed_first_heartbeat(facts).map(name) {
+        Some(name) => format!(
+            "The monitor missed the first heartbeat of {name}, but heard another in time. {cause}"
+        ),
+        None => cause,
     }
+}
+
+/// Returns a service whose first heartbeat is missing without an alarm. No gap records that.
+fn missed_first_heartbeat(facts: &Facts) -> Option<NodeId> {
+    facts.settings.watched().find(|id| {
+        let heard =
+            facts.first(0, &|_, note| matches!(note, Note::Heard { service, .. } if service == id));
+        heard.zip(facts.sent_heartbeat(*id, 0)).is_some_and(|(heard, first)| {
+            let is_in_time = facts.alarm_about(*id, 0).is_none_or(|alarm| alarm.at > heard);
+            let is_later =
+                facts.sent_heartbeat(*id, first.sent_by).is_some_and(|next| next.sent_by < heard);
+            is_in_time && is_later && facts.run.obstacle_of(first, heard).is_some()
+        })
+    })
 }
 
 /// Returns a further sentence if a long gap before `until` has raised the limit for a service.

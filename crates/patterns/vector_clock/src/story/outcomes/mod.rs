@@ -53,7 +53,7 @@ fn servers(run: &Run) -> Outcome {
     let right = expected_likes(run.settings, run.end.world);
     let counts_match = ids().all(|id| post(id).likes.count() == count);
     let error = if counts_match && count != right {
-        format!("Every phone shows {} instead of {right}. ", likes(count))
+        format!("Every phone shows {}, but should show {right}. ", likes(count))
     } else {
         String::new()
     };

@@ -19,6 +19,9 @@ use crate::{Disk, Merge};
 /// The largest count that fits into a cell. Adding totals can go far beyond it.
 const COUNT_MAX: i128 = 999;
 
+const NO_DOUBLE_COUNT: &str =
+    "Adding totals can count a like twice, but no such merge happens here.";
+
 pub(super) fn outcome(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     let (cell, outcome) =
         if run.end.status(id) == Status::Up { connected(run, taps, id) } else { halted(run, id) };
@@ -57,7 +60,10 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
     let right = expected_likes(run.settings, run.end.world);
     let mut cell = if count > COUNT_MAX { "1,000+ likes".to_string() } else { likes(count) };
     let mut result = format!("The phone at {} ends with {}", server(id), likes(count));
-    if count != right {
+    let adds_totals = run.settings.merge == Merge::Add;
+    if adds_totals && count < right {
+        result += &format!(" instead of the correct {right}");
+    } else if count != right {
         result += &format!(" instead of {right}");
     }
     let news = latest_news(run, id);
@@ -79,6 +85,7 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
         Some(uncounted) if !copies::is_kept_behind(run, id) => Some(uncounted),
         _ => gap.or(detour),
     };
+    let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
     let cause = match (rule, fault, unsafe_merge(run, id)) {
         (Some(rule), ..) => rule,
         (None, None, Some(merge)) => merge.to_string(),
@@ -86,12 +93,14 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
         (None, Some(fault), None) if would_lose_anyway(run, id) => {
             format!("{fault} Even with that copy, a merge would keep only the later count.")
         }
+        (None, Some(fault), None) if adds_totals && is_open && news.is_none() => {
+            format!("{fault} {NO_DOUBLE_COUNT}")
+        }
         (None, Some(fault), None) => fault,
         (None, None, None) => {
             format!("Every accepted like has reached {}, and counts only once.", server(id))
         }
     };
-    let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
     let overwrite = news.filter(|(_, it)| {
         it.merges == MergeAction::Replaces && it.clock == run.end.world.node(id).feed.post.clock
     });
@@ -141,9 +150,7 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
     let has_fault = !run.trace.stretches.is_empty() || copies::is_kept_behind(run, id);
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
-        Merge::Add if is_spared && has_fault => {
-            "By luck, totals that share a like never meet here, so none counts twice."
-        }
+        Merge::Add if is_spared && has_fault => NO_DOUBLE_COUNT,
         _ if is_spared => return None,
         Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",
         Merge::Add => "Adding totals counts a like again if both copies include it.",

@@ -81,20 +81,38 @@ pub(super) fn why_uncounted(taps: &[Tap]) -> Option<String> {
     ))
 }
 
+/// Whether two servers give their likes the same number in the same entry.
+fn likes_share_a_number(run: &Run) -> bool {
+    let mut earlier = Vec::new();
+    for (_, id, note) in run.notes(0) {
+        let Note::Liked(click) = note else { continue };
+        let number = (click.slot, click.clock.counts().get(click.slot));
+        if earlier.iter().any(|(other, taken)| other != id && *taken == number) {
+            return true;
+        }
+        earlier.push((*id, number));
+    }
+    false
+}
+
 pub(super) fn outcome(run: &Run, taps: &[Tap]) -> Option<Outcome> {
     let latest = taps.iter().map(|tap| tap.event).max()?;
-    let failed = || taps.iter().filter(|tap| tap.has_failed());
-    let mut cell = format!("{} of {}", taps.len() - failed().count(), taps.len());
-    let outcome = if let Some(event) = failed().map(|tap| tap.event).max() {
-        Outcome::new(event, "Not every like is accepted.").because(why_uncounted(taps)?)
+    let mut cell = format!("{} of {}", counted_users(taps).len(), taps.len());
+    let outcome = if let Some(cause) = why_uncounted(taps) {
+        Outcome::new(latest, "Not every like is accepted.").because(cause)
     } else if let Some(tap) = taps.iter().find(|tap| tap.fate == Fate::Delayed) {
         let wait = duration(run.trace.record(tap.event).time.since(tap.time));
         cell.push_str(", delayed");
         Outcome::new(tap.event, format!("User {} waits {wait} for an answer.", tap.user))
             .because(format!("{} counts the like only when it resumes.", server(tap.server)))
     } else {
-        Outcome::new(latest, "Every like is accepted.")
-            .because("A server counts a like without asking any other server.")
+        let cause = if likes_share_a_number(run) {
+            "But two likes get the same number in the shared entry. So even without an exchange, \
+             a server seems to have heard of both, while it counts only one."
+        } else {
+            "A server counts a like without asking any other server."
+        };
+        Outcome::new(latest, "Every like is accepted.").because(cause)
     };
     Some(outcome.row("likes", "Likes accepted", &cell))
 }

@@ -96,6 +96,9 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "do=0.dup.M-FB1.1"),
     changed!(3, "~0.drop.E-FB1.1"),
     changed!(2, "off=one-moment"),
+    changed!(2, "off=next-replica&do=9s.crash.FA2"),
+    changed!(2, "do=2.056723s.split.FA1,FA2"),
+    changed!(2, "do=9s.split.P2,R2"),
     changed!(3, "~0.delay.M-FB1.1.3s"),
 ];
 
@@ -223,7 +226,10 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("do=1s.crash.FA2", "The third query", "Correct, late", "Feed B has the new prices"),
         ("do=3.8s.split.FB2,P2", "The second query", "Correct, late", "likewise at Portfolio DB"),
         (changed!(1, "do=7.3s.split.FA1"), "Later queries", "Work as usual", "no message had to"),
-        (changed!(3, "~9s.split.P1,FA1"), "Later queries", "Trouble at 3 sources", "of Feed A"),
+        (changed!(3, "~9s.split.P1,FA1"), "Later queries", "Without 3 sources", "of Feed A"),
+        (changed!(3, "~8.8s.split.P2,R2"), "Later queries", "Partial, late", "primary answers"),
+        ("off=next-replica&do=9s.crash.FA2", "Later queries", "Without Feed A", "no other machine"),
+        ("do=2.056723s.split.FA1,FA2", "The second query", "Partial, old prices", "of Feed A"),
         ("do=3s.pause.M", "The sale", "No sale", "paused"),
         (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Old Feed B data", "central copy"),
         (changed!(3, "~2s.split.E"), "The second query", "Partial, late", "retry"),
@@ -245,6 +251,7 @@ fn the_close_up_marks_a_fault_outside_the_feed_that_it_follows() {
         ("do=9s.split.P1", "primary-0"),
         ("do=9s.split.M", "cut-track-query"),
         ("do=9s.crash.M", "bubble"),
+        (changed!(1, "do=6.42568s.crash.E"), "bubble"),
         (changed!(1, "do=9s.crash.FA1"), "primary-1"),
     ] {
         let trace = run(query);

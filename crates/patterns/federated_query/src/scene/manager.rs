@@ -15,7 +15,7 @@ const COLOR: Color = Color::Id(3);
 pub(super) struct Speech {
     pub(super) text: String,
     /// A line for layouts without a speech bubble. Set only if the manager is selling or has sold
-    /// shares, or if her laptop is crashed or paused.
+    /// shares, has given up on a query, or if her laptop is crashed or paused.
     pub(super) summary: Option<String>,
     pub(super) color: Color,
     pub(super) mood: Mood,
@@ -51,6 +51,12 @@ pub(super) fn speech<'s>(
         }
         Note::Sold { shares, expected, paid, .. } => sale_speech((expected - paid) * shares, *paid),
         Note::NothingToSell => Speech::new("I have no price to sell at.", Color::Warn, Mood::Plain),
+        Note::GaveUp { number } => {
+            let line = format!("Query {number} got no result");
+            let screen = shown.map(|it| format!("\nI still see result {}.", it.answer.number));
+            let screen = screen.unwrap_or_default();
+            Speech::new(format!("{line}.{screen}"), Color::Bad, Mood::Sad).with_summary(line)
+        }
         _ if open > 1 => Speech::new(format!("{open} queries are open."), Color::Ink, Mood::Plain),
         _ => result_speech(ctx, shown?)?,
     })

@@ -44,8 +44,12 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "Requests across the cut are lost, and are repeated every second. To the broker, a \
              packer on the other side looks as if it had crashed."
         }
-        Disturbance::Split(_) if run.settings.queue || !is_call_cut => {
+        Disturbance::Split(_) if run.settings.queue => {
             "No order can cross the cut. Its sender keeps it, and tries again every second."
+        }
+        Disturbance::Split(_) if !is_call_cut => {
+            "The shop’s calls do not cross this cut. But a packer that is cut off from the dock \
+             cannot ship what it has packed."
         }
         Disturbance::Split(_) => "Messages across the cut are lost, and the shop calls only once.",
         Disturbance::Message(_, MessageFault::Deliver) => return None,

@@ -2,6 +2,7 @@
 
 mod rows;
 
+use lesson::lesson::telling::Disturbance;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
@@ -97,6 +98,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=5s.poison.S.Cy&note=chapter.2",
     "commit=before&do=1s.crash.D&note=chapter.2",
     changed!(1, "queue=off", "~0.split.S"),
+    changed!(1, "queue=off", "~200ms.split.D"),
     changed!(1, "queue=off", "~2s.crash.P1"),
     changed!(3, "off=dedup", "~3s.crash.P1"),
     changed!(3, "off=dedup&queue=off", "~0.dup.S-P1.1"),
@@ -243,4 +245,12 @@ fn orders_that_the_shop_never_takes_have_an_outcome() {
             "{fault}"
         );
     }
+}
+
+#[test]
+fn a_cut_promises_no_retry_of_a_direct_call() {
+    let trace = run(changed!(1, "queue=off", "~200ms.split.D"));
+    let cut = Disturbance::Split(vec![trace.node("D").expect("the dock")]);
+    let text = story().meaning_of(&trace, &cut, trace.last()).expect("a meaning");
+    assert!(text.contains("calls do not cross this cut"), "{text}");
 }

@@ -4,7 +4,7 @@ use super::Told;
 use super::obstacles::{clause, name};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
-use crate::kit::words::listed;
+use crate::kit::words::{capitalize, listed};
 use crate::run::trace::{Ending, StretchKind};
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
@@ -14,6 +14,10 @@ use pieces::causes::barrier;
 
 /// The most words for the effects of several harms, which leaves room for two causes.
 const EFFECT_WORDS_MAX: usize = 14;
+/// The first word of the cell for each kind of harm.
+const MISSING: &str = "Without";
+const AGING: &str = "Old";
+const WAITING: &str = "Wait";
 
 pub(super) fn tell(run: &Run) -> Told {
     let end = run.trace.last();
@@ -32,22 +36,42 @@ pub(super) fn tell(run: &Run) -> Told {
         } else {
             format!("{} {}", first.cause, second.cause)
         };
-        let cell = format!("Trouble at {} sources", harms.len());
-        return Told::new(end, &all_effects(&harms), &cell, &cause);
+        return Told::new(end, &all_effects(&harms), &joint_cell(&harms), &cause);
     }
     harms
         .pop()
         .unwrap_or_else(|| Told::new(end, "would work as usual", "Work as usual", why_usual(run)))
 }
 
-/// Joins the predicates of `harms`, or counts them if that would be too long.
+/// Returns an adjective for each kind of flaw that `harms` give a result.
+fn flaws(harms: &[Told]) -> Vec<&'static str> {
+    let kinds = [(MISSING, "partial"), (AGING, "old"), (WAITING, "late")].into_iter();
+    let present = kinds.filter(|(start, _)| harms.iter().any(|it| it.cell.starts_with(start)));
+    present.map(|(_, flaw)| flaw).collect()
+}
+
+fn joint_cell(harms: &[Told]) -> String {
+    if harms.iter().all(|it| it.cell.starts_with(MISSING)) {
+        return format!("{MISSING} {} sources", harms.len());
+    }
+    match &flaws(harms)[..] {
+        [only] => format!("{} at {} sources", capitalize(only), harms.len()),
+        several => capitalize(&several.join(", ")),
+    }
+}
+
+/// Joins the predicates of `harms`, or sums them up if that would be too long.
 fn all_effects(harms: &[Told]) -> String {
     let mut effects: Vec<&str> =
         harms.iter().map(|it| it.predicate.trim_start_matches("would ")).collect();
     effects.dedup();
     let effects = listed(&effects);
     if effects.split(' ').count() > EFFECT_WORDS_MAX {
-        return format!("would have trouble with {} sources", harms.len());
+        return format!(
+            "would have trouble with {} sources and get {} results",
+            harms.len(),
+            listed(&flaws(harms))
+        );
     }
     format!("would {effects}")
 }
@@ -72,10 +96,10 @@ fn harm(run: &Run, source: u8) -> Option<Told> {
     let primary = it.replica(source, 0);
     let aging = |cause: String| {
         let predicate = format!("would get ever older data from {full}");
-        Told::new(end, &predicate, &format!("Old {short} data"), &cause)
+        Told::new(end, &predicate, &format!("{AGING} {short} data"), &cause)
     };
     let missing = |cause: String| {
-        Told::new(end, &format!("would lack {full}"), &format!("Without {short}"), &cause)
+        Told::new(end, &format!("would lack {full}"), &format!("{MISSING} {short}"), &cause)
     };
     let at_primary = barrier(run, ENGINE, primary, end).map(|obstacle| clause(run, obstacle));
     let replicas = (1..it.replicas).map(|index| it.replica(source, index));
@@ -97,9 +121,10 @@ fn harm(run: &Run, source: u8) -> Option<Told> {
         return Some(aging(format!("{} stays cut off from its primary.", name(run, stale))));
     }
     let why = clause(run, at_replica.filter(|_| !is_central(run))?);
-    let cause = format!("{why}, but the engine keeps trying it first.");
     if !it.is_enabled(Line::NextReplica) {
-        return Some(missing(cause));
+        return Some(missing(format!("{why}, and no other machine is asked.")));
     }
-    Some(Told::new(end, "would wait for a timeout", "Wait for a timeout", &cause))
+    let next = if it.replicas == 2 { "its primary" } else { "another machine" };
+    let cause = format!("{why}, so {next} answers after the timeout.");
+    Some(Told::new(end, "would wait for a timeout", &format!("{WAITING} for a timeout"), &cause))
 }

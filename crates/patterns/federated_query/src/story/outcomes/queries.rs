@@ -129,7 +129,7 @@ fn quality(run: &Run, query: &Query) -> Told {
             many => format!("{} sources", many.len()),
         };
         let partial = format!("a partial {noun} without {names}");
-        let (result, cell) = match answer.missing[..] {
+        let (mut result, mut cell) = match answer.missing[..] {
             [] => (format!("a partial {noun} that looks complete"), "Partial, no warning".into()),
             _ if answer.rows.rows().is_empty() => {
                 (format!("an empty {noun}, because the join lacks {names}"), "Empty".into())
@@ -137,6 +137,12 @@ fn quality(run: &Run, query: &Query) -> Told {
             [only] => (partial, format!("Without {}", it.short_source_name(only))),
             _ => (partial, format!("Without {} sources", answer.missing.len())),
         };
+        if let Some(read) = outdated_read(run, query).filter(|_| !answer.rows.rows().is_empty()) {
+            result += &format!(", with old {} prices", it.short_source_name(read.source));
+            if !answer.missing.is_empty() {
+                cell = "Partial, old prices".into();
+            }
+        }
         let mut cause = why_partial(run, query);
         if answer.missing.is_empty() {
             cause += " The result no longer names what is missing.";
@@ -150,8 +156,7 @@ fn quality(run: &Run, query: &Query) -> Told {
         };
         return told(format!("a wrong {noun}"), "Wrong", cause);
     }
-    let mut reads = answer.reads.iter().filter(|read| it.depends_on(answer, read));
-    let Some(read) = reads.find(|read| query.misses_jump(run, read)) else {
+    let Some(read) = outdated_read(run, query) else {
         if answer.stale.is_empty() && answer.reads.iter().any(hides_age) {
             let cause = "A replica stamps its rows with the time of its reply, although its last \
                          update was earlier. So they look newer than they are.";
@@ -189,6 +194,12 @@ fn quality(run: &Run, query: &Query) -> Told {
         return told(result, "Old, mix not noted", &cause);
     }
     told(format!("a stale {noun} without a warning"), "Old prices", &cause)
+}
+
+/// Finds prices in the result that are from before a sudden change.
+fn outdated_read<'q>(run: &Run, query: &'q Query) -> Option<&'q Read> {
+    let mut reads = query.answer.reads.iter();
+    reads.find(|read| run.settings.depends_on(query.answer, read) && query.misses_jump(run, read))
 }
 
 /// Whether the rows of `read` are noticeably older than their stamp says.

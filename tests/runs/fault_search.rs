@@ -141,7 +141,6 @@ fn search_without(lesson: &dyn AnyLesson, rule: &Rule, link: &Link, runs: u32) -
 
 /// The rules whose absence the search does not expose in its usual number of runs.
 const MISSED: &[&str] = &[
-    "failure-detector/time-to-refute",
     "paxos/raise-promise",
     "paxos/save-ballot",
     "state-machine-replication/commit-first",

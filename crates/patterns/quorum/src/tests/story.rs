@@ -386,8 +386,10 @@ impl Oracle {
         let replies = &self.latest_replies[&op];
         let lacking = replies.len() - replies.values().filter(covers).count();
         let is_explained = !quorum.quorums_overlap() || !quorum.overlap_rules_enabled();
+        let is_reused = self.writes.values().filter(|write| write.version == version).count() > 1;
         let all = [
             (covers(&copy), MissReason::Outranked),
+            (covers(&copy) && is_reused, MissReason::ReusedVersion),
             (lacking < replies.len() && !quorum.is_enabled(Line::NewestCopy), MissReason::Ignored),
             (!covers(&copy) && self.hinted.contains(&version), MissReason::Hinted(lacking)),
             (!covers(&copy) && is_explained, MissReason::NotInReplies(lacking)),

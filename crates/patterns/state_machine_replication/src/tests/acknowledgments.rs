@@ -105,7 +105,7 @@ fn the_third_copy_commits_despite_a_late_rejection() {
 fn reordered_replies_lower_no_match_index() {
     let busy = "nodes=3&latency=exponential&heartbeat=10ms&skip=all&\
                 do=400ms.alert.S1~400ms.alert.S2~401ms.alert.S1~401ms.alert.S2";
-    let random = (0..effort::cases(100)).map(|seed| format!("{busy}&seed={seed}"));
+    let random = (0..effort::cases(250)).map(|seed| format!("{busy}&seed={seed}"));
     let mut rechecks = 0;
     for query in random.chain(["delay=9.6ms", "seed=75"].map(String::from)) {
         let mut indexes = MatchIndexes::default();

@@ -230,6 +230,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
         (changed!(3, "~8.8s.split.P2,R2"), "Later queries", "Partial, late", "primary answers"),
         ("off=next-replica&do=9s.crash.FA2", "Later queries", "Without Feed A", "no other machine"),
         ("do=2.056723s.split.FA1,FA2", "The second query", "Partial, old prices", "of Feed A"),
+        (changed!(3, "~7s.crash.FB2"), "The third query", "Without Feed B", "timeouts add up"),
         ("do=3s.pause.M", "The sale", "No sale", "paused"),
         (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Old Feed B data", "central copy"),
         (changed!(3, "~2s.split.E"), "The second query", "Partial, late", "retry"),

@@ -241,6 +241,13 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
     for (query, key, cell, cause) in [
         (changed!(3, "", "~310ms.crash.C"), "Ana: save Elm St 1", "Saved", "Node C is down"),
         (changed!(3, "", "~0.crash.B"), "Ana: save Elm St 1", "Saved", "and Node A was down"),
+        (changed!(3, "", "~0.crash.C"), "Ana: save Elm St 1", "Saved", "asks only once"),
+        (
+            "do=0.crash.A~0.crash.B~10ms.failover.M",
+            "Failover manager: start a failover 1",
+            "Does not finish",
+            "It gets",
+        ),
         (changed!(3, "", "~0.split.M"), "Ana: save Elm St 1", "Saved", "from every follower"),
         ("do=110ms.hold.A-B.1", "Ben: reload at Node B 1", "Oak St (stale)", "held back"),
         ("do=0.drop.B-Ben.1", "Ben: reload at Node C 1", "Oak St (stale)", "got no page"),

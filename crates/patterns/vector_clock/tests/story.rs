@@ -55,6 +55,7 @@ const SUBJECT: Subject = Subject {
         "servers=3&users=4&gossip=off&note=chapter.2",
         "gossip=50ms&delay=100ms&note=chapter.2",
         "off=own-entry&note=chapter.2",
+        "merge=last-writer-wins&off=own-entry&note=chapter.2",
         "off=by-entry&note=chapter.2",
         "off=keep-larger&note=chapter.2",
         "servers=3&causal=off&note=chapter.2&\
@@ -251,6 +252,8 @@ fn a_row_names_the_cause_in_its_own_run() {
         (limit_with!("42ms.split.S1"), "phone-2", "2 likes", "no such merge"),
         (limit_with!("0.crash.S1"), "phone-2", "1 like", "count a like twice"),
         ("off=own-entry", "likes", "2 of 2", "seems to have heard of both"),
+        ("merge=last-writer-wins&off=own-entry", "phone-2", "1 like", "Even with the rule"),
+        ("merge=last-writer-wins", "phone-2", "1 like", "later timestamp"),
         ("off=own-entry", "servers", "Equal, but wrong", "one entry"),
         ("do=5ms.crash.S2", "servers", "1 of 2 running", "Server 2 is down"),
     ] {

@@ -42,7 +42,13 @@ pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
     } else if told.cause.is_empty() && !is_partial {
         told.cause = caught_up(run, &query).unwrap_or_default();
     }
-    if wait < LONG_WAIT || (is_partial && hold_up.is_none()) {
+    if wait < LONG_WAIT {
+        return told;
+    }
+    if is_partial && hold_up.is_none() {
+        if times_out_repeatedly(run, &query) {
+            told.cause += &format!(" The timeouts add up, so she waits {}.", short_duration(wait));
+        }
         return told;
     }
     told.predicate += &format!(" after {}", short_duration(wait));
@@ -50,6 +56,11 @@ pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
     let why = capitalize(&hold_up.unwrap_or_else(|| slowest_source(run, &query)));
     told.cause = format!("{why} {}", told.cause).trim_end().to_string();
     told
+}
+
+/// Whether some sub-query lasts for two timeouts or longer.
+fn times_out_repeatedly(run: &Run, query: &Query) -> bool {
+    query.sub_queries.iter().any(|it| run.span(it.sent, it.ended) >= run.settings.timeout.times(2))
 }
 
 fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, Obstacle)]) -> Told {

@@ -54,7 +54,14 @@ fn why_unfinished(run: &Run, start: u32) -> String {
         return format!("The chosen node does not learn of its promotion{why}.");
     }
     let why = why_few_reports(run, start, last);
-    format!("The manager needs the positions of all nodes but one. It gets too few{why}.")
+    let gets = if asks_again(run, start) { "gets" } else { "asks only once and gets" };
+    format!("The manager needs the positions of all nodes but one. It {gets} too few{why}.")
+}
+
+/// Whether the manager asks for positions after the event `start`.
+fn asks_again(run: &Run, start: u32) -> bool {
+    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    messages.any(|(message, it)| message.sent_by > start && matches!(it, Message::NewEpoch { .. }))
 }
 
 /// Returns a clause about the faults that keep reports from the manager between two events.

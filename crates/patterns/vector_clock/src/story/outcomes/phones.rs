@@ -87,6 +87,9 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
     };
     let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
     let cause = match (rule, fault, unsafe_merge(run, id)) {
+        (Some(rule), ..) if run.settings.merge == Merge::LastWriterWins => {
+            format!("{rule} Even with the rule, only the later count would survive.")
+        }
         (Some(rule), ..) => rule,
         (None, None, Some(merge)) => merge.to_string(),
         (None, Some(fault), Some(merge)) => format!("{fault} {merge}"),

@@ -171,8 +171,14 @@ impl Session {
         if let Some(scope) = lesson.scope(&values).filter(|_| self.live.is_none()) {
             scope.retain_valid(&mut link);
         }
+        let trace = Rc::new(lesson.run(&link));
+        if self.live.is_none() {
+            // That run has other events and messages, so only the time carries over.
+            link.at = link.at.map(|_| trace.event_at(self.act_time()).to_string());
+            link.select = None;
+        }
         self.before = Some(Rc::new(Before {
-            trace: Rc::new(lesson.run(&link)),
+            trace,
             link,
             values,
             after: self.link.experiment(),
@@ -251,7 +257,7 @@ impl Session {
         }
         match before.actions_sentence() {
             Some(sentence) => aside.push_str(&sentence),
-            None if self.has_other_script(&before.link) => {
+            None if !before.is_older && self.has_other_script(&before.link) => {
                 aside.push_str(
                     " The chapter's requests, faults or delays were adjusted to show this.",
                 );

@@ -196,3 +196,37 @@ fn requests_that_fail_at_the_same_event_each_get_a_part() {
         assert!(told.clone().any(|part| part.title.starts_with(person)), "{person}");
     }
 }
+
+#[test]
+fn undoing_a_setting_after_a_fault_opens_the_same_time_without_a_warning() {
+    let larger = set(&at("two-phase-commit"), "participants", "6");
+    for event in 1..=larger.trace.last() {
+        for fault in ["crash.N1", "crash.N3"] {
+            let moment = larger.update(&catalog(), Action::Go(event));
+            let crashed = moment.update_keeping_chapter(&catalog(), Action::AddAct(fault.into()));
+            let change = crashed.change().unwrap();
+            assert_eq!(change.aside, "", "{}", crashed.link);
+            let smaller = open(change.undo);
+            assert!(smaller.complaints().next().is_none(), "{}", crashed.link);
+            let time = crashed.trace.record(crashed.cursor).time;
+            let past = smaller.trace.records.iter().filter(|it| it.time <= time).count();
+            assert_eq!(smaller.cursor as usize + 1, past, "{}", crashed.link);
+        }
+    }
+}
+
+#[test]
+fn a_crash_says_when_the_write_under_way_survives() {
+    let mut results = Vec::new();
+    for seed in 1..=12 {
+        // Node 1 writes PREPARED from 20 ms on, and is in doubt later only if that record is saved.
+        let query = format!("latency=constant&seed={seed}&do=21ms.crash.N1~100ms.restart.N1");
+        let session = at(&format!("two-phase-commit?{query}&note=chapter.2"));
+        let node = session.trace.node("N1");
+        let mut notes = session.trace.records.iter().flat_map(|record| &record.notes);
+        let is_saved = notes.any(|it| Some(it.node) == node && it.fact == "asks-for-decision");
+        assert_eq!(session.printed_story().contains("just in time"), is_saved, "{query}");
+        results.push(is_saved);
+    }
+    assert!(results.contains(&true) && results.contains(&false));
+}

@@ -65,6 +65,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=0.crash.OP&note=chapter.2",
     "do=0.drop.A-C.2~0.drop.B-C.2~0.drop.D-C.2&note=chapter.2",
     "do=300ms.crash.B&note=chapter.2",
+    "do=230ms.crash.A&note=chapter.2",
     "do=500ms.split.S1&note=chapter.2",
     "do=600ms.split.E&note=chapter.2",
     "do=450ms.pause.C&note=chapter.2",

@@ -33,6 +33,10 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         {
             "This leader’s heartbeats stop, and only an election can replace it."
         }
+        Disturbance::Crash(id) if run.before(event, |world| !world.slot(id).forcing.is_empty()) => {
+            "The node neither votes nor stores entries while it is down. Its unfinished disk \
+             write may survive or be lost."
+        }
         Disturbance::Crash(_) => {
             "The node neither votes nor stores entries while it is down, and keeps only what is \
              already on its disk."

@@ -45,6 +45,14 @@ impl LockTime {
         all
     }
 
+    /// Leaves out the locks that last less than half as long as the longest.
+    pub(crate) fn without_short_locks(self) -> LockTime {
+        let longest = self.longest();
+        let locks = self.nodes.into_iter().zip(self.spans);
+        let (nodes, spans) = locks.filter(|(_, span)| span.times(2) >= longest).unzip();
+        LockTime { nodes, spans }
+    }
+
     pub(crate) fn longest(&self) -> Span {
         self.spans.iter().copied().max().unwrap_or_default()
     }

@@ -24,6 +24,11 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
     let has_log = run.settings.variant != Variant::None && run.settings.reads_log();
     let effect = |id| outage(id, run.end.world.node(id));
     Some(match *fault {
+        Disturbance::Crash(id) if finishes_write(run, id, event) => format!(
+            "It loses its memory. By chance, the record that it was writing reaches the disk just \
+             in time. {}",
+            effect(id)
+        ),
         Disturbance::Crash(id) => {
             let mut sent =
                 run.trace.letters.iter().filter(|it| it.name.from == id && it.sent_by < event);
@@ -60,6 +65,15 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         }
         _ => return None,
     })
+}
+
+/// Whether a write that was under way survives the crash of the node `id` at `event`.
+fn finishes_write(run: &Run, id: NodeId, event: u32) -> bool {
+    let last_saved = |node: &Node| {
+        let mut lines = node.wal().lines();
+        lines.rfind(|(.., is_saved)| *is_saved).map(|(number, ..)| number)
+    };
+    run.at(event, |shot| last_saved(shot.world.node(id)) > last_saved(shot.before.node(id)))
 }
 
 /// Whether the message with this `index` would find the coordinator down after the usual delay.

@@ -26,6 +26,7 @@ const SUBJECT: Subject = Subject {
         "concurrent=4&note=chapter.2",
         "do=0.drop.N2-C.1&note=chapter.2",
         "participants=3&do=1ms.crash.N3&note=chapter.2",
+        "participants=6&do=19.74ms.crash.N3&note=chapter.2",
         "do=60ms.crash.C&note=chapter.2",
         "do=38ms.crash.N1&note=chapter.2",
         "do=20ms.split.N2&note=chapter.2",

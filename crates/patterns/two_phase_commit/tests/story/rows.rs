@@ -59,3 +59,11 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         assert!(told.contains(cause), "{query}: {told}");
     }
 }
+
+#[test]
+fn a_long_wait_names_only_the_accounts_that_have_it() {
+    let link = Link::parse("two-phase-commit?participants=6&do=19.74ms.crash.N3~1.315s.restart.N3");
+    let outcomes = TwoPhaseCommit::story().expect("a story").outcomes(&guide::lesson().run(&link));
+    let result = &outcomes.last().expect("the accounts").result;
+    assert!(result.starts_with("Account C was locked for 1.3"), "{result}");
+}

@@ -106,7 +106,9 @@ fn unavailable(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome
 /// Tells locks that are held for longer than the retry interval, and are then released.
 fn long_wait(transaction: &Transaction) -> Option<Outcome> {
     let run = transaction.run;
-    let time = LockTime::of(run.end, transaction.tx);
+    let all = LockTime::of(run.end, transaction.tx);
+    let total = all.nodes.len();
+    let time = all.without_short_locks();
     let longest = Some(time.longest()).filter(|span| *span > run.settings.retry)?;
     let mut release = transaction.notes().rev().find_map(|(_, by, note)| match *note {
         Note::Applied { decision, why: Why::Told(source), .. } => {
@@ -121,7 +123,8 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
         _ => None,
     })?;
     let locked = capitalize(&accounts(run.settings, &time.nodes));
-    let result = format!("{locked} {} locked {time}.", by_count(&time.nodes, "was", "were"));
+    let rest = if time.nodes.len() < total { ", longer than any other" } else { "" };
+    let result = format!("{locked} {} locked {time}{rest}.", by_count(&time.nodes, "was", "were"));
     if transaction.notes().any(|(.., note)| matches!(note, Note::InDoubt { .. })) {
         release +=
             &format!(" Until then, a running node asks every {}.", duration(run.settings.retry));

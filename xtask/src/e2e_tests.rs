@@ -1,11 +1,13 @@
 //! The steps that test the page in `dist/` in a browser, with the lists of tests for the core,
 //! Firefox and WebKit.
 
+use std::env;
 use std::process::Command;
 
 use crate::browser::{Browser, CHROMIUM, FIREFOX, webkit};
 use crate::shell::{self, Result};
 use crate::tools::Toolbox;
+use crate::{chunks, seal};
 
 /// The browser tests and their harness, whose WebDriver client is slow to compile.
 const E2E: &str = "--package e2e";
@@ -78,13 +80,25 @@ fn command_for(toolbox: &Toolbox, browser: &Browser, name: &str) -> Result<Comma
     Ok(command)
 }
 
-pub fn core(toolbox: &mut Toolbox) -> Result {
+/// Some Chromium tests compare the page with the native command. Without the step `native`, they
+/// get the unoptimized one, which the step `page` also uses.
+fn chromium_command(toolbox: &Toolbox) -> Result<Command> {
     let mut command = command_for(toolbox, &CHROMIUM, "chromium")?;
+    if toolbox.shell.var(seal::COMMAND).is_none() {
+        shell::run(&mut toolbox.shell.cargo("build --profile tool --package patternscope"))?;
+        let program = format!("tool/patternscope{}", env::consts::EXE_SUFFIX);
+        command.env(seal::COMMAND, chunks::target_folder(&toolbox.shell)?.join(program));
+    }
+    Ok(command)
+}
+
+pub fn core(toolbox: &mut Toolbox) -> Result {
+    let mut command = chromium_command(toolbox)?;
     shell::run(command.args(["--test", "all", "--"]).args(CORE_TESTS))
 }
 
 pub fn chromium(toolbox: &mut Toolbox) -> Result {
-    let mut command = command_for(toolbox, &CHROMIUM, "chromium")?;
+    let mut command = chromium_command(toolbox)?;
     shell::run(command.args(["--", "--skip", WEBKIT_TOUR]))
 }
 

@@ -202,15 +202,30 @@ fn a_failed_install_shows_its_cause() {
     assert!(error(&project.run("test clippy")).contains("permission denied"));
 }
 
+fn passes_in_chromium(project: &Project, line: &str) -> bool {
+    // The tools only have to exist as files, because the fake `cargo` starts none of them.
+    let tools = ["CHROME", "CHROMEDRIVER", "AXE"].map(|tool| (tool, project.0.join("rustc")));
+    project.xtask(line).envs(tools).output().unwrap().status.success()
+}
+
 #[test]
 fn a_test_that_fails_once_fails_the_step() {
-    let fails_once = "[ -e ran ] && exit 0; : >ran; echo 'test server::x ... FAILED'; exit 101";
+    let fails_once = "[ $1 = build ] || [ -e ran ] && exit 0
+        : >ran; echo 'test server::x ... FAILED'; exit 101";
     let project = Project::new("retry", CI_RUST, fails_once);
-    let step_passes = || {
-        // The tools only have to exist as files, because the fake `cargo` starts none of them.
-        let tools = ["CHROME", "CHROMEDRIVER", "AXE"].map(|tool| (tool, project.0.join("rustc")));
-        project.xtask("test e2e").envs(tools).output().unwrap().status.success()
-    };
-    assert!(!step_passes());
-    assert!(step_passes(), "the first run failed for another reason");
+    assert!(!passes_in_chromium(&project, "test e2e"));
+    assert!(passes_in_chromium(&project, "test e2e"), "the first run failed for another reason");
+}
+
+#[test]
+fn the_browser_tests_get_the_native_command_without_the_native_step() {
+    let cargo = r#"case $1 in
+        build) : >target/tool/patternscope;;
+        test) [ -e "$PATTERNSCOPE_COMMAND" ];;
+    esac"#;
+    for step in ["e2e", "e2e-core"] {
+        let project = Project::new(step, CI_RUST, cargo);
+        fs::create_dir_all(project.0.join("target/tool")).unwrap();
+        assert!(passes_in_chromium(&project, &format!("test {step}")), "{step}");
+    }
 }

@@ -16,15 +16,16 @@ fn open(link: &str) -> Page {
     page
 }
 
-/// Runs the native command, which is built alongside these tests, and returns its stdout.
+/// Runs the native command that xtask names, or else that of `cargo build`, and returns its stdout.
 pub fn patternscope(args: &[&str], input: &str) -> String {
     use std::io::Write;
 
     let tests = env::current_exe().expect("this program");
     let folder = tests.ancestors().nth(2).expect("the folder of the build");
-    let mut command = Command::new(folder.join("patternscope"));
+    let named = env::var_os("PATTERNSCOPE_COMMAND");
+    let mut command = Command::new(named.unwrap_or_else(|| folder.join("patternscope").into()));
     command.args(args).stdin(Stdio::piped()).stdout(Stdio::piped());
-    let mut child = command.spawn().expect("the native command, which the native tests have built");
+    let mut child = command.spawn().expect("the native command, which `cargo build` builds");
     child.stdin.take().expect("an input").write_all(input.as_bytes()).expect("written");
     let output = child.wait_with_output().expect("its output");
     String::from_utf8(output.stdout).expect("text")

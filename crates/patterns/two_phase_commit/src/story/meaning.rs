@@ -25,7 +25,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
     let effect = |id| outage(id, run.end.world.node(id));
     Some(match *fault {
         Disturbance::Crash(id) if finishes_write(run, id, event) => format!(
-            "It loses its memory. By chance, the record that it was writing reaches the disk just \
+            "It loses its memory, but the record that it was writing reaches the disk just \
              in time. {}",
             effect(id)
         ),

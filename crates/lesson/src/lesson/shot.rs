@@ -41,7 +41,7 @@ pub struct SentMessage<'s, P: Protocol> {
 }
 
 impl<'s, P: Protocol> Shot<'s, P> {
-    /// Returns the simulated time. In free play, it may lie between this event and the next.
+    /// Returns the simulated time. In playback, it may lie between this event and the next.
     pub fn now(&self) -> Time {
         self.now
     }

@@ -64,8 +64,8 @@ pub struct Chapter {
     pub cues: &'static [&'static str],
     /// Settings that are not shown above the scene, because they have not been introduced yet.
     pub hidden_settings: &'static [&'static str],
-    /// Whether to hide the caption of the current event and the labels in the diagram, because they
-    /// would show a mechanism that the story has not introduced yet.
+    /// Whether to hide the labels in the diagram, because they would show a mechanism that the
+    /// story has not introduced yet.
     pub hides_mechanism: bool,
     /// The parts, in order. The first is at the event where the link opens.
     pub parts: &'static [Part],

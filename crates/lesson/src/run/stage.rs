@@ -57,6 +57,17 @@ pub trait Stage {
     fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &Direction) -> Option<Scene> {
         None
     }
+    /// Like `scene`, for an event and a time between that event and the next.
+    #[doc(hidden)]
+    fn scene_at(
+        &self,
+        trace: &Trace,
+        (at, _now): (u32, Time),
+        room: Room,
+        direction: &Direction,
+    ) -> Option<Scene> {
+        self.scene(trace, at, room, direction)
+    }
     /// Returns the [lines that the reader can drag](crate::lesson::Lesson::setting_lines) in a
     /// result of `scene`.
     #[doc(hidden)]

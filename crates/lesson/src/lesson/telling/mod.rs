@@ -17,6 +17,7 @@
 mod deferred;
 mod faults;
 mod further;
+mod key_moment;
 mod label;
 mod outcome;
 mod part;
@@ -29,6 +30,8 @@ pub use deferred::Deferred;
 pub use faults::Obstacle;
 pub use faults::{Disturbance, RuleOff};
 pub use further::Further;
+#[doc(hidden)]
+pub use key_moment::KeyMoment;
 pub use label::{label, labels};
 pub use outcome::Outcome;
 #[doc(hidden)]

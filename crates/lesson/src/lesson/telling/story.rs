@@ -1,6 +1,6 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
-use super::{Disturbance, Further, Outcome, RuleOff, Run, Telling, ToldPart};
+use super::{Disturbance, Further, KeyMoment, Outcome, RuleOff, Run, Telling, ToldPart};
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
 use crate::lesson::{Lesson, Values};
@@ -63,7 +63,7 @@ impl<L: Lesson> Plot<L> {
         self
     }
 
-    /// Hides the [captions and labels](Chapter::hides_mechanism) that would show the mechanism.
+    /// Hides the [diagram's labels](Chapter::hides_mechanism) that would show the mechanism.
     pub const fn hiding_mechanism(mut self) -> Self {
         self.chapter.hides_mechanism = true;
         self
@@ -120,6 +120,7 @@ pub struct Story<L: Lesson> {
     storyboard: Storyboard,
     layout_cues: Texts,
     repetitions: &'static [Repetition],
+    key_moments: &'static [KeyMoment],
     chapters: OnceLock<Storyboard>,
 }
 
@@ -143,6 +144,7 @@ impl<L: Lesson> Story<L> {
             storyboard,
             layout_cues: &[],
             repetitions: &[],
+            key_moments: &[],
             chapters: OnceLock::new(),
         }
     }
@@ -207,10 +209,17 @@ impl<L: Lesson> Story<L> {
         self
     }
 
-    /// Sets the events that playback fast-forwards.
+    /// Sets the labels of playback's fast-forwards, each with the events of which it is true.
     #[doc(hidden)]
     pub const fn fast_forwarding(mut self, repetitions: &'static [Repetition]) -> Self {
         self.repetitions = repetitions;
+        self
+    }
+
+    /// Sets the parts whose pictures are built up in order.
+    #[doc(hidden)]
+    pub const fn key_moments(mut self, key_moments: &'static [KeyMoment]) -> Self {
+        self.key_moments = key_moments;
         self
     }
 
@@ -273,6 +282,8 @@ pub trait AnyStory: Sync {
     fn noun_of(&self, name: &str) -> Option<&'static str>;
     /// Returns the events that playback [fast-forwards](Story::fast_forwarding).
     fn repetitions(&self) -> &'static [Repetition];
+    /// Returns the [key moments](Story::key_moments) of all chapters.
+    fn all_key_moments(&self) -> &'static [KeyMoment];
     /// Returns the [scripts](Plot::scripts) of `place` under these settings.
     fn scripts(&self, place: Place, values: &Values) -> Vec<Option<String>>;
 }
@@ -310,6 +321,10 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn repetitions(&self) -> &'static [Repetition] {
         self.repetitions
+    }
+
+    fn all_key_moments(&self) -> &'static [KeyMoment] {
+        self.key_moments
     }
 
     fn scripts(&self, (chapter, further): Place, values: &Values) -> Vec<Option<String>> {

@@ -322,10 +322,20 @@ impl<L: Lesson> Stage for Replay<L> {
     }
 
     fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &Direction) -> Option<Scene> {
+        self.scene_at(trace, (at, trace.record(at).time), room, direction)
+    }
+
+    fn scene_at(
+        &self,
+        trace: &Trace,
+        moment: (u32, Time),
+        room: Room,
+        direction: &Direction,
+    ) -> Option<Scene> {
         if !has_scene::<L>() {
             return None;
         }
-        self.with_shot(trace, at, direction, |shot| self.lesson.scene(shot, room))
+        self.with_shot_at(trace, moment, direction, |shot| self.lesson.scene(shot, room))
     }
 
     fn setting_lines(

@@ -1,0 +1,30 @@
+//! Declares a key moment: a part whose picture is built up in order, one cause after another.
+
+/// The order in which the items of a part's scene light up and change.
+///
+/// A group is a list of keys, separated by commas. A key is a path through an item's children, as in
+/// `inset/result`, and `*` stands for any text within one step of that path. A key that starts with
+/// `+` matches only the items that change. An item belongs to the first group that matches it or its
+/// parent, and a group that matches nothing is skipped.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct KeyMoment {
+    /// The id of the part.
+    pub part: &'static str,
+    /// The groups, in order.
+    pub groups: &'static [&'static str],
+    /// Whether it also plays if a change gives the part another title or focus.
+    pub fits_any_run: bool,
+}
+
+impl KeyMoment {
+    /// Creates a key moment for the part with this id.
+    pub const fn new(part: &'static str, groups: &'static [&'static str]) -> KeyMoment {
+        KeyMoment { part, groups, fits_any_run: false }
+    }
+
+    /// Lets it play whatever the part says. Its keys must then name no particular node.
+    pub const fn in_any_run(self) -> KeyMoment {
+        KeyMoment { fits_any_run: true, ..self }
+    }
+}

@@ -5,7 +5,7 @@
 
 use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::playback_controls::embedded_bar;
-use crate::stage::caption::caption;
+use crate::stage::subtitle::subtitle;
 use crate::stage::{Props, Stage, lanes_style};
 use crate::story;
 use crate::trade_offs::Part;
@@ -45,7 +45,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
             <main class={classes!("middle", has_student.then_some("with-verdict"))}>
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage ..props.clone() />
-                { caption(&panel) }
+                { subtitle(props) }
                 if has_student { <div class="task">{ lazy(LazyView::Assignment, &panel) }</div> }
                 { match part {
                     Embed::Run | Embed::Chart => html! {

@@ -12,7 +12,8 @@ use super::playback_controls::playback_bar;
 use super::present;
 use super::presenter::Presenter;
 use super::stage::broken_guarantee::VerdictBanner;
-use super::stage::{Props, Stage, mechanism_class};
+use super::stage::subtitle::subtitle;
+use super::stage::{Props, Stage, mechanism_class, narrator_class};
 use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
@@ -22,7 +23,7 @@ use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_n
 use crate::lazy::{Lazy, LazyView, lazy};
 use crate::measure::place::{uncovering, use_requested_values};
 use crate::shortcuts::intercept;
-use patternscope::session::{Action, Session};
+use patternscope::session::{Action, Embed, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -72,6 +73,11 @@ pub fn Page(props: &Props) -> Html {
     // A session that is opened anew has yet to learn that it is presented.
     let news = (session.is_presented() != *presenting).then(|| (props.send.clone(), *presenting));
     use_effect(move || news.iter().for_each(|(send, it)| send.emit(Action::Present(*it))));
+    props.player.set_shows_events(match session.embed() {
+        Some(part) => matches!(part, Embed::Run | Embed::Code),
+        None if *presenting => *shows_diagram,
+        None => matches!(drawer.tab(), Some(Tab::Diagram | Tab::Algorithm | Tab::State)),
+    });
     if let Some(part) = session.embed() {
         return embedded(props, part);
     }
@@ -182,6 +188,7 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
         is_preparing.then_some("preparing"),
         (session.exercise.is_some() && !is_preparing).then_some("solving"),
         mechanism_class(session),
+        narrator_class(session),
     );
     let scene = html! {
         <>
@@ -189,6 +196,7 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
             if has_bar {
                 { lazy(LazyView::ExerciseBar, &panel) }
             }
+            { subtitle(&run) }
             <p class="stage-hint" data-test="tip">{ session.gestures().join(" ") }</p>
         </>
     };

@@ -1,11 +1,11 @@
 //! The playback bar: a timeline with a limited number of marks for faults and violations, play and
-//! step buttons, the current event, the speed, and the drawer's button. An embedded run gets "Open
+//! step buttons, the current time, the speed, and the drawer's button. An embedded run gets "Open
 //! in patternscope" instead. The available speeds are in `crates/session/src/playback/mod.rs`.
 
 use crate::browser::href;
 use crate::drawer::DrawerButton;
 use crate::panel::Panel;
-use crate::stage::caption::caption;
+use crate::stage::subtitle::time;
 use crate::widgets::icon::icon;
 use crate::widgets::undo::UndoButton;
 use patternscope::guide::offered_links::full_page;
@@ -22,10 +22,10 @@ const MARKS_MAX: usize = 240;
 /// The playback bar of the frame.
 pub fn playback_bar(panel: &Panel) -> Html {
     html! {
-        <footer class="transport" aria-label="Playback">
+        <footer class="transport recorded" aria-label="Playback">
             { scrubber(panel) }
             { buttons(panel) }
-            { caption(panel) }
+            { time(&panel.session) }
             if offers_undo(&panel.session) {
                 <UndoButton />
             }
@@ -58,7 +58,8 @@ pub fn embedded_bar(panel: &Panel) -> Html {
 
 /// The button that plays and pauses.
 pub fn play_button(panel: &Panel) -> Html {
-    let (label, name) = if panel.session.playing { ("Pause", "pause") } else { ("Play", "play") };
+    let (label, name) =
+        if panel.session.is_running() { ("Pause", "pause") } else { ("Play", "play") };
     html! {
         <button class="button play" aria-label={label} title={label} data-test="play"
             onclick={panel.on(Action::TogglePlay)}>{ icon(name) }<span>{ label }</span></button>
@@ -67,20 +68,26 @@ pub fn play_button(panel: &Panel) -> Html {
 
 /// The buttons that play, pause and step.
 pub fn buttons(panel: &Panel) -> Html {
+    html! { <div class="buttons">{ play_button(panel) }{ step_buttons(panel, "") }</div> }
+}
+
+/// The buttons that step. `modifier` precedes the arrow keys in their tooltips.
+pub fn step_buttons(panel: &Panel, modifier: &str) -> Html {
     let has_earlier = panel.session.can_step_back();
     let has_later = panel.session.can_step_forward();
     html! {
-        <div class="buttons">
-            { play_button(panel) }
-            <button class="button back" aria-label="Step back" title="One event back: ←"
+        <>
+            <button class="button back" aria-label="Step back"
+                title={format!("One step back: {modifier}←")}
                 data-test="back" aria-disabled={(!has_earlier).then_some("true")}
                 onclick={has_earlier.then(|| panel.on(Action::Step(-1)))}>
                 { icon("previous") }</button>
-            <button class="button forward" aria-label="Step forward" title="One event on: →"
+            <button class="button forward" aria-label="Step forward"
+                title={format!("One step on: {modifier}→")}
                 data-test="forward" aria-disabled={(!has_later).then_some("true")}
                 onclick={has_later.then(|| panel.on(Action::Step(1)))}>
                 <span>{ "Step" }</span>{ icon("next") }</button>
-        </div>
+        </>
     }
 }
 

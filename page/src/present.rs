@@ -3,7 +3,7 @@
 //! shrinks to fit. The keys are in `presenter.rs`, and the layout is in `present.css`.
 
 use super::presenter::{Clicker, Presenter};
-use super::stage::caption::caption;
+use super::stage::subtitle::subtitle;
 use super::stage::{Props as Run, Stage};
 use super::story::{current_part, next_button, progress};
 use super::widgets::scroll::scroll_into_view;
@@ -12,7 +12,8 @@ use crate::break_it::change_card;
 use crate::browser::adopt_base_styles;
 use crate::lazy::{Lazy, LazyView, lazy, trade_off};
 use crate::measure::place::values_cover;
-use crate::stage::mechanism_class;
+use crate::playback_controls::step_buttons;
+use crate::stage::{mechanism_class, narrator_class};
 use crate::trade_offs::Part;
 use crate::what_if::what_if_card;
 use web_sys::Element;
@@ -90,12 +91,11 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
     }
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
     html! {
-        <div class={classes!("lecture", mechanism_class(session))}
+        <div class={classes!("lecture", mechanism_class(session), narrator_class(session))}
             data-test="lecture" data-view={view}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage text_px={SCENE_TEXT_PX} ..run.clone() />
-                { caption(&panel) }
                 if shows_diagram {
                     <Lazy view={LazyView::Diagram(run.clone())} />
                 }
@@ -114,8 +114,10 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
                 } else if !session.hides_story() {
                     { progress(&panel, &page) }
                 }
+                { subtitle(run) }
                 { current_part(&panel, &page) }
                 <div class="foot">
+                    { step_buttons(&panel, "Shift ") }
                     if has_next {
                         { next_button(&panel, "next-stop") }
                     }

@@ -108,6 +108,9 @@ impl RemoteProps {
             "b" | "B" | "." => is_blank.set(!**is_blank),
             _ if **is_blank => is_blank.set(false),
             "f" | "F" => self.leave.emit(()),
+            "ArrowLeft" | "ArrowRight" if event.shift_key() => {
+                return self.on_key.emit(format!("Shift {key}"));
+            }
             _ => return self.on_key.emit(key),
         }
         true
@@ -120,6 +123,7 @@ impl Props {
         // A story has a Next button even at its last event.
         let is_over = session.cursor == session.trace.last() && !session.playing;
         let has_next = session.live.is_some() || session.follows() || !is_over;
+        let has_parts = session.live.is_none() && session.exercise.is_none();
         match key {
             // A demonstration has its own keys.
             _ if session.showing().is_some() => return false,
@@ -129,8 +133,12 @@ impl Props {
             "Escape" => presenter.leave.emit(()),
             "d" | "D" => presenter.switch_view(),
             " " if session.runs_freely() || !has_next => send.emit(Action::TogglePlay),
-            " " | "PageDown" => send.emit(Action::Onward),
-            "PageUp" => match session.before_chapter() {
+            // Free play and exercises have no parts, so their arrow keys stay as they are.
+            _ if key.contains("Arrow") && !has_parts => return false,
+            "Shift ArrowRight" => send.emit(Action::Step(1)),
+            "Shift ArrowLeft" => send.emit(Action::Step(-1)),
+            " " | "PageDown" | "ArrowRight" => send.emit(Action::Onward),
+            "PageUp" | "ArrowLeft" => match session.before_chapter() {
                 Some(link) => navigate(&link),
                 None if session.is_branch() && session.previous_stop().is_none() => {
                     send.emit(Action::BackToStory);

@@ -34,7 +34,7 @@ pub const SHORTCUTS: [(&str, &[Line]); 3] = [
         "Time",
         &[
             (&["space"], "play, pause"),
-            (&["←", "→"], "one event back, on"),
+            (&["←", "→"], "one step back, on"),
             (&["shift ←", "shift →"], "one part of the story back, on"),
             (&["1", "2", "3"], "answer the question of the story"),
             (&["home", "end"], "to the start, to the end"),
@@ -50,7 +50,8 @@ pub const SHORTCUTS: [(&str, &[Line]); 3] = [
             (&["X"], "put a cut at this event, take it away"),
             (&["F"], "present: large, for a projector"),
             (&["D"], "while presenting: scene, both, diagram"),
-            (&["page ↑", "page ↓"], "while presenting: one part back, on"),
+            (&["←", "→", "page ↑", "page ↓"], "while presenting: one part back, on"),
+            (&["shift ←", "shift →"], "while presenting: one step back, on"),
             (&["B", "."], "while presenting: a blank screen"),
         ],
     ),

@@ -38,8 +38,8 @@ use crate::run::Trace;
 use crate::run::cut::Cut;
 use crate::run::digest::{self, DigestMatch};
 use crate::sim::sorted::SortedMap;
+use compat::pace::Pace;
 use course::exercise::Exercise;
-use playback::pace::Pace;
 use std::rc::Rc;
 use story::place::StoryPlace;
 use teaching::exercise::progress::Authorship;
@@ -85,6 +85,8 @@ pub use acting::tasks::{Authors, Credit};
 pub use opening::reason::Reason;
 #[doc(hidden)]
 pub use opening::shared_view::SharedView;
+#[doc(hidden)]
+pub use playback::{clip, narrator::Narrator, paced::Viewing};
 #[doc(hidden)]
 pub use reducer::{mode::Mode, undo::Undo};
 
@@ -172,6 +174,7 @@ pub struct Session {
     answered: story::answers::Answers,
     complaints: Vec<Complaint>,
     pace: Pace,
+    pacing: playback::paced::Pacing,
     /// The pattern. An imported log has none.
     lesson: Option<&'static dyn AnyLesson>,
     storyboard: Option<&'static Storyboard>,
@@ -227,6 +230,7 @@ impl PartialEq for Session {
             && self.furthest_seen == other.furthest_seen
             && self.playing == other.playing
             && self.is_paused_midway == other.is_paused_midway
+            && self.pacing == other.pacing
             && self.awaits_result == other.awaits_result
             && (self.is_presented, self.stop) == (other.is_presented, other.stop)
             && self.speed == other.speed

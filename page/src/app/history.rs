@@ -101,12 +101,11 @@ impl App {
     pub(super) fn apply(&mut self, action: Action) -> bool {
         let Some(before) = self.session() else { return false };
         let update = UPDATE.get().unwrap_or(Session::update);
-        let mut next = update(&before, &self.catalog, action.clone());
+        let mut next =
+            before.update_paced(&self.catalog, action.clone(), self.player.viewing(), update);
         if !are_loaded(&next.missing_chunks()) {
             // Playing on would leave the action's moment, and so cancel it.
-            let mut paused = Session::clone(&before);
-            paused.playing = false;
-            self.route = Route::Lesson(paused.into());
+            self.route = Route::Lesson(Session::clone(&before).at_rest().into());
             self.postpone(next.missing_chunks(), action);
             return true;
         }
@@ -126,7 +125,7 @@ impl App {
         self.play.is_waiting &= !next.playing && next.live.is_some();
         let (has_changed, next) = (next != *before, Rc::new(next));
         self.route = Route::Lesson(next.clone());
-        if matches!(action, Action::Tick | Action::Jump | Action::Advance(_) | Action::Hover(_)) {
+        if matches!(action, Action::Tick | Action::Advance(_) | Action::Hover(_)) {
             address::follow(&next);
             if before.playing && !next.playing {
                 address::write_soon();
@@ -215,7 +214,7 @@ impl App {
         self.linked = self.linked.next(view.tab.as_deref());
         let was = view.was.filter(|_| is_loaded(LATER));
         let changed = was.and_then(|was| opened.with_earlier_settings(&was));
-        let mut next = changed.unwrap_or_else(|| Session::clone(opened));
+        let mut next = changed.unwrap_or_else(|| Session::clone(opened)).paced();
         // The banner of a found run starts its replay.
         let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
         let is_moment = origin == Origin::Outside && next.link.at.is_some();

@@ -54,7 +54,11 @@ pub fn warning(session: &Session) -> Option<Warning> {
         return None;
     }
     if session.lacks_promise() {
-        return Some(Warning::LacksPromise);
+        // An experiment is about its own run, which may break nothing.
+        let is_harmless = session.experiment().is_some()
+            && !is_own
+            && session.trace.records.iter().all(|record| record.breaks.is_empty());
+        return (!is_harmless).then_some(Warning::LacksPromise);
     }
     let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
     let is_readers = |line: &Line| {

@@ -7,6 +7,7 @@ use patternscope::lesson::Group;
 use patternscope::lesson::algorithm::Line;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
+use patternscope::run::trace::PropertyStatus;
 use patternscope::session::Session;
 
 pub struct Risk {
@@ -27,10 +28,18 @@ fn lost_guarantees(session: &Session, before: Option<&Link>) -> Option<Risk> {
     let lesson = catalog().get(&session.link.pattern)?;
     let default = Link::of(&session.link.pattern);
     let earlier = [&default].into_iter().chain(before);
-    let lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
+    let mut lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
+    if before.is_none() && session.experiment().is_some() {
+        lost.retain(|verdict| is_broken(session, verdict.name));
+    }
     let title = lesson.statements().most_important(lost.iter())?.title.trim_end_matches('.');
     let guarantees = lost.iter().map(|verdict| verdict.name.to_string()).collect();
     Some(Risk { guarantees, text: format!("Not guaranteed here: “{title}”.") })
+}
+
+fn is_broken(session: &Session, guarantee: &str) -> bool {
+    let mut verdicts = session.trace.verdicts.iter();
+    verdicts.any(|it| it.name == guarantee && matches!(it.standing, PropertyStatus::Broken(..)))
 }
 
 /// The guarantee that a switched-off rule protects stays promised, so that its violation is blamed

@@ -7,7 +7,7 @@
 use super::encoder::{Command, file_size};
 use super::encoder_client::EncoderClient;
 use super::frame::{Renderer, Size};
-use super::plan::{self, Caption, Frame, Plan};
+use super::plan::{self, Caption, Plan};
 use super::settings::{CancelFlag, Format, Settings};
 use super::video;
 use crate::save::{blob_of, download, status_message};
@@ -95,8 +95,6 @@ pub fn export_still(session: &Rc<Session>, notify: Callback<String>) {
             let (from, to) = plan::part_range(&session);
             let (from, to) = (from.min(event), to.max(event));
             let renderer = Renderer::new(&session, Size::Slide, from, to)?.like_page();
-            let frame =
-                Frame { event, time: trace.record(event).time, percent: 0, caption: 0, ms: 0 };
             // Several story parts can share an event. Use the caption of the part that the page
             // shows, not simply the event's last caption.
             let is_shown = |caption: &Caption| {
@@ -106,8 +104,8 @@ pub fn export_still(session: &Rc<Session>, notify: Callback<String>) {
                 plan::captions(&session, event).into_iter().rfind(is_shown).unwrap_or_default();
             let description = plan::describe_event(trace, event);
             let below = if current.text == description { String::new() } else { description };
-            let current = Caption { below, ..current };
-            renderer.draw(frame, &current).await?;
+            let still = Plan::still(&session, Caption { below, ..current });
+            renderer.draw(still.frames[0], &still).await?;
             let drawn = Promise::new(&mut |done, failed| {
                 if let Err(error) = renderer.canvas.to_blob(&done) {
                     let _ = failed.call1(&JsValue::NULL, &error);
@@ -155,7 +153,7 @@ async fn sample(
     };
     let chosen = [pick_samples(&transitions), pick_samples(&moving)];
     for frame in chosen.iter().flatten().flat_map(|at| &plan.frames[*at..at + 2]) {
-        renderer.draw(*frame, &plan.caption(frame)).await?;
+        renderer.draw(*frame, plan).await?;
         if canceled.get() {
             return Ok(None);
         }
@@ -191,7 +189,7 @@ async fn gif(
     let Some((mut encoder, _)) = sample(settings, plan, canceled).await? else { return Ok(None) };
     let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
     for (number, frame) in (1..).zip(&plan.frames) {
-        renderer.draw(*frame, &plan.caption(frame)).await?;
+        renderer.draw(*frame, plan).await?;
         if canceled.get() {
             return Ok(None);
         }

@@ -17,7 +17,7 @@
 //! └─────────┘
 //! ```
 
-use super::plan::{Caption, Frame};
+use super::plan::{Caption, Frame, Plan};
 use super::wrap::lines;
 use crate::browser::pause;
 use crate::browser::window;
@@ -92,6 +92,12 @@ impl Size {
         format!("{name} {width} × {height}")
     }
 
+    /// Returns the room of the pattern's scene, or `None` if it has none that is legible.
+    pub fn room(self, session: &Session) -> Option<Room> {
+        let [_, _, width, height] = self.layout().stage;
+        Room::fitting(width, height, MIN_SIZE).into_iter().find(|it| session.scene(*it).is_some())
+    }
+
     fn layout(self) -> Layout {
         match self {
             Size::Chat => Layout {
@@ -114,6 +120,7 @@ impl Size {
 pub struct Renderer {
     session: Rc<Session>,
     size: Size,
+    room: Option<Room>,
     css: String,
     /// The CSS for the caption and the background, including the theme's colors.
     caption_css: String,
@@ -163,6 +170,7 @@ impl Renderer {
             diagram: diagram(session, layout.diagram, from, to),
             session: session.clone(),
             size,
+            room: size.room(session),
             css,
             caption_css,
             fonts,
@@ -194,8 +202,9 @@ impl Renderer {
 
     /// Draws a frame on the canvas. Yields to the browser after rendering the stage and after
     /// rendering the diagram.
-    pub async fn draw(&self, frame: Frame, caption: &Caption) -> Result<(), JsValue> {
-        let stage = self.scene(frame, caption).unwrap_or_else(|| self.ring_of_cards(frame));
+    pub async fn draw(&self, frame: Frame, plan: &Plan) -> Result<(), JsValue> {
+        let caption = &plan.caption(&frame);
+        let stage = self.scene(frame, plan).unwrap_or_else(|| self.ring_of_cards(frame));
         pause(0.0).await;
         let diagram = self.diagram(frame);
         pause(0.0).await;
@@ -229,18 +238,9 @@ impl Renderer {
 
     /// Returns the pattern's own scene as SVG, or `None` if it has no scene that is legible at this
     /// size.
-    fn scene(&self, frame: Frame, caption: &Caption) -> Option<String> {
-        let (session, [left, top, area_width, area_height]) =
-            (&self.session, self.size.layout().stage);
-        let at = |event: u32, room: Room| {
-            stage::scene(&session.trace, event, room, &session.direction_at(event, caption.part))
-        };
-        let rooms = Room::fitting(area_width, area_height, MIN_SIZE);
-        let mut scene = rooms.into_iter().find_map(|room| at(frame.event, room))?;
-        if frame.percent > 0 {
-            let next = at(frame.event + 1, scene.room)?;
-            scene = stage::frame(&scene, &next, f64::from(frame.percent) / 100.0);
-        }
+    fn scene(&self, frame: Frame, plan: &Plan) -> Option<String> {
+        let [left, top, area_width, area_height] = self.size.layout().stage;
+        let scene = plan.scene(&frame, self.room?)?;
         let (area, scale) = (scene.room.area(), scene.room.scale_in(area_width, area_height));
         let (x, y) =
             ((area_width - area.width * scale) / 2.0, (area_height - area.height * scale) / 2.0);

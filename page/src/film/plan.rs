@@ -1,31 +1,21 @@
-//! The timeline of a film, which is an exported GIF or video. Sets the frame rate, speed, maximum
+//! The timeline of a film, which is an exported GIF or video. Sets the frame rate, maximum
 //! length, captions and reading times. Also picks the events for "This part" and "This chapter".
 //!
 //! At an event with a caption, the film pauses long enough for the viewer to read the caption. Then
-//! a series of short frames, called motion frames, animates the transition to the next event.
+//! a series of short frames, called motion frames, plays on at the pace of the page.
 
-use patternscope::lesson::sort_by_key;
+use patternscope::draw::{Room, Scene};
 use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, RecordKind};
+use patternscope::run::trace::RecordKind;
+use patternscope::session::clip::Kind;
 use patternscope::session::{Session, Time};
 
 /// Maximum duration of a film. In a chat, nobody watches a longer one.
-pub const DURATION_MAX_MS: u32 = 90_000;
+pub const DURATION_MAX_MS: u32 = 120_000;
 /// Frame interval while something moves.
 const FRAME_MS: u32 = 100;
-/// Playback time for a message with the median latency. This sets the film's speed.
-const MESSAGE_MS: u32 = 1_600;
-/// Maximum playback time between two events while no message is in flight. It also sets the speed
-/// of a film without messages, where the median gap between events plays for this long.
-const IDLE_MS: u32 = 600;
-/// Minimum and maximum playback time between two events. A long film may go below the minimum.
-const GAP_MS: (u32, u32) = (400, 1_500);
-/// Limit on the total playback time between events. Above it, all gaps shrink in proportion. Each
-/// keeps at least half of `FRAME_MS`, so that every event stays visible.
-const MOTION_MAX_MS: u32 = 40_000;
-/// The lower motion limit for a chapter. Its captions cannot be read during motion, so its pauses
-/// take longer.
-const CHAPTER_MOTION_MAX_MS: u32 = 28_000;
+/// Limit on the total time of motion. Above it, all clips shrink in proportion.
+const MOTION_MAX_MS: f64 = 60_000.0;
 /// Minimum and maximum time for which the film pauses at a caption.
 const READING_MS: (u32, u32) = (1_200, 8_000);
 /// Reading time per word, at 240 words per minute.
@@ -57,9 +47,11 @@ pub struct Caption {
 pub struct Frame {
     /// The current event.
     pub event: u32,
-    /// The simulated time, at the event or between it and the next.
+    /// The simulated time.
     pub time: Time,
-    /// Progress toward the next event, in percent. It is 0 during a pause at the event.
+    /// Index into `Plan::footage`.
+    pub take: usize,
+    /// Progress of that clip, in percent. It is 0 during a pause.
     pub percent: u32,
     /// Index into `Plan::captions`.
     pub caption: usize,
@@ -75,8 +67,9 @@ impl Frame {
 }
 
 /// The timeline of a film.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
+    /// The session during each clip and each pause.
+    pub footage: Vec<Session>,
     /// All captions up to the film's end, including those before its start.
     pub captions: Vec<Caption>,
     /// The frames.
@@ -87,6 +80,31 @@ pub struct Plan {
 }
 
 impl Plan {
+    /// Creates the plan of a still picture of `session`, with one frame.
+    pub fn still(session: &Session, caption: Caption) -> Plan {
+        let mut resting = session.clone().at_rest();
+        // A picture has none of the controls of free play.
+        resting.live = None;
+        let footage = vec![resting];
+        let frames = vec![pause(session, 0, 0, 0)];
+        Plan { footage, captions: vec![caption], frames, is_chapter: false }
+    }
+
+    /// Returns the scene of a frame.
+    pub fn scene(&self, frame: &Frame, room: Room) -> Option<Scene> {
+        self.picture(frame.take, f64::from(frame.percent) / 100.0, room)
+    }
+
+    fn picture(&self, take: usize, share: f64, room: Room) -> Option<Scene> {
+        let session = &self.footage[take];
+        let target = session.scene(room)?;
+        if session.clip().is_none_or(|clip| share >= 1.0 && clip.kind != Kind::Wait) {
+            return Some(target);
+        }
+        let start = self.picture(take - 1, 1.0, room)?;
+        Some(session.clip_frame(&start, &target, share))
+    }
+
     /// Returns the caption of a frame. Between two parts of a chapter, the earlier text no longer
     /// describes the picture, so the caption is only the next part's title.
     pub fn caption(&self, frame: &Frame) -> Caption {
@@ -138,51 +156,69 @@ pub fn whole_range(session: &Session) -> (u32, u32) {
     (session.trace.opening, session.trace.last())
 }
 
-/// Plans the film for the events `from` to `to`.
-pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
-    let trace = &session.trace;
-    let to = to.min(trace.last());
+/// Plans the film for the events `from` to `to`. `room` is that of the scene, if there is one.
+pub fn plan(session: &Session, from: u32, to: u32, room: Option<Room>) -> Plan {
+    let to = to.min(session.trace.last());
     let from = from.min(to);
     let captions = captions(session, to);
     let is_chapter = session.part().is_some();
-    let gaps =
-        gaps(trace, from, to, if is_chapter { CHAPTER_MOTION_MAX_MS } else { MOTION_MAX_MS });
+    let pauses: Vec<u32> = captions.iter().map(|caption| caption.at).collect();
+    let footage = session.footage((from, to), &pauses, room);
+    let motion_ms: f64 = footage.iter().filter_map(Session::clip).map(|clip| clip.ms()).sum();
+    let scale = MOTION_MAX_MS / motion_ms.max(MOTION_MAX_MS);
+    let mut unread = first_caption(&captions, from, session.trace.opening);
     let mut frames = Vec::new();
-    let mut caption = captions.iter().rposition(|one| one.at <= from).unwrap_or_default();
-    for at in from..=to {
-        let time = trace.record(at).time;
-        let here = captions.iter().enumerate().filter(|(_, one)| one.at == at);
-        let mut here: Vec<usize> = here.map(|(number, _)| number).collect();
-        if at == from && (here.is_empty() || from > trace.opening) {
-            // Several captions can lie at or before the film's first event. Show only the latest,
-            // because the others describe events before the film.
-            here = vec![caption];
+    for (take, now) in footage.iter().enumerate() {
+        if now.clip().is_some() {
+            frames.extend(motion(now, pause(now, take, unread - 1, 0), scale));
+            continue;
         }
-        let next = captions.iter().map(|one| one.at).find(|next| *next > at).unwrap_or(to).min(to);
-        // Shorten the pause of the event's last caption, because the viewer can keep reading during
-        // the motion that follows. Chapters are exempt: they hide captions during motion.
-        let motion_ms: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
-        for (position, number) in (1..).zip(&here) {
-            let motion_ms = if position == here.len() && !is_chapter { motion_ms } else { 0 };
-            let ms = reading_ms(&captions[*number]).saturating_sub(motion_ms).max(READING_MS.0);
-            caption = *number;
-            frames.push(Frame { event: at, time, percent: 0, caption, ms });
+        let due = captions[unread..].iter().take_while(|it| it.at <= now.cursor).count();
+        // Each part of a chapter has a picture of its own.
+        let due = if now.has_another_part_here() { due.min(1) } else { due };
+        let following = footage[take + 1..].iter().map_while(Session::clip);
+        let following_ms = (scale * following.map(|clip| clip.ms()).sum::<f64>()) as u32 / 10 * 10;
+        for left in (0..due).rev() {
+            // The viewer can keep reading the last caption during the motion that follows, except
+            // in a chapter, which hides it.
+            let saved_ms = if left == 0 && !is_chapter { following_ms } else { 0 };
+            let ms = reading_ms(&captions[unread]).saturating_sub(saved_ms).max(READING_MS.0);
+            frames.push(pause(now, take, unread, ms));
+            unread += 1;
         }
-        let Some(gap) = gaps.get((at - from) as usize) else { continue };
-        let span = trace.record(at + 1).time.since(time).0;
-        let frame_count = (gap / FRAME_MS).max(1);
-        let motion = (0..frame_count).map(|number| Frame {
-            event: at,
-            time: Time(time.0 + span * u64::from(number) / u64::from(frame_count)),
-            percent: 100 * (number + 1) / (frame_count + 1),
-            caption,
-            ms: gap / frame_count,
-        });
-        frames.extend(motion);
     }
-    frames.push(Frame { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
+    let last = footage.len() - 1;
+    frames.push(pause(&footage[last], last, unread - 1, END_MS));
     shorten_pauses(&mut frames);
-    Plan { captions, frames, is_chapter }
+    Plan { footage, captions, frames, is_chapter }
+}
+
+/// Returns the index of the caption with which a film begins at the event `from`. After the run's
+/// `opening`, that is only the latest, because the others describe events before the film.
+fn first_caption(captions: &[Caption], from: u32, opening: u32) -> usize {
+    let first = captions.iter().position(|one| one.at == from).filter(|_| from <= opening);
+    first.or(captions.iter().rposition(|one| one.at <= from)).unwrap_or_default()
+}
+
+fn pause(session: &Session, take: usize, caption: usize, ms: u32) -> Frame {
+    let event = session.cursor;
+    Frame { event, time: session.trace.record(event).time, take, percent: 0, caption, ms }
+}
+
+/// Returns the frames of the clip of `session`, which are like `model`. `scale` shortens it.
+fn motion(session: &Session, model: Frame, scale: f64) -> Vec<Frame> {
+    let Some(clip) = session.clip() else { return Vec::new() };
+    let clip_ms = (clip.ms() * scale) as u32;
+    let count = (clip_ms / FRAME_MS).max(1);
+    // Round down to 10 ms, the unit of GIF delays. Use at least 50 ms, because programs differ in
+    // how they play shorter delays.
+    let ms = (clip_ms / count / 10 * 10).max(FRAME_MS / 2);
+    let frame = |number: u32| {
+        let time = session.clip_time(clip, f64::from(number) / f64::from(count));
+        let event = session.trace.event_at(time).clamp(clip.from, clip.to);
+        Frame { event, time, percent: 100 * number / count, ms, ..model }
+    };
+    (1..=count).map(frame).collect()
 }
 
 /// Shortens the reading times of a long film.
@@ -203,48 +239,6 @@ fn reading_ms(caption: &Caption) -> u32 {
     // Symbols such as "=" take no reading time.
     let words = words.filter(|word| word.contains(char::is_alphanumeric)).count() as u32;
     (words.min(100) * WORD_MS).clamp(READING_MS.0, READING_MS.1)
-}
-
-/// Returns the playback time in ms of each gap between consecutive events. The speed is chosen so
-/// that a viewer can follow a typical message. `motion_max_ms` is the limit on the total.
-fn gaps(trace: &Trace, from: u32, to: u32, motion_max_ms: u32) -> Vec<u32> {
-    let elapsed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
-    let latencies = trace.letters.iter().filter_map(|message| match message.ending {
-        Ending::Arrived(end) | Ending::Lost(end, _) if message.sent_by < to && end > from => {
-            Some(elapsed(message.sent_by, end))
-        }
-        _ => None,
-    });
-    let (typical, typical_ms) = match median(latencies) {
-        Some(latency) => (latency, MESSAGE_MS),
-        None => (median((from..to).map(|at| elapsed(at, at + 1))).unwrap_or(1), IDLE_MS),
-    };
-    let (min_ms, max_ms) = GAP_MS;
-    let gap = |at: u32| {
-        // Keep the gap short when no message is in flight.
-        let max_ms = if trace.in_flight(at).next().is_some() { max_ms } else { IDLE_MS };
-        let gap = elapsed(at, at + 1).saturating_mul(u64::from(typical_ms)) / typical;
-        gap.clamp(u64::from(min_ms), u64::from(max_ms)) as u32
-    };
-    let gaps: Vec<u32> = (from..to).map(gap).collect();
-    let sum: u32 = gaps.iter().sum();
-    let scaled = |gap: u32| {
-        if sum > motion_max_ms {
-            (u64::from(gap) * u64::from(motion_max_ms) / u64::from(sum)) as u32
-        } else {
-            gap
-        }
-    };
-    // Round down to 10 ms, the unit of GIF delays. Use at least 50 ms, because programs differ in
-    // how they play shorter delays.
-    gaps.into_iter().map(|gap| (scaled(gap) / 10 * 10).max(FRAME_MS / 2)).collect()
-}
-
-/// Returns the median of the nonzero values.
-fn median(all: impl Iterator<Item = u64>) -> Option<u64> {
-    let mut values: Vec<u64> = all.filter(|one| *one > 0).collect();
-    sort_by_key(&mut values, |one| *one);
-    values.get(values.len() / 2).copied()
 }
 
 /// Returns all captions up to event `to`: the story's parts, the link's notes, interventions and
@@ -306,6 +300,10 @@ mod tests {
         Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
     }
 
+    fn plan(session: &Session, from: u32, to: u32) -> Plan {
+        super::plan(session, from, to, Some(Room::Presenting))
+    }
+
     #[test]
     fn a_film_goes_from_an_event_to_another() {
         for lesson in catalog().iter() {
@@ -320,7 +318,7 @@ mod tests {
                 assert_eq!((first.event, end.event), (from.min(to), to.min(last)), "{context}");
                 for pair in frames.windows(2) {
                     assert!(pair[0].time <= pair[1].time, "{context}: {pair:?}");
-                    assert!(pair[1].event - pair[0].event <= 1, "{context}: {pair:?}");
+                    assert!(pair[0].event <= pair[1].event, "{context}: {pair:?}");
                     assert!(pair[0].caption <= pair[1].caption, "{context}: {pair:?}");
                 }
                 for frame in frames {
@@ -380,7 +378,7 @@ mod tests {
         let session = open("quorum?seed=1");
         // The events from a doctor's request to its response.
         let (from, to) = (12, 20);
-        let gaps = gaps(&session.trace, from, to, MOTION_MAX_MS);
+        let film = plan(&session, from, to);
         let within = session.trace.letters.iter().filter_map(|message| match message.ending {
             Ending::Arrived(end) if message.sent_by >= from && end <= to => {
                 Some((message.sent_by, end))
@@ -390,10 +388,12 @@ mod tests {
         let within: Vec<(u32, u32)> = within.collect();
         assert!(within.len() >= 6, "{within:?}");
         for (sent, end) in within {
-            let ms: u32 = gaps[(sent - from) as usize..(end - from) as usize].iter().sum();
-            assert!((900..3_000).contains(&ms), "{sent} to {end}: {ms}");
+            let is_in_flight = |frame: &&Frame| {
+                film.footage[frame.take].clip().is_some_and(|it| it.to >= sent && it.from < end)
+            };
+            let ms: u32 = film.frames.iter().filter(is_in_flight).map(|frame| frame.ms).sum();
+            assert!((700..3_000).contains(&ms), "{sent} to {end}: {ms}");
         }
-        let film = plan(&session, from, to);
         assert!((15_000..28_000).contains(&film.ms()), "{}", film.ms());
     }
 

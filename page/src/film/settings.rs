@@ -40,7 +40,7 @@ pub struct Settings {
 impl Settings {
     /// Returns the film's frames and captions.
     pub fn plan(&self) -> Plan {
-        plan::plan(&self.session, self.from, self.to)
+        plan::plan(&self.session, self.from, self.to, self.size.room(&self.session))
     }
 }
 

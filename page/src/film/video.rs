@@ -73,7 +73,7 @@ pub async fn record(
             played += f64::from(frame.ms);
             continue;
         }
-        renderer.draw(*frame, &plan.caption(frame)).await?;
+        renderer.draw(*frame, plan).await?;
         if played == 0.0 {
             recorder.start()?;
             due = Date::now();

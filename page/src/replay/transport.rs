@@ -3,7 +3,7 @@
 
 use super::clock::{Clock, Msg};
 use crate::playback_controls::speed_list;
-use crate::stage::caption::sentence;
+use crate::stage::subtitle::sentence;
 use crate::text;
 use crate::widgets::icon::icon;
 use patternscope::run::trace::Record;

@@ -1,11 +1,13 @@
 //! Plays the transition from one scene to the next, with messages in the top layer. It plays in
-//! reverse on a step back, and is skipped if the user prefers reduced motion. Its duration is in
-//! `scene.rs`, and its easing in `crates/view/src/stage/motion.rs`.
+//! reverse on a step back, and is skipped if the user prefers reduced motion. During playback,
+//! the session's clip draws the frames. The easing is in `crates/view/src/stage/motion.rs`.
 
 use super::scene_patch::{Handle, Layers};
 use crate::browser::window;
-use crate::widgets::player::reduced_motion;
+use crate::widgets::player::{FRAME_MS, reduced_motion};
 use patternscope::draw::Scene;
+use patternscope::session::Session;
+use patternscope::session::clip::Clip;
 use patternscope::view::stage::frame;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -22,6 +24,18 @@ pub struct Props {
     pub position: (u32, usize),
     /// How long the transition to this scene takes. With zero, the scene is drawn at once.
     pub duration_ms: f64,
+    /// The session whose clip takes the place of that transition.
+    #[prop_or_default]
+    pub playback: Option<Rc<Session>>,
+    /// The picture from which a new clip starts, if not the one that is showing.
+    #[prop_or_default]
+    pub start: Option<Rc<Scene>>,
+}
+
+impl Props {
+    fn clip(&self) -> Option<*const Clip> {
+        self.playback.as_ref()?.clip().map(Rc::as_ptr)
+    }
 }
 
 struct Transition {
@@ -58,14 +72,20 @@ impl Component for Animation {
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let new = ctx.props();
-        let is_same = Rc::ptr_eq(&new.scene, &old.scene) || new.scene == old.scene;
-        if is_same {
+        let is_same = match (old.clip(), new.clip()) {
+            (None, None) => Rc::ptr_eq(&new.scene, &old.scene) || new.scene == old.scene,
+            (old, new) => old == new,
+        };
+        let has_nothing_to_play =
+            || new.clip().is_none() && (reduced_motion() || new.scene == self.shown);
+        let is_resized = new.scene.room != self.shown.room;
+        if is_same && !is_resized {
             self.draw(ctx);
-        } else if new.duration_ms == 0.0 || reduced_motion() || new.scene.room != self.shown.room {
+        } else if new.duration_ms == 0.0 || is_resized || has_nothing_to_play() {
             self.finish(ctx);
         } else {
             self.transition = Some(Transition {
-                from: self.shown.clone(),
+                from: new.start.as_ref().unwrap_or(&self.shown).clone(),
                 is_reverse: new.position < old.position,
                 duration_ms: new.duration_ms.max(1.0),
                 start_ms: None,
@@ -79,21 +99,25 @@ impl Component for Animation {
     fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.request = None;
         let Some(transition) = &mut self.transition else { return false };
-        // Backdate the start by one frame (16 ms), so that the first frame already shows movement.
-        // In fast playback, the next transition may begin before a second frame is drawn.
-        let start_ms = *transition.start_ms.get_or_insert(now_ms - 16.0);
+        let start_ms = *transition.start_ms.get_or_insert(now_ms - FRAME_MS);
         let (time, target) = ((now_ms - start_ms) / transition.duration_ms, &ctx.props().scene);
-        if time >= 1.0 {
+        let playback = ctx.props().playback.as_ref();
+        // A clip keeps its last frame until the player has ended it.
+        if time >= 1.0 && playback.is_none() {
             self.finish(ctx);
             return false;
         }
-        self.shown = Rc::new(if transition.is_reverse {
+        self.shown = Rc::new(if let Some(session) = playback {
+            session.clip_frame(&transition.from, target, time)
+        } else if transition.is_reverse {
             frame(target, &transition.from, 1.0 - time)
         } else {
             frame(&transition.from, target, time)
         });
         self.draw(ctx);
-        self.request_frame();
+        if time < 1.0 {
+            self.request_frame();
+        }
         false
     }
 

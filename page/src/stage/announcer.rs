@@ -3,11 +3,11 @@
 //! new, as after a single step, it is the event and the line of code that runs. Events that go by
 //! during playback are not announced.
 
-use super::caption::spoken_event;
+use super::subtitle::spoken_event;
 use crate::panel::Panel;
 use patternscope::session::predictions::Question;
 use patternscope::session::tour::{GradedAnswer, Page};
-use patternscope::session::{Guess, Session};
+use patternscope::session::{Guess, Narrator, Session};
 use yew::prelude::*;
 
 /// The pattern, and the task of the open exercise.
@@ -38,7 +38,7 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
         (heard.subject, heard.event) = (subject(session), spoken_event(session));
         heard.text.clear();
     }
-    if session.playing {
+    if session.playing || session.is_settling() {
         // An answer may start playback, and must be confirmed all the same.
         let choice = page.question.as_ref().and_then(choice);
         if let Some(choice) = choice.filter(|choice| !heard.passages.contains(choice)) {
@@ -69,7 +69,8 @@ fn subject(session: &Session) -> Subject {
 /// Returns the texts of the story column, in reading order.
 fn passages(session: &Session, page: &Page) -> Vec<String> {
     let mut all = Vec::new();
-    if session.exercise.is_none() && !session.hides_story() {
+    let is_on_the_way = session.follows() && session.narrator() != Narrator::Part;
+    if session.exercise.is_none() && !session.hides_story() && !is_on_the_way {
         all.extend(page.parts.iter().map(|part| format!("{}. {}", part.title, part.text)));
         all.extend(page.judged.iter().filter_map(verdict));
         all.extend(session.experiment_result().map(|result| format!("Result: {result}")));

@@ -9,7 +9,8 @@ mod announcer;
 mod arguments;
 pub mod blame;
 pub mod broken_guarantee;
-pub mod caption;
+pub mod subtitle;
+mod look_ahead;
 pub mod choices;
 pub mod clicks;
 pub mod command_form;
@@ -36,7 +37,7 @@ use key_settings::key_settings;
 use menu::Place;
 use menu::split::CutMenu;
 use partition_gesture::{CutLine, draw_line, on_drag};
-use patternscope::session::{Action, NodeId, Session};
+use patternscope::session::{Action, Narrator, NodeId, Session};
 use patternscope::view::ring::overlay::Side;
 use patternscope::view::{Target, TopologyOptions};
 use ring::Ring;
@@ -103,10 +104,12 @@ pub fn Stage(props: &Props) -> Html {
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
     let rooms = scene::rooms(undivided, props.text_px);
     let fast_forward = session.fast_forward_label();
-    let scene =
-        use_memo((moment, fast_forward.is_some(), session.direction(), rooms), |(.., rooms)| {
-            rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
-        });
+    let style = (fast_forward.is_some(), session.narrator() == Narrator::Step);
+    let scene = use_memo((moment, style, session.direction(), rooms), |(.., rooms)| {
+        rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
+    });
+    props.player.set_room((*scene).as_ref().map(|scene| scene.room));
+    look_ahead::use_look_ahead(session, &props.player);
     let fit = |scene| Fitted::new(scene, (width, height), props.text_px);
     let fitted = (*scene).clone().filter(|_| measured).map(fit);
     let ring = scene.is_none().then(Ring::get).flatten();
@@ -205,11 +208,16 @@ pub fn Stage(props: &Props) -> Html {
     }
 }
 
-/// Returns the CSS class `no-mechanism` if the current chapter hides the caption and the diagram's
-/// labels. A chapter hides them if they would reveal a mechanism before the story introduces it.
+/// Returns the CSS class `no-mechanism` if the current chapter hides the diagram's labels. A chapter
+/// hides them if they would reveal a mechanism before the story introduces it.
 pub fn mechanism_class(session: &Session) -> Option<&'static str> {
     let chapter = session.part().and(session.chapter());
     chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
+}
+
+/// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text.
+pub fn narrator_class(session: &Session) -> Option<&'static str> {
+    (session.narrator() == Narrator::Step).then_some("stepping")
 }
 
 /// Returns the CSS variable that sizes the diagram by its number of lanes.

@@ -1,6 +1,6 @@
 //! Shows a scene on the stage, scaled to fit up to a maximum enlargement. Nodes and messages get
-//! tooltips, and are marked when selected or hovered. The duration of the animation, for a single
-//! step and for playback, is set here.
+//! tooltips, and are marked when selected or hovered. The duration of a transition outside playback
+//! is set here.
 //!
 //! Clicks go to `clicks.rs`, and drags to `partition_gesture.rs`.
 
@@ -10,7 +10,7 @@ use super::scene_patch::{Handle, Handled};
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Capsule, Point, Progress, Rect, Room, Scene};
-use patternscope::session::{Emphasis, NodeId, Session, Status};
+use patternscope::session::{Emphasis, Narrator, NodeId, Session, Status};
 use patternscope::view::stage::sides_of_line;
 use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
@@ -24,11 +24,8 @@ const WIDE_RATIO: f64 = 1.6;
 const WIDE_PX: f64 = 480.0;
 /// A stage of this width is wide at any height, so that a laptop never shows the phone's drawing.
 const LAPTOP_PX: f64 = 620.0;
-/// The length of a transition after a single step, in ms.
-const STEP_MS: f64 = 800.0;
-/// Maximum length of a transition during playback, in ms. If the next event comes sooner, the
-/// transition lasts only until then.
-const PLAYING_MS: f64 = 1_100.0;
+/// The length of a transition that is no clip, such as a step back, in ms.
+const TRANSITION_MS: f64 = 700.0;
 
 /// Returns the rooms to try, best first. A wide stage gets a wide scene even if its text is then
 /// small, because the narrow room omits detail and would leave most of the stage empty.
@@ -97,7 +94,11 @@ pub fn SceneView(Props { session, fitted, gestures, acting }: &Props) -> Html {
     let handlers = use_handlers(&root, frame.width, gestures.clone());
     let listeners = use_listeners(&handlers, &gestures.pick, &acting.act);
     let view_box = fitted.view_box();
-    let duration_ms = use_duration_ms(session);
+    let before = use_mut_ref(|| session.clone()).replace(session.clone());
+    let duration_ms = duration_ms(&before, session);
+    let playback = (session.clip().is_some() && !session.is_reading()).then(|| session.clone());
+    let rewound = session.rewinds_from(&before).then(|| session.before_clip()).flatten();
+    let start = rewound.and_then(|it| it.scene(scene.room)).map(Rc::new);
     html! {
         <svg ref={root} class="scene" role="group" aria-label={scene.summary.clone()}
             viewBox={view_box} onclick={listeners.click} onkeydown={listeners.key}
@@ -106,27 +107,28 @@ pub fn SceneView(Props { session, fitted, gestures, acting }: &Props) -> Html {
             onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
             onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
             <Animation scene={scene.clone()} handles={acting.handles.clone()} {duration_ms}
-                position={(session.cursor, session.page().number)} />
+                position={(session.cursor, session.page().number)} {playback} {start} />
         </svg>
     }
 }
 
 /// Returns the length of the transition to the scene of `session`. Transitions show the run's
-/// events, so there is none after the learner has edited the run.
-#[hook]
-fn use_duration_ms(session: &Rc<Session>) -> f64 {
-    let before = use_mut_ref(|| session.clone()).replace(session.clone());
+/// events, so there is none after the learner has edited the run, or has skipped the wait.
+fn duration_ms(before: &Session, session: &Session) -> f64 {
     let is_edited = if session.live.is_some() {
         before.live.is_some() && session.link.params != before.link.params
     } else {
         session.previous.is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
     };
-    if is_edited {
+    let has_skipped = before.narrator() == Narrator::Title
+        && session.narrator() == Narrator::Part
+        && session.cursor >= before.cursor;
+    if is_edited || has_skipped {
         0.0
-    } else if session.playing {
-        session.gap_ms().clamp(1.0, PLAYING_MS)
+    } else if session.clip().is_some() {
+        session.clip_ms()
     } else {
-        STEP_MS
+        TRANSITION_MS
     }
 }
 

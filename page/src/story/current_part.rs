@@ -9,6 +9,7 @@ use crate::panel::Panel;
 use patternscope::lesson::narration::ENDING;
 use patternscope::lesson::telling::ToldPart;
 use patternscope::run::trace::NarratedPart;
+use patternscope::session::Narrator;
 use patternscope::session::tour::Page;
 use yew::prelude::*;
 
@@ -35,6 +36,9 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                 { notes(panel) }
             </section>
         };
+    }
+    if panel.session.follows() && panel.session.narrator() != Narrator::Part {
+        return on_the_way(panel, page);
     }
     let part = |part: &&NarratedPart| {
         html! {
@@ -69,6 +73,25 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
             { notes(panel) }
             if let Some(note) = settings_note {
                 <p class="soft" data-test="own-settings">{ note }</p>
+            }
+            if let Some(open_question) = &page.question {
+                { question::question(panel, open_question) }
+            }
+        </section>
+    }
+}
+
+/// The column between two parts: a title, and any note or question.
+fn on_the_way(panel: &Panel, page: &Page) -> Html {
+    let session = &panel.session;
+    let title = page.parts.first().map_or(session.declared.about.scenario, |part| part.title);
+    let ahead = session.is_heading_for(page).then_some("ahead");
+    html! {
+        <section class={classes!("telling", "on-the-way", ahead)} aria-label="The story so far">
+            { announcement(panel) }
+            <h2 key={title}>{ title }</h2>
+            if !session.is_settling() {
+                { notes(panel) }
             }
             if let Some(open_question) = &page.question {
                 { question::question(panel, open_question) }

@@ -59,7 +59,8 @@ fn Story(panel: &Panel) -> Html {
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     let is_experiment = session.original_experiment().is_some() && session.exercise.is_none();
-    let is_over = session.has_told_run() && session.chapter().is_none();
+    let is_told = !session.is_settling();
+    let is_over = is_told && session.has_told_run() && session.chapter().is_none();
     let with_card = session.has_what_if().then_some("with-card");
     html! {
         <>
@@ -88,7 +89,9 @@ fn Story(panel: &Panel) -> Html {
                     { current_part(panel, &page) }
                     { what_if_card(panel) }
                     { risk_line(panel) }
-                    { ways_on(session) }
+                    if is_told {
+                        { ways_on(session) }
+                    }
                     if is_over && session.detour_origin().is_none() {
                         { lazy(LazyView::End, panel) }
                     }

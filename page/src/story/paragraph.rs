@@ -67,7 +67,7 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
 
 /// A word in the color of the object it names. Hovering over a node's name highlights the node, and
 /// vice versa.
-fn colored(panel: &Panel, word: Passage, color: Color) -> Html {
+pub fn colored(panel: &Panel, word: Passage, color: Color) -> Html {
     let target = word.node.map(Target::Node);
     let Highlight { enter, leave, class } = panel.highlight(target);
     let tint = if color == Color::Ink { Color::METAL } else { color.tint() };

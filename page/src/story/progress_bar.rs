@@ -1,10 +1,11 @@
-//! The story's progress bar, and the line "Part 2 of 5" above the part's title.
+//! The story's progress bar, and the line "Part 2 of 5" and **Replay** above the part's title.
 
 use super::chapters;
 use crate::panel::{Highlight, Panel};
+use crate::widgets::icon::icon;
 use patternscope::lesson::pluralize;
-use patternscope::session::Action;
 use patternscope::session::tour::{Page, Stop};
+use patternscope::session::{Action, Narrator};
 use patternscope::view::Target;
 use yew::prelude::*;
 
@@ -41,6 +42,7 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
             }
             if !stops.is_empty() {
                 <p class="part-count" data-test="beat-count">{ count(panel, page) }</p>
+                { replay_button(panel) }
             }
         </div>
     }
@@ -58,6 +60,12 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
 fn count(panel: &Panel, page: &Page) -> Html {
     let text = match (page.number, page.of) {
         (0, all) => pluralize(all as u64, "part"),
+        (number, all) if panel.session.is_heading_for(page) => {
+            format!("On the way to part {number} of {all}")
+        }
+        (number, all) if panel.session.follows() && panel.session.narrator() != Narrator::Part => {
+            format!("After part {number} of {all}")
+        }
         (number, all) => format!("Part {number} of {all}"),
     };
     html! {
@@ -67,5 +75,16 @@ fn count(panel: &Panel, page: &Page) -> Html {
                 <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
             }
         </>
+    }
+}
+
+/// The button that plays the way to the current part again.
+fn replay_button(panel: &Panel) -> Html {
+    let Some(actions) = panel.session.replay_actions() else { return html! {} };
+    let send = panel.send.clone();
+    let onclick = move |_: MouseEvent| actions.iter().for_each(|action| send.emit(action.clone()));
+    html! {
+        <button class="replay-part" data-test="replay-part" {onclick}>
+            { icon("replay") }<span>{ "Replay" }</span></button>
     }
 }

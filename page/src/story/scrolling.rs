@@ -27,8 +27,8 @@ pub fn use_scrolling(session: &Session, page: &Page<'_>, column: &NodeRef) -> Us
     let size = use_size(column);
     let question = page.question.map(|it| (it.guess.is_none(), size));
     use_effect_with(
-        (page.number, page.judged.len(), question),
-        move |&(part, verdicts, question)| {
+        (page.number, page.judged.len(), question, session.narrator()),
+        move |&(part, verdicts, question, _)| {
             // Of the elements that do not fit together, the last one stays in view.
             if part > 1 || question.is_some() {
                 scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));

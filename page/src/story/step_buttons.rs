@@ -51,7 +51,8 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
     let (question, is_at_end) = (session.question(), session.has_told_run());
-    let is_over = session.ends_chapter() && question.is_none() && !session.playing;
+    let is_under_way = session.playing || session.is_settling();
+    let is_over = session.ends_chapter() && question.is_none() && !is_under_way;
     let onward = is_over.then(|| crate::worksheet::next_button("button next primary", test));
     if let Some(button) = onward.flatten() {
         return button;
@@ -61,7 +62,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let more = !session.hides_story() && session.stops().iter().any(|stop| stop.at == next);
     let label = match question {
         Some(_) => "Skip question",
-        None if session.playing => "Skip the wait",
+        None if is_under_way => "Skip the wait",
         None if session.after_detour().is_some() => "Back to the story",
         None if session.next_chapter().is_some() => "Next chapter",
         None if session.ends_chapter() => "What you have seen",
@@ -76,7 +77,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         None => "See the answer",
     };
     let action = match question {
-        Some((part, _)) if !session.playing => Action::Guess(part.name, Guess::Skipped),
+        Some((part, _)) if !is_under_way => Action::Guess(part.name, Guess::Skipped),
         _ if is_at_end && session.hides_story() => Action::TogglePlay,
         _ => Action::Onward,
     };

@@ -1,6 +1,6 @@
-//! Animates the diagram, the chart and the ring of cards during playback or a single step. There is
-//! no animation if the user prefers reduced motion. Scenes are animated separately, by
-//! `stage/scene.rs`.
+//! The clock of playback, which reports the end of each clip. It also animates the diagram, the
+//! chart and the ring of cards, unless the user prefers reduced motion. Scenes are animated
+//! separately, by `stage/animation.rs`.
 //!
 //! Between two events, nothing changes except the simulated time, so no component needs to render
 //! again. A drawing renders once per event and registers its moving elements with the `Player`. One
@@ -9,8 +9,10 @@
 use crate::browser::window;
 use crate::deferred_redraw;
 use crate::widgets::dom;
+use patternscope::draw::Room;
 use patternscope::run::Trace;
-use patternscope::session::{Action, Session, Time};
+use patternscope::session::clip::Clip;
+use patternscope::session::{Action, Session, Time, Viewing};
 use patternscope::view::number;
 use patternscope::view::{Dial, Motion};
 use std::cell::{Cell, RefCell};
@@ -20,10 +22,12 @@ use wasm_bindgen::closure::Closure;
 use web_sys::Element;
 use yew::Callback;
 
-/// Duration of the animation when the user steps by one event, in ms.
+/// Duration of the animation when the cursor moves by one event without a clip, in ms.
 const STEP_MS: f64 = 300.0;
-/// Time to read the label of a fast-forward that reduced motion replaces by a jump, in ms.
-const JUMP_MS: f64 = 2_000.0;
+/// Screen time of an event in an embedded live run, in ms.
+const LIVE_EVENT_MS: f64 = 400.0;
+/// An animation starts this far in the past, so that its first frame already shows movement.
+pub const FRAME_MS: f64 = 16.0;
 
 /// The drawings that have animated elements. The player keeps a separate list for each.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -76,23 +80,14 @@ impl Mover {
     }
 }
 
-/// The cause of an animation: playback, or a single step by the user.
-#[derive(Copy, Clone, PartialEq, Eq)]
-enum TweenKind {
-    Playback,
-    /// The wait before playback jumps over a fast-forward.
-    Jump,
-    Step,
-}
-
 /// An interpolation between two simulated times.
 struct Tween {
     from_us: f64,
     to_us: f64,
-    /// The timestamp of the first animation frame. It is negative until that frame runs.
-    start_ms: f64,
+    /// The time at which it began. `None` until its first animation frame.
+    start_ms: Option<f64>,
     duration_ms: f64,
-    /// The action that advances playback at the end. A single step has none.
+    /// The action that advances playback at the end, if any.
     advance: Option<Action>,
     /// Whether the elements stay in place until the end, because the user prefers reduced motion.
     is_frozen: bool,
@@ -105,6 +100,8 @@ struct State {
     tween: Option<Tween>,
     /// The trace and the cursor at the last call of `Player::show`.
     last_position: Option<(Rc<Trace>, u32)>,
+    /// The clip at that call.
+    last_clip: Option<Rc<Clip>>,
 }
 
 struct Inner {
@@ -113,9 +110,10 @@ struct Inner {
     /// Whether an animation frame is pending. A second request would start a second loop.
     is_requested: Cell<bool>,
     tick: Callback<Action>,
+    viewing: Cell<Viewing>,
 }
 
-/// Animates the registered elements, and reports when playback reaches the next event.
+/// Animates the registered elements, and reports when a clip has ended.
 #[derive(Clone)]
 pub struct Player(Rc<Inner>);
 
@@ -126,7 +124,7 @@ impl PartialEq for Player {
 }
 
 impl Player {
-    /// Creates a player that calls `tick` whenever playback reaches the next event.
+    /// Creates a player that calls `tick` whenever a clip has ended.
     pub fn new(tick: Callback<Action>) -> Player {
         Player(Rc::new_cyclic(|me: &Weak<Inner>| {
             let me = me.clone();
@@ -139,6 +137,7 @@ impl Player {
                 }),
                 is_requested: Cell::new(false),
                 tick,
+                viewing: Cell::default(),
             }
         }))
     }
@@ -148,6 +147,21 @@ impl Player {
         let mut state = self.0.state.borrow_mut();
         state.movers[layer as usize] = movers;
         state.place();
+    }
+
+    /// Returns the way in which the page shows the run, which decides its steps and its pace.
+    pub fn viewing(&self) -> Viewing {
+        Viewing { reduces_motion: reduced_motion(), ..self.0.viewing.get() }
+    }
+
+    /// Records the room of the stage's scene, if it has one.
+    pub fn set_room(&self, room: Option<Room>) {
+        self.0.viewing.update(|viewing| Viewing { room, ..viewing });
+    }
+
+    /// Records whether a view is open that shows every event.
+    pub fn set_shows_events(&self, shows_events: bool) {
+        self.0.viewing.update(|viewing| Viewing { shows_events, ..viewing });
     }
 
     /// Stops all animation.
@@ -166,33 +180,33 @@ impl Player {
         let here_us = trace.record(cursor).time.0 as f64;
         let is_same_event = previous_cursor == Some(cursor);
         state.last_position = Some((trace.clone(), cursor));
-        // Free play has its own clock, except in an embedded run.
-        let is_playing = session.playing && (session.live.is_none() || session.embedded());
-        if is_playing && cursor < trace.last() {
+        let last_clip = std::mem::replace(&mut state.last_clip, session.clip().cloned());
+        let time_us = |event: u32| trace.record(event).time.0 as f64;
+        if let Some(clip) = session.clip() {
+            if last_clip.is_some_and(|last| Rc::ptr_eq(&last, clip)) {
+                return;
+            }
+            let advance = Some(session.action_after_clip());
+            state.start(time_us(clip.from), time_us(clip.to), session.clip_ms(), advance);
+        } else if session.playing && session.live.is_none() {
+            // A link has opened playing, and its way is not planned yet.
+            state.start(here_us, here_us, 0.0, Some(Action::Tick));
+        } else if session.playing && session.embedded() && cursor < trace.last() {
+            // Free play has its own clock, except in an embedded run.
             if is_same_event && state.tween.as_ref().is_some_and(|tween| tween.advance.is_some()) {
                 return;
             }
-            let from_us = if is_same_event { state.now_us } else { here_us };
-            let to_us = trace.record(cursor + 1).time.0 as f64;
-            let gap_us = (to_us - here_us).max(1.0);
-            let fraction_left =
-                if is_same_event { ((to_us - from_us) / gap_us).max(0.1) } else { 1.0 };
-            if session.is_fast_forwarding() && reduced_motion() {
-                state.start(from_us, to_us, JUMP_MS, TweenKind::Jump);
-            } else {
-                state.start(from_us, to_us, session.gap_ms() * fraction_left, TweenKind::Playback);
-            }
+            let duration_ms = LIVE_EVENT_MS * 100.0 / f64::from(session.speed);
+            state.start(here_us, time_us(cursor + 1), duration_ms, Some(Action::Tick));
         } else if is_same_event {
-            // If playback was just paused, freeze the picture where it is between two events, as a
-            // video player does.
-            if state.tween.as_ref().is_some_and(|tween| tween.advance.is_some()) {
-                state.tween = None;
+            if state.tween.take_if(|tween| tween.advance.is_some()).is_some() {
+                state.now_us = here_us;
             }
             state.place();
             return;
         } else if previous_cursor.is_some_and(|at| at.abs_diff(cursor) == 1) && !reduced_motion() {
             let from_us = state.now_us;
-            state.start(from_us, here_us, STEP_MS, TweenKind::Step);
+            state.start(from_us, here_us, STEP_MS, None);
         } else {
             state.tween = None;
             state.now_us = here_us;
@@ -218,10 +232,8 @@ impl Inner {
             drop(state);
             return deferred_redraw::flush();
         };
-        if tween.start_ms < 0.0 {
-            tween.start_ms = now_ms;
-        }
-        let fraction = (now_ms - tween.start_ms) / tween.duration_ms;
+        let start_ms = *tween.start_ms.get_or_insert(now_ms - FRAME_MS);
+        let fraction = (now_ms - start_ms) / tween.duration_ms;
         if fraction < 1.0 {
             let now_us = tween.from_us + (tween.to_us - tween.from_us) * fraction.max(0.0);
             if !tween.is_frozen {
@@ -245,17 +257,12 @@ impl Inner {
 }
 
 impl State {
-    fn start(&mut self, from_us: f64, to_us: f64, duration_ms: f64, kind: TweenKind) {
-        let advance = match kind {
-            TweenKind::Playback => Some(Action::Tick),
-            TweenKind::Jump => Some(Action::Jump),
-            TweenKind::Step => None,
-        };
-        self.now_us = from_us;
+    fn start(&mut self, from_us: f64, to_us: f64, duration_ms: f64, advance: Option<Action>) {
         let (duration_ms, is_frozen) =
             (duration_ms.max(1.0), advance.is_some() && reduced_motion());
+        self.now_us = if is_frozen { to_us } else { from_us };
         self.tween =
-            Some(Tween { from_us, to_us, start_ms: -1.0, duration_ms, advance, is_frozen });
+            Some(Tween { from_us, to_us, start_ms: None, duration_ms, advance, is_frozen });
     }
 
     /// Positions every element at the current time.

@@ -1,4 +1,4 @@
-//! Checks how long **Next part** plays, and what it fast-forwards.
+//! Checks the released pace of `Action::Tick` and `Session::gap_ms`. The page's is in `playback/`.
 
 use super::open;
 use patternscope::draw::Room;

@@ -14,6 +14,7 @@ mod lease;
 mod navigation;
 mod oracle;
 mod placed;
+mod playback;
 mod quorum;
 mod sharding;
 mod state_machine_replication;

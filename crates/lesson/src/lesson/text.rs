@@ -228,7 +228,7 @@ pub fn describe_fault(fault: &Fault, cast: &[Actor]) -> String {
         }
         Fault::Disk(node, Some(span)) => {
             let takes = if span.0 == 0 { "no time".to_string() } else { span.to_string() };
-            format!("{}'s disk changes speed: a forced write takes {takes}", name(node))
+            format!("{}'s disk changes speed: a write takes {takes}", name(node))
         }
         Fault::Disk(node, None) => format!("{}'s disk is as fast as usual again", name(node)),
     }

@@ -90,7 +90,8 @@ impl Session {
     /// Whether a step forward would change the moment.
     #[doc(hidden)]
     pub fn can_step_forward(&self) -> bool {
-        self.cursor < self.trace.last() || self.live.is_some() && !self.is_full()
+        let has_part = self.has_another_part_here() || self.has_next_part_elsewhere();
+        has_part || self.cursor < self.trace.last() || self.live.is_some() && !self.is_full()
     }
 
     /// Whether a step back would change the moment.
@@ -98,7 +99,7 @@ impl Session {
     pub fn can_step_back(&self) -> bool {
         let start = self.live_start();
         let has_event = self.cursor > 0 && self.trace.record(self.cursor).time >= start;
-        has_event || self.live.is_some_and(|clock| clock.now > start)
+        has_event || self.steps_back_to_part() || self.live.is_some_and(|clock| clock.now > start)
     }
 
     /// Steps through a live run as the page does. Unlike [`Action::Step`] alone, it lets time pass

@@ -1,7 +1,8 @@
-//! Keeps the paths, names and static chapters of earlier releases working. The built-in patterns
-//! do not use them.
+//! Keeps the paths, names, static chapters and playback timing of earlier releases working.
 
+mod fast_forward;
 mod methods;
+pub(crate) mod pace;
 pub(crate) mod placement;
 pub mod renamed;
 pub mod rounds;

@@ -1,10 +1,10 @@
 //! The pattern's scene at the current event, as shapes or as an SVG file for export. Without a
 //! scene, the file shows the ring of cards. The drawing itself is in each pattern's folder.
 
-use crate::Session;
 use crate::draw::{Room, Scene, SettingLine};
 use crate::lesson::Direction;
 use crate::reducer::on_demand;
+use crate::{Narrator, Session};
 use view::{Sheet, TopologyOptions, stage, svg, topology};
 
 impl Session {
@@ -19,14 +19,25 @@ impl Session {
                 }
                 Some(stage::with_faults(scene, &self.trace, self.cursor))
             }
-            None => {
-                let mut scene = stage::scene(&self.trace, self.cursor, room, &self.direction())?;
-                if self.is_fast_forwarding() {
-                    scene.capsules.clear();
-                }
-                Some(scene)
+            None => self.recorded_scene(room),
+        }
+    }
+
+    fn recorded_scene(&self, room: Room) -> Option<Scene> {
+        let direction = &self.direction();
+        let mut scene = if self.pacing.is_on && self.narrator() == Narrator::Step {
+            stage::Camera { trace: &self.trace, room, direction }.step(self.cursor)?
+        } else {
+            stage::scene(&self.trace, self.cursor, room, direction)?
+        };
+        if self.is_fast_forwarding() {
+            if self.pacing.is_on {
+                stage::remove_labels(&mut scene);
+            } else {
+                scene.capsules.clear();
             }
         }
+        Some(scene)
     }
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise

@@ -65,7 +65,7 @@ impl Session {
         }
         let statements = self.trace.statements();
         let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
-            PropertyStatus::Broken(event, why) if *event <= self.cursor => {
+            PropertyStatus::Broken(event, why) if self.has_shown(*event) => {
                 Some((verdict, *event, why))
             }
             _ => None,

@@ -1,9 +1,9 @@
 //! The session for a run that was imported from a log ("Your own log"). It opens at the first
 //! event, and allows only actions that change the view.
 
+use crate::compat::pace::Pace;
 use crate::lesson::{About, Params, Study, Values};
 use crate::link::Link;
-use crate::playback::pace::Pace;
 use crate::run::Trace;
 use crate::run::imported::NAME;
 use crate::settings::Choices;
@@ -58,6 +58,7 @@ impl Session {
             awaits_result: false,
             is_presented: false,
             is_paused_midway: false,
+            pacing: Default::default(),
             stops: Default::default(),
             stop: None,
             pending_parts: 0,

@@ -4,11 +4,11 @@
 
 use super::canonical_link::canonical_link;
 use super::page_names::is_page;
+use crate::compat::pace::Pace;
 use crate::compat::placement::Placed;
 use crate::lesson::AnyLesson;
 use crate::lesson::telling::Telling;
 use crate::link::{Complaint, Link};
-use crate::playback::pace::Pace;
 use crate::reducer::on_demand;
 use crate::run::Trace;
 use crate::run::digest;
@@ -96,6 +96,7 @@ impl Session {
             furthest_seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
             is_paused_midway: false,
+            pacing: Default::default(),
             speed: if trace.live().is_some() { 100 } else { pace.speed(&trace) },
             selected: None,
             hovered: None,

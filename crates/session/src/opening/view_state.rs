@@ -28,6 +28,7 @@ impl Session {
         (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
         (self.pending_parts, self.shown_operator) = (0, None);
         self.is_paused_midway = self.link.at.as_deref().and_then(event_under_way).is_some();
+        self.pacing.stop();
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
             let why = (on_demand::later().unknown_exercise)(id);

@@ -1,9 +1,17 @@
 //! The playback controls: play, pause, seek, the speeds, and moving to the story's next part or
 //! closing page. Pressing Play skips an unanswered question. Pressing it at the end of a run starts
-//! over. `pace.rs` computes how long playback stays on each event.
+//! over.
+//!
+//! In the page, playback follows the picture. Start at `paced.rs`, its reducer. `way.rs` classifies
+//! the events, `plan.rs` times them, `clip.rs` draws the frames, and `narrator.rs` picks the text.
 
-mod fast_forward;
-pub(crate) mod pace;
+pub mod clip;
+mod footage;
+pub(crate) mod narrator;
+pub(crate) mod paced;
+mod plan;
+mod steps;
+mod way;
 pub(crate) mod result_playback;
 
 use super::{END, Guess, Session};
@@ -59,15 +67,7 @@ impl Session {
         self
     }
 
-    pub(super) fn tick(self) -> Session {
-        if !self.playing {
-            return self;
-        }
-        let next = self.fast_forward().map_or(self.cursor + 1, |fast| fast.after(self.cursor));
-        self.played_to(next)
-    }
-
-    fn played_to(mut self, next: u32) -> Session {
+    pub(crate) fn played_to(mut self, next: u32) -> Session {
         self = self.with_cursor(next).at_first_part();
         if self.cursor == self.trace.last()
             || self.follows() && self.stops_at(self.cursor)
@@ -76,6 +76,21 @@ impl Session {
             self.playing = false;
         }
         self
+    }
+
+    /// Returns the speed for the run `next`: the user's choice if there is one, or else that run's
+    /// default.
+    pub(crate) fn speed_for(&self, next: &Session) -> u16 {
+        let chosen = match (self.live, next.live) {
+            (None, None) => self.speed != self.usual_speed(),
+            (before, after) => before.is_some() && after.is_some(),
+        };
+        if chosen { self.speed } else { next.speed }
+    }
+
+    /// Returns the speed unless the reader chooses one. A paced story shortens its ways instead.
+    fn usual_speed(&self) -> u16 {
+        if self.pacing.is_on && self.follows() { 100 } else { self.pace.speed(&self.trace) }
     }
 
     /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the link

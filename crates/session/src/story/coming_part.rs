@@ -1,4 +1,4 @@
-//! Shows a story part while playback is still on its way there, so that the reader knows what to
+//! Names a story part while playback is still on its way there, so that the reader knows what to
 //! watch. The part's question, and the cues that assert something, wait until playback arrives.
 
 use crate::lesson::Direction;

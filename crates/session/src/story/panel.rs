@@ -49,13 +49,36 @@ impl Session {
     /// next, unless they would give away an answer.
     pub fn page(&self) -> Page<'_> {
         let mut page = self.page_at_rest();
-        if let Some(index) = self.coming_stop() {
+        if self.is_settling() {
+            return self.before_settling(page);
+        }
+        // A reader who steps past a question can still answer it, so the next title has to wait.
+        let is_asking = self.pacing.is_on && self.question().is_some();
+        if let Some(index) = self.coming_stop().filter(|_| !is_asking) {
             page.parts = self.stops().swap_remove(index).parts;
             let listed =
                 if self.place.is_in_chapter() { page.parts[0].place as usize } else { index };
             page.number = listed + 1;
             page.earlier.append(&mut page.judged);
             page.question.take_if(|question| question.guess.is_none());
+        }
+        page
+    }
+
+    /// Returns `page` without its new question and verdicts. If the reader has taken a guess, that
+    /// question stays under its own title.
+    fn before_settling<'s>(&'s self, mut page: Page<'s>) -> Page<'s> {
+        let mut questions = page.judged.iter().map(|it| it.question).chain(page.question);
+        let guessed = questions
+            .find(|it| matches!(it.guess, Some(Guess::Chose(_))) && it.told.at < Some(self.cursor));
+        page.judged.clear();
+        page.question = guessed.map(|question| Question { answer: None, ..question });
+        if guessed.is_some_and(|question| question.answer.is_some()) {
+            let mut stops = self.listed_stops();
+            if let Some(index) = stops[..page.number].iter().rposition(|it| it.at < self.cursor) {
+                page.number = index + 1;
+                page.parts = stops.swap_remove(index).parts;
+            }
         }
         page
     }

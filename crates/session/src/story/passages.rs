@@ -66,8 +66,9 @@ impl Session {
                 Some(node) if self.trace.name(node).eq_ignore_ascii_case(word.text) => true,
                 _ => word.text.starts_with(char::is_uppercase) && node.is_some(),
             };
-            let is_person =
-                word.text.starts_with(char::is_uppercase) && matches!(word.color, Color::Id(_));
+            // A role of several words, such as "write coordinator", is as specific as a name.
+            let is_specific = word.text.starts_with(char::is_uppercase) || word.text.contains(' ');
+            let is_person = is_specific && matches!(word.color, Color::Id(_));
             let passage = Passage { text: word.text, color: Some(word.color), node };
             (is_name || is_person).then_some(passage)
         });

@@ -52,7 +52,7 @@ impl Session {
     /// Returns the open question, if any. A question is open until the reader answers it, the run
     /// reveals its answer, or the story moves past it.
     pub fn question(&self) -> Option<(&NarratedPart, &trace::Question)> {
-        let now = self.predictions().now.filter(|_| self.follows())?;
+        let now = self.predictions().now.filter(|_| self.follows() && !self.is_settling())?;
         (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.puzzle))
     }
 

@@ -47,7 +47,7 @@ pub(super) fn mark_overshoots(scene: &mut Scene, trace: &Trace) {
     }
 }
 
-fn stopping_cross(capsule: &Capsule, items: &[Item], trace: &Trace) -> Option<f64> {
+pub(super) fn stopping_cross(capsule: &Capsule, items: &[Item], trace: &Trace) -> Option<f64> {
     let message = trace.letters.get(capsule.flight.id as usize)?;
     let cross = cross_position(capsule, items)?;
     let connection = (message.name.from, message.name.to);

@@ -5,9 +5,11 @@
 //! Each pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, signs, animation and SVG output.
 
+mod change;
 mod cuts;
 pub(crate) mod description;
 mod fate;
+mod key_moment;
 mod markup;
 mod motion;
 #[doc(hidden)]
@@ -17,6 +19,7 @@ mod paused;
 mod placement;
 mod signs;
 mod spacing;
+mod wait;
 
 #[doc(hidden)]
 use crate::draw::{Form, Item, Room, Scene};
@@ -36,13 +39,46 @@ pub use partition_text::describe_cuts;
 pub use paused::label_messages;
 #[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
+#[doc(hidden)]
+pub use {change::Camera, change::Change, key_moment::Sequence, wait::with_arrivals};
 
 /// Returns the scene after `event`, or `None` if the pattern draws no scene. The items in
 /// `direction.focus` are highlighted. If the scene has none of those items, the node of the event
 /// is highlighted instead.
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
     let event = event.min(trace.last());
-    let mut scene = trace.stage().scene(trace, event, room, direction)?;
+    let drawn = trace.stage().scene(trace, event, room, direction)?;
+    let mut scene = with_placed_messages(drawn, trace, event, direction);
+    for key in direction.focus {
+        scene.highlight(key);
+    }
+    let has_focus = direction.focus.iter().any(|key| scene.item(key).is_some());
+    let actor = trace.record(event).node.filter(|_| !has_focus);
+    if let Some(item) = actor.and_then(|node| scene.node(node)) {
+        scene.highlight(&item.key.clone());
+    }
+    Some(with_faults(scene, trace, event))
+}
+
+impl Camera<'_> {
+    /// Like [`scene`], but highlights the item that `event` has changed.
+    pub fn step(self, event: u32) -> Option<Scene> {
+        let drawn = self.after(event)?;
+        let changed = self.changed_item(event, &drawn);
+        let mut scene = with_placed_messages(drawn, self.trace, event, self.direction);
+        if let Some(key) = changed {
+            scene.highlight(&key);
+        }
+        Some(with_faults(scene, self.trace, event))
+    }
+}
+
+fn with_placed_messages(
+    mut scene: Scene,
+    trace: &Trace,
+    event: u32,
+    direction: &Direction,
+) -> Scene {
     // Only a story leaves things out. Elsewhere, the reader may want to click any message.
     let is_story = direction.losses_after.is_some();
     if is_story {
@@ -59,15 +95,18 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
     // Dots pass under the labels.
     sort_by_key(&mut scene.capsules, |capsule| capsule.form != Form::Dot);
     signs::add(&mut scene, trace, event, direction);
-    for key in direction.focus {
-        scene.highlight(key);
+    scene
+}
+
+/// Turns the messages in flight into dots and removes the others, for a picture that passes too
+/// quickly to be read.
+#[doc(hidden)]
+pub fn remove_labels(scene: &mut Scene) {
+    scene.items.retain(|item| !item.key.starts_with(signs::ARRIVED));
+    scene.capsules.retain(|capsule| capsule.flight.is_in_transit());
+    for capsule in &mut scene.capsules {
+        capsule.form = Form::Dot;
     }
-    let has_focus = direction.focus.iter().any(|key| scene.item(key).is_some());
-    let actor = trace.record(event).node.filter(|_| !has_focus);
-    if let Some(item) = actor.and_then(|node| scene.node(node)) {
-        scene.highlight(&item.key.clone());
-    }
-    Some(with_faults(scene, trace, event))
 }
 
 /// Returns the pattern's [poster](crate::lesson::Lesson::poster), which is empty if it has none.

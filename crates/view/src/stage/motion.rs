@@ -50,8 +50,17 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
     let mut capsules: Vec<Capsule> = gone.filter(|capsule| !capsule.is_hidden()).collect();
     capsules.extend(present);
 
-    let mut items =
-        interpolate_items(&from.items, &to.items, phase(time, change_starts, change_ends));
+    let items = interpolate_items(&from.items, &to.items, phase(time, change_starts, change_ends));
+    with_legible_texts(from, to, items, capsules)
+}
+
+/// Puts a frame together, and blanks each fading text that a message or a lasting text covers.
+pub(super) fn with_legible_texts(
+    from: &Scene,
+    to: &Scene,
+    mut items: Vec<Item>,
+    capsules: Vec<Capsule>,
+) -> Scene {
     let mut taken: Vec<Rect> = capsules.iter().map(Capsule::body).collect();
     for text in fading_texts(&mut items, &from.items, &to.items, &mut taken) {
         let bounds = text.bounds();
@@ -93,7 +102,7 @@ fn fading_texts<'i>(
 }
 
 /// Returns the eased progress of a movement that lasts from `start` to `end`.
-fn phase(time: f64, start: f64, end: f64) -> f64 {
+pub(super) fn phase(time: f64, start: f64, end: f64) -> f64 {
     let remaining = 1.0 - ((time - start) / (end - start)).clamp(0.0, 1.0);
     1.0 - remaining * remaining
 }
@@ -102,15 +111,15 @@ fn lerp(from: f64, to: f64, fraction: f64) -> f64 {
     from + (to - from) * fraction
 }
 
-fn has_ended(capsule: &Capsule) -> bool {
+pub(super) fn has_ended(capsule: &Capsule) -> bool {
     !capsule.flight.is_in_transit()
 }
 
-fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
+pub(super) fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
     scene.capsules.iter().find(|other| other.flight.id == capsule.flight.id)
 }
 
-fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> Capsule {
+pub(super) fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> Capsule {
     let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.fraction, old.opacity));
     // Keep the old appearance until the movement is complete, so that a lost message is drawn as
     // broken only once it reaches the point of loss.
@@ -126,7 +135,7 @@ fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> C
     }
 }
 
-fn interpolate_items(from: &[Item], to: &[Item], fraction: f64) -> Vec<Item> {
+pub(super) fn interpolate_items(from: &[Item], to: &[Item], fraction: f64) -> Vec<Item> {
     let index_in = |all: &[Item], item: &Item| all.iter().position(|other| other.key == item.key);
     let (fade_out, fade_in) = ((1.0 - 2.0 * fraction).max(0.0), (2.0 * fraction - 1.0).max(0.0));
     let mut all: Vec<Item> = to

@@ -10,6 +10,8 @@ use crate::run::Trace;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Status};
 
+/// The start of the key of the sign "arrived".
+pub(super) const ARRIVED: &str = "arrived-";
 /// The gap between a sign and anything else.
 const GAP: f64 = 3.0;
 /// Width and height of the icon of a restart.
@@ -81,7 +83,7 @@ fn add_arrival(scene: &mut Scene, id: u32) {
     let places = places_around(capsule.body(), text::width(LABEL, MIN_SIZE) + 2.0 * GAP, MIN_SIZE);
     if let Some(place) = FreeSpace::of(scene).first(places) {
         let label = Shape::label(place.center(), LABEL, MIN_SIZE).fill(Color::Soft);
-        scene.add(Item::of_text(format!("arrived-{id}"), label));
+        scene.add(Item::of_text(format!("{ARRIVED}{id}"), label));
     }
 }
 

@@ -67,12 +67,12 @@ fn new_note(form: &Form) -> Html {
             }
         }
     };
-    // These step buttons repeat those of the playback controls, which are far away in the tab
-    // order.
+    // A note can go on any event, and the playback controls are far away in the tab order.
     let step = |label: &'static str, icon_name: &'static str, by: i32| {
+        let event = form.panel.session.cursor.saturating_add_signed(by);
         html! {
             <button class="button square small" aria-label={label} title={label}
-                data-test={format!("note-{icon_name}")} onclick={form.panel.on(Action::Step(by))}>
+                data-test={format!("note-{icon_name}")} onclick={form.panel.on(Action::Go(event))}>
                 { icon(icon_name) }</button>
         }
     };

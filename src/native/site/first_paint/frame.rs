@@ -19,6 +19,7 @@ pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {
             section.middle aria-label="Run" {
                 (stage::key_settings(session))
                 section.stage aria-label="Stage" {}
+                div.subtitle.silent {}
                 p.stage-hint { (session.gestures().join(" ")) }
                 (playback_bar(session))
             }
@@ -77,7 +78,7 @@ fn playback_bar(session: &Session) -> Markup {
     };
     let done = number(f64::from(cursor) * 100.0 / f64::from(last.max(1)));
     html! {
-        footer.transport aria-label="Playback" {
+        footer.transport.recorded aria-label="Playback" {
             div.scrub style={ "--done:" (done) "%" } inert {
                 input type="range" max=(last) value=(cursor);
             }
@@ -92,7 +93,7 @@ fn playback_bar(session: &Session) -> Markup {
                     aria-disabled=[(cursor == last).then_some("true")]
                     data-live=(live_selector("forward")) { span { "Step" } (icon("next")) }
             }
-            (stage::caption(session))
+            p.time aria-hidden="true" { (stage::time(session)) }
             select.speed inert {
                 @for speed in SPEEDS {
                     option selected[speed == session.speed] { (speed_label(speed)) "× speed" }

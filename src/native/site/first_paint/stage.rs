@@ -1,7 +1,6 @@
-//! Renders the stage of the static page that is shown while the engine loads: the scene, the
-//! settings above it and the caption below it. The markup mirrors that of `page/src/stage`.
+//! Renders the stage of the static page that is shown while the engine loads: the scene and the
+//! settings above it. The markup mirrors that of `page/src/stage`.
 
-use super::story::prose;
 use super::{icon, live_selector};
 use crate::draw::{Color, Item, Scene, Subject};
 use crate::lesson::text::capitalize;
@@ -14,8 +13,6 @@ use maud::{Markup, PreEscaped, html};
 const STEPPER_MAX: i64 = 20;
 /// Maximum range of a number setting that gets a slider.
 const SLIDER_MAX: i64 = 1_000;
-/// Length of the caption, in bytes, above which its font shrinks.
-const LONG_CAPTION_BYTES: usize = 130;
 
 /// Renders a scene. `static/first-paint.js` sets its `viewBox`, which depends on the size of the
 /// stage.
@@ -157,30 +154,8 @@ fn amount(param: &Param, value: Value, (least, most): (i64, i64)) -> Markup {
     }
 }
 
-pub(super) fn caption(session: &Session) -> Markup {
-    let record = session.trace.record(session.cursor);
-    // If several story parts share an event, only the last of them states the event's outcome. The
-    // live page does the same.
-    let notes = if session.has_another_part_here() { &[][..] } else { &record.notes[..] };
-    let length = record.text.len() + notes.iter().map(|it| it.text.len()).sum::<usize>();
-    html! {
-        section.caption aria-label="What happened" {
-            p.time aria-hidden="true" { (time(session)) }
-            p.sentence.long[length > LONG_CAPTION_BYTES] {
-                (prose(&record.text))
-                @for note in notes {
-                    span.note {
-                        " " (prose(&capitalize(&note.text)))
-                        @if !note.text.ends_with(['.', '?', ':']) { "." }
-                    }
-                }
-            }
-        }
-    }
-}
-
 /// Formats the time of the current event.
-fn time(session: &Session) -> String {
+pub(super) fn time(session: &Session) -> String {
     let time = session.trace.record(session.cursor).time;
     if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }
 }

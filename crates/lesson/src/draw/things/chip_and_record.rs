@@ -23,7 +23,7 @@ pub fn chip(key: &str, center: Point, label: &str, color: Color, sign: Option<Si
     let shift = if sign.is_some() { 9.0 } else { 0.0 };
     Item::new(key, frame)
         .shape(Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.0))
-        .shape(Shape::label(center.offset(shift, 0.0), label, MIN_SIZE).fill(color).counting())
+        .shape(Shape::label(center.offset(shift, 0.0), label, MIN_SIZE).fill(color))
         .shapes(sign.map(|sign| sign.shape(frame.at(14.0, CHIP_HEIGHT / 2.0), color, 0.8)))
 }
 

@@ -1,6 +1,7 @@
 //! Assembles the scene: two servers with their shoppers, the cache, the database, their messages,
 //! and a timeline of both prices.
 
+pub(crate) mod key_moments;
 mod delays;
 mod layout;
 mod servers;

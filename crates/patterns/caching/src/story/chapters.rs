@@ -10,6 +10,7 @@ use crate::Caching;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::{ANA_COLOR, BEN_COLOR};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
@@ -19,6 +20,7 @@ pub(crate) static STORY: Story<Caching> =
         .nouns(&[("Cache", "the cache"), ("Database", "the database")])
         .settings(&[("ttl", "Lifetime (TTL)"), ("on_write", "On a write"), ("leases", "Leases")])
         .words(WORDS)
+        .key_moments(KEY_MOMENTS)
         .suggested(&["lifetime", "crossed-updates", "cold-start"]);
 
 const WORDS: &[Word] = &[

@@ -1,6 +1,7 @@
 //! Chooses the scene to draw: `fleet` for the φ accrual detector, or `group` for SWIM. Also lists
 //! the cues with which a chapter asks a scene to show something extra.
 
+pub(crate) mod key_moments;
 pub(crate) mod chart;
 mod close_up;
 mod curve;

@@ -9,6 +9,7 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::{Further, Plot, Story};
 use crate::scene::cue::{CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC};
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::STORY_SETTINGS;
 use crate::text::rules_off::RULES_OFF;
@@ -49,6 +50,7 @@ pub(crate) static STORY: Story<FailureDetector> =
             ("real-crash", 52..72, "the heartbeats keep coming"),
             ("crash-and-pause", 4..29, "the heartbeats keep coming"),
         ])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
         .layout_cues(&[CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
 

@@ -8,6 +8,7 @@
 //!
 //! This overview shows everything. The story's chapters ask for the scene in `close_up/` instead.
 
+pub(crate) mod key_moments;
 mod adapters;
 mod close_up;
 mod engine;

@@ -13,6 +13,7 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{CLOSE_UP, FEED, RESULT};
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -27,6 +28,7 @@ pub(crate) static STORY: Story<Federation> =
         .value_names(&[("parallel", "In parallel"), ("sequential", "One by one")])
         .words(WORDS)
         .fast_forwarding(&[("behind-again", 33..43, "the replica of Feed B misses more updates")])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["fail-over", "changed-unit", "pushdown"])
         .layout_cues(&[CLOSE_UP, FEED, RESULT]);
 

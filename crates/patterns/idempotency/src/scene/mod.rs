@@ -5,6 +5,7 @@
 //! and the warehouse. A panel shows the tally: the numbers of requests, charges and parcels for her
 //! purchase.
 
+pub(crate) mod key_moments;
 mod status_line;
 mod tables;
 mod customer;

@@ -11,6 +11,7 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::ANA_COLOR;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -23,6 +24,7 @@ pub(crate) static STORY: Story<Idempotency> =
         ])
         .settings(&[("keys", "Idempotency keys"), ("attempts", "Attempts"), ("backoff", "Backoff")])
         .words(WORDS)
+        .key_moments(KEY_MOMENTS)
         .suggested(&["still-running", "two-writes", "storm"]);
 
 const WORDS: &[Word] = &[

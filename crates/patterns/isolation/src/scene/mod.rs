@@ -1,6 +1,7 @@
 //! Assembles the scene: each clerk's SQL window, the database's versions, the order of the
 //! transactions, and the boat.
 
+pub(crate) mod key_moments;
 mod deadlock;
 mod desk;
 mod entry;

@@ -11,6 +11,7 @@ use crate::engine::protocol::{ANA, BEN};
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::color_of;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::settings::Level;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
@@ -30,4 +31,5 @@ pub(crate) static STORY: Story<Isolation> =
             ("snapshot", "snapshot (repeatable read)"),
         ])
         .words(&[Word::node("Ana", color_of(ANA), "A"), Word::node("Ben", color_of(BEN), "B")])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["read-skew", "phantom", "deadlock"]);

@@ -4,6 +4,7 @@
 //! A chapter changes the scene with flags called cues. A cue can hide the log positions, hide the
 //! loss of a change, or replace the inset with an explanation.
 
+pub(crate) mod key_moments;
 mod explanation;
 pub(crate) mod icons;
 mod inset;

@@ -11,6 +11,7 @@ use crate::draw::Color;
 use crate::engine::cast::{ANA, BEN};
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::{ELM, LOSS_AFTER_RELOAD, NO_POSITIONS, OAK, user_color};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
@@ -28,6 +29,7 @@ pub(crate) static STORY: Story<LeaderFollower> =
             ("leader", "at the leader"),
         ])
         .words(WORDS)
+        .key_moments(KEY_MOMENTS)
         .suggested(&["wait-for-all", "safe-failover", "stay-available"])
         .layout_cues(&[LOSS_AFTER_RELOAD, NO_POSITIONS]);
 

@@ -5,6 +5,7 @@
 //! bottom is the store, which keeps the price. A gate in front of the store shows how it checks
 //! each write's fencing token.
 
+pub(crate) mod key_moments;
 mod bill;
 mod callout;
 mod coordinator;

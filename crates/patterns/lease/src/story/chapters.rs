@@ -12,6 +12,7 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE};
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -27,6 +28,7 @@ pub(crate) static STORY: Story<Lease> =
         ])
         .value_names(&[("on", "On"), ("off", "Off")])
         .words(WORDS)
+        .key_moments(KEY_MOMENTS)
         .suggested(&["two-writers", "paused", "slow-clock"])
         .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
 

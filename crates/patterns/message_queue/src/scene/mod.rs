@@ -1,6 +1,7 @@
 //! Assembles the scene in four columns: the shop, the broker with its belts, the packers and the
 //! dock. Also draws the poster, and writes the status line.
 
+pub(crate) mod key_moments;
 mod belt;
 mod broker;
 mod connections;

@@ -10,6 +10,7 @@ use crate::MessageQueue;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::{CUSTOMER_COLORS, PACKER_COLORS};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
@@ -21,6 +22,7 @@ pub(crate) static STORY: Story<MessageQueue> =
         .value_names(&[("after", "after work"), ("before", "before work")])
         .words(WORDS)
         .fast_forwarding(&[("bad-address", 60..69, "the packers poll and send heartbeats")])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["commit-first", "third-packer", "no-keys"]);
 
 const WORDS: &[Word] = &[

@@ -1,6 +1,7 @@
 //! Assembles the scene. The acceptors in the middle show what is true, and each robot shows only
 //! what it has heard, in the same rows. Below them, each robot paints its half of the car.
 
+pub(crate) mod key_moments;
 mod acceptors;
 mod booth;
 mod headline;

@@ -11,6 +11,7 @@ use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM};
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::paint::{crew_color, ink};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
@@ -25,6 +26,7 @@ pub(crate) static STORY: Story<Paxos> =
         ])
         .fast_forwarding(&[("duel-ends", 38..135, "ballots 4 to 11 fail too")])
         .words(WORDS)
+        .key_moments(KEY_MOMENTS)
         .suggested(&["no-overlap", "proposer-crashes", "majority-holds"]);
 
 const WORDS: &[Word] = &[

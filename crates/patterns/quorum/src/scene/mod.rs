@@ -7,6 +7,7 @@
 //! The left coordinator shows the latest write, in purple. The right one shows the latest read, in
 //! teal.
 
+pub(crate) mod key_moments;
 mod clinic;
 mod coordinator;
 mod crack;

@@ -12,6 +12,7 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{NO_OVERLAP, NO_REPAIR, TWO_WRITERS};
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -32,5 +33,6 @@ pub(crate) static STORY: Story<Quorum> =
             Word::node("Clinic D", Color::Ink, "D"),
             Word::node("Clinic E", Color::Ink, "E"),
         ])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["add-at-once", "three-down", "new-then-old"])
         .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

@@ -6,6 +6,7 @@
 //! their carts. The detail panel, or inset, shows the hash ring, the table for hash mod N, or the
 //! load chart. A cue is a flag that a chapter sets to change the picture.
 
+pub(crate) mod key_moments;
 mod cart;
 mod status_line;
 mod vnode_comparison;

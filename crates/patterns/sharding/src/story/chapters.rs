@@ -10,6 +10,7 @@ use crate::Sharding;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::{NO_MOVE, SHOW_ANSWER};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
@@ -24,6 +25,7 @@ pub(crate) static STORY: Story<Sharding> =
             ("hot-key", 12..84, "the requests keep coming"),
             ("another-node", 119..178, "the requests keep coming"),
         ])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["one-point", "crash-in-move", "hot-key"])
         .layout_cues(&[NO_MOVE, SHOW_ANSWER]);
 

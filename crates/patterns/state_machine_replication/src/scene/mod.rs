@@ -2,6 +2,7 @@
 //! the colors of the election terms, the summary for screen readers, and the picture for the home
 //! page.
 
+pub(crate) mod key_moments;
 mod consistency_check;
 mod factory;
 mod factory_state;

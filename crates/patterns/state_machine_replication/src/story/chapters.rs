@@ -11,6 +11,7 @@ use crate::Raft;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::{GUIDED, TIMER};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
@@ -41,6 +42,7 @@ pub(crate) static STORY: Story<Raft> =
             ("gives-up", 165..207, "both leaders keep sending heartbeats"),
             ("heals", 211..307, "the split lasts, and only the majority commits"),
         ])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["leader-crashes", "majority", "false-alert"])
         .layout_cues(&[GUIDED, TIMER]);
 

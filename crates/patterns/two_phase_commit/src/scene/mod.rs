@@ -2,6 +2,7 @@
 //! the customer, the coordinator, the banks and the lines between them. A small panel, the inset,
 //! adds up all the money, or shows the state of an audit.
 
+pub(crate) mod key_moments;
 mod audit;
 mod bank;
 mod coordinator;

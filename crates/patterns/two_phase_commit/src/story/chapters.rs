@@ -10,6 +10,7 @@ use crate::TwoPhaseCommit;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -19,6 +20,7 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
         .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
         .value_names(PROTOCOLS)
         .words(WORDS)
+        .key_moments(KEY_MOMENTS)
         .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);
 
 pub(super) const PROTOCOLS: &[(&str, &str)] = &[

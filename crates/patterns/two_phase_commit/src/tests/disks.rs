@@ -84,8 +84,8 @@ fn a_slow_disk_is_reported_and_drawn() {
     assert_eq!(
         fault_texts,
         [
-            "Node 1's disk changes speed: a forced write takes 500\u{a0}ms.",
-            "Node 2's disk changes speed: a forced write takes no time.",
+            "Node 1's disk changes speed: a write takes 500\u{a0}ms.",
+            "Node 2's disk changes speed: a write takes no time.",
             "Coordinator's disk is as fast as usual again. It has no effect: it is so already.",
             "Node 1's disk is as fast as usual again.",
         ]

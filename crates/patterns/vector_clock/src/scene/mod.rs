@@ -6,6 +6,7 @@
 //! inset shows, for example, what each server has seen, or how two copies of the post are compared
 //! and merged. A run with comments but no likes shows the comments in place of all that.
 
+pub(crate) mod key_moments;
 mod messages;
 mod cells;
 mod clicks;

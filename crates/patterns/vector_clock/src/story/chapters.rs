@@ -11,6 +11,7 @@ use crate::engine::slot::likes;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::{Further, Plot, Story, Telling};
 use crate::scene::cue::NO_CLOCKS;
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -25,6 +26,7 @@ pub(crate) static STORY: Story<VectorClocks> =
             ("add", "Add totals"),
         ])
         .words(WORDS)
+        .key_moments(KEY_MOMENTS)
         .suggested(&["add", "split", "reply-waits"]);
 
 const PROBLEM: Plot<VectorClocks> = Plot::new(

@@ -5,6 +5,7 @@
 //!
 //! The module `cue` lists the instructions that a chapter can give to the scene.
 
+pub(crate) mod key_moments;
 mod messages;
 mod crate_piles;
 mod labels;

@@ -12,6 +12,7 @@ use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
 use crate::scene::cue::{ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED};
+use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -48,5 +49,6 @@ pub(crate) static STORY: Story<VersionVectors> =
             Word::new("90", Color::Answer),
             Word::new("−1", Color::Bad),
         ])
+        .key_moments(KEY_MOMENTS)
         .suggested(&["clocks-right", "clerks", "last-piece"])
         .layout_cues(&[ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED]);

@@ -100,7 +100,8 @@ impl Session {
     #[doc(hidden)]
     pub fn reveals(&self, event: u32) -> bool {
         let has_later_part = self.trace.beats.iter().any(|part| part.at > Some(self.cursor));
-        event <= self.cursor || !(has_later_part || self.has_another_part_here())
+        let is_told = !(has_later_part || self.has_another_part_here() || self.is_settling());
+        self.has_shown(event) || is_told
     }
 
     fn edits(&self) -> Option<Edits> {

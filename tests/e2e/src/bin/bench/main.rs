@@ -26,6 +26,7 @@ mod peers;
 mod proofs;
 mod settings;
 mod slow_link;
+mod stepping;
 mod table;
 mod trade_offs;
 mod download_size;
@@ -53,9 +54,10 @@ const FLAGS: [&str; 5] = ["--baseline", "--command", "--engine", "--engine-page"
 /// The name of a group of rows, and the function that adds them to the table.
 type Group = (&'static str, fn(&Table, &mut Inputs));
 
-const GROUPS: [Group; 17] = [
+const GROUPS: [Group; 18] = [
     ("click", |table, inputs| settings::measure_clicks(table, inputs.path("--baseline").ok())),
     ("drag", |table, inputs| settings::measure_drag(table, inputs.path("--baseline").ok())),
+    ("step", |table, _| stepping::measure(table)),
     ("first-visit", |table, _| table.measure("first visit to a lesson", first_visit::measure)),
     ("trade-offs", |table, _| trade_offs::measure(table)),
     ("grading", |table, inputs| {

@@ -1,4 +1,5 @@
-// Times how long the scene takes to show a changed setting. Runs before the page's own scripts.
+// Times how long the scene takes to show a changed setting, or to start moving.
+// Runs before the page's own scripts.
 window.settings = (() => {
   const TIMEOUT_MS = 10_000;
   const scene = () => document.querySelector('[data-test=stage] .scene');
@@ -83,6 +84,28 @@ window.settings = (() => {
     });
   }
 
+  /**
+   * Resolves to the time from an input until a frame was painted that differs from `before`.
+   * @param {Event} input
+   * @param {string} before
+   * @returns {Promise<number>}
+   */
+  async function untilMoved({ timeStamp }, before) {
+    while (performance.now() < timeStamp + TIMEOUT_MS) {
+      const { drawn, time } = await nextFrame(readLayers);
+      if (drawn !== before) return time - timeStamp;
+    }
+    throw new Error('the scene does not move');
+  }
+
+  /** Reads the drawing, without the tooltips and other attributes that cannot be seen. */
+  function readLayers() {
+    const shapes = [...scene().querySelectorAll('rect:not(.halo), path, text')];
+    const opacities = [...scene().querySelectorAll('[opacity]')];
+    const all = [...shapes.map((it) => it.outerHTML), ...opacities.map((it) => it.getAttribute('opacity'))];
+    return { drawn: all.join() };
+  }
+
   const slider = () => document.querySelector('.key-settings [aria-label="Failover at φ"]');
 
   return {
@@ -92,6 +115,14 @@ window.settings = (() => {
      * @param {number} value
      */
     expectClick: (term, value) => expect('click', () => readSum(term, String(value))),
+    /** Expects a click that sets the scene in motion. `settings.answer` resolves to the delay. */
+    expectMotion() {
+      const before = readLayers().drawn;
+      window.settings.answer = new Promise((resolve) => {
+        const begin = (event) => resolve(untilMoved(event, before));
+        addEventListener('click', begin, { capture: true, once: true });
+      });
+    },
     /** Expects a move of φ's slider, whose value is in tenths. */
     expectMove: () => expect('pointermove', () => readLine(String(slider().value / 10))),
   };

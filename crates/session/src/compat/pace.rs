@@ -1,5 +1,5 @@
-//! The timing of playback: how long it stays on each event, including the time to read the caption,
-//! and how many minutes a story takes. A long run starts at a higher speed.
+//! The released timing of playback by events: `Session::gap_ms`, which includes the time to read
+//! the caption, `Session::minutes`, and the higher speed at which a long run starts.
 //!
 //! Playback should be slow enough to follow, and fast enough to finish within a few minutes.
 
@@ -119,16 +119,6 @@ impl Session {
             words * 60_000.0 / WORDS_PER_MINUTE + PART_MS + question_ms
         });
         ((played + read.sum::<f64>()) / 60_000.0).round().max(1.0) as u32
-    }
-
-    /// Returns the speed for the run `next`: the user's choice if there is one, or else that run's
-    /// default.
-    pub(crate) fn speed_for(&self, next: &Session) -> u16 {
-        let chosen = match (self.live, next.live) {
-            (None, None) => self.speed != self.pace.speed(&self.trace),
-            (before, after) => before.is_some() && after.is_some(),
-        };
-        if chosen { self.speed } else { next.speed }
     }
 
     /// Returns the extra time for reading the caption of `event`. It is 0 if the reader is not

@@ -1,7 +1,6 @@
-//! Shortens the way to a chapter's next part. An unchanged run fast-forwards the repetitions that
-//! its story declares. After a change, and between an experiment's stops, the middle of a long way
-//! is fast-forwarded under a neutral label. Stepping still visits every event. The captions share
-//! the time that is left.
+//! The released behavior of `Action::Tick` and `Action::Jump`. An unchanged run fast-forwards the
+//! repetitions that its story declares. After a change, and between an experiment's stops, the
+//! middle of a long way is fast-forwarded. The captions share the time that is left.
 
 use crate::Session;
 use crate::lesson::telling::ADDED_FAULTS;
@@ -19,13 +18,12 @@ const WAY_MAX_MS: f64 = 15_000.0;
 const AFTER_FAULT_MAX_MS: f64 = 10_000.0;
 /// Motion at each end of a long way through a changed run that keeps its usual pace.
 const MARGIN_MS: f64 = 3_000.0;
-const NEUTRAL_LABEL: &str = "Fast forward to the next part";
 
 /// Events that are played quickly, without their messages and captions.
 pub(crate) struct FastForward {
     events: Range<u32>,
     /// The story's clause about them.
-    summary: Option<&'static str>,
+    pub summary: Option<&'static str>,
 }
 
 /// The events between two parts of a chapter.
@@ -53,19 +51,12 @@ impl FastForward {
 }
 
 impl Session {
-    /// Returns the label to show while playback fast-forwards.
-    #[doc(hidden)]
-    pub fn fast_forward_label(&self) -> Option<String> {
-        Some(match self.fast_forward()?.summary {
-            Some(summary) => format!("Fast forward: {summary}"),
-            None => NEUTRAL_LABEL.to_string(),
-        })
-    }
-
-    /// Whether playback is fast-forwarding.
-    #[doc(hidden)]
-    pub fn is_fast_forwarding(&self) -> bool {
-        self.fast_forward().is_some()
+    pub(crate) fn tick(self) -> Session {
+        if !self.playing {
+            return self;
+        }
+        let next = self.fast_forward().map_or(self.cursor + 1, |fast| fast.after(self.cursor));
+        self.played_to(next)
     }
 
     /// Plays on from the end of the current fast-forward.

@@ -1,0 +1,16 @@
+//! The order in which the scene shows the causes of each chapter's key moment.
+
+use crate::lesson::telling::KeyMoment;
+
+pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
+    // The first attempt; the retry; two charges on the card.
+    KeyMoment::new("charged-twice", &["lane-0*", "lane-1*", "card, inset"]),
+    // The retry's key; the same key in the database; the card, unchanged. Then the stored reply
+    // leaves.
+    KeyMoment::new("same-answer", &["lane-1*", "service/Keys*", "card"]),
+    // The charge and the key are saved; the crash erases OrderPaid; the warehouse has nothing.
+    KeyMoment::new(
+        "crash-between",
+        &["service/Keys*, service/charge-*, service/no-charge, card", "service", "warehouse"],
+    ),
+];

@@ -1,0 +1,17 @@
+//! The order in which the scene shows the causes of each chapter's key moment.
+
+use crate::lesson::telling::KeyMoment;
+
+pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
+    // A is debited; the coordinator crashes; B gets nothing; the total drops.
+    KeyMoment::new("disappears", &["bank-1", "coordinator", "bank-2, no-credit", "total"]),
+    // The records turn solid; the notice names the commit point. Then COMMIT leaves.
+    KeyMoment::new(
+        "point-of-commit",
+        &["coordinator/log-*, coordinator/disk, coordinator/*on disk", "notice"],
+    )
+    .in_any_run(),
+    // The coordinator is down; both accounts are locked and in doubt; the notice names the
+    // blocking.
+    KeyMoment::new("blocking", &["coordinator", "bank-*/lock, bank-*/state", "notice"]),
+];

@@ -1,0 +1,325 @@
+//! The page's reducer, in which playback follows the picture. It plays a way clip by clip, puts a
+//! key moment in place of its last move, and lets **Play** go on from part to part until a question.
+//!
+//! The page sends [`Session::action_after_clip`] whenever a clip has ended. `Session::update` alone
+//! keeps its released behavior, with one event for each step and tick.
+
+use super::clip::{Clip, Kind};
+use super::plan::MOVE_MS;
+use super::way::{Changes, Way};
+use crate::draw::Room;
+use crate::lesson::telling::KeyMoment;
+use crate::rehearsal::Reducer;
+use crate::{Action, Session};
+use course::catalog::Catalog;
+use std::cell::RefCell;
+use std::rc::Rc;
+use view::stage::{Camera, Sequence};
+
+/// **Play** rests at a part for this long, plus `WORD_MS` for each word.
+const READING_MS: f64 = 1_000.0;
+const WORD_MS: f64 = 250.0;
+
+/// The way in which the page shows a run.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
+pub struct Viewing {
+    /// The room of the scene, if there is a scene.
+    pub room: Option<Room>,
+    /// Whether a view is open that shows every event, such as the diagram.
+    pub shows_events: bool,
+    /// Whether the reader prefers reduced motion.
+    pub reduces_motion: bool,
+}
+
+/// The state of paced playback.
+#[derive(Clone, Default)]
+pub(crate) struct Pacing {
+    /// Whether the session is the page's.
+    pub is_on: bool,
+    pub(super) viewing: Viewing,
+    pub(super) changes: Rc<RefCell<Changes>>,
+    /// The rest of the way in reverse, so that the clip that is playing comes last.
+    clips: Vec<Rc<Clip>>,
+    pub(super) drive: Drive,
+}
+
+/// The button that set the clips in motion.
+#[derive(Copy, Clone, Default, PartialEq, Eq)]
+pub(super) enum Drive {
+    #[default]
+    NextPart,
+    Step,
+    Play,
+}
+
+impl Pacing {
+    pub(crate) fn stop(&mut self) {
+        self.clips.clear();
+        self.drive = Drive::NextPart;
+    }
+}
+
+impl PartialEq for Pacing {
+    fn eq(&self, other: &Pacing) -> bool {
+        let identity = |it: &Pacing| (it.clips.last().map(Rc::as_ptr), it.drive);
+        identity(self) == identity(other)
+    }
+}
+
+impl Session {
+    /// Returns this session as the page shows it. Between two parts, it is on its way to the next.
+    #[doc(hidden)]
+    pub fn paced(mut self) -> Session {
+        if self.live.is_some() {
+            self.pacing = Pacing::default();
+            return self;
+        }
+        let has_usual_speed = self.speed == self.usual_speed();
+        self.pacing.is_on = true;
+        if has_usual_speed {
+            self.speed = self.usual_speed();
+        }
+        self.is_paused_midway |= !self.playing && self.is_between_parts();
+        self
+    }
+
+    pub(super) fn seen_as(&self, viewing: Viewing) -> Session {
+        let mut session = self.clone().paced();
+        session.pacing.viewing = viewing;
+        session
+    }
+
+    /// Applies `action` as the page does. `update` handles everything but the pace.
+    #[doc(hidden)]
+    pub fn update_paced(
+        &self,
+        catalog: &Catalog,
+        action: Action,
+        viewing: Viewing,
+        update: Reducer,
+    ) -> Session {
+        let now = self.seen_as(viewing);
+        let next = match action {
+            _ if self.live.is_some() => update(self, catalog, action),
+            Action::Tick => now.after_clip().with_playback_after(self, &action),
+            Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
+            Action::Onward | Action::Beat(1..) if self.is_settling() => now.after_clip(),
+            Action::TogglePlay if self.is_running() => now.at_rest(),
+            Action::TogglePlay if self.is_settling() => now.driven_by(Drive::Play),
+            Action::TogglePlay if self.has_next_part_elsewhere() => {
+                now.driven_by(Drive::Play).reading_for(0.0)
+            }
+            _ => update(&now, catalog, action.clone()).paced_after(&now, &action),
+        };
+        next.paced()
+    }
+
+    /// Returns the clip that is playing.
+    #[doc(hidden)]
+    pub fn clip(&self) -> Option<&Rc<Clip>> {
+        self.pacing.clips.last()
+    }
+
+    /// Returns the screen time of that clip at the chosen speed.
+    #[doc(hidden)]
+    pub fn clip_ms(&self) -> f64 {
+        self.clip().map_or(0.0, |clip| clip.ms()) * 100.0 / f64::from(self.speed.max(1))
+    }
+
+    /// Returns the action to send when the clip has ended.
+    #[doc(hidden)]
+    pub fn action_after_clip(&self) -> Action {
+        if self.is_reading() { Action::Onward } else { Action::Tick }
+    }
+
+    /// Whether **Play** rests at a part.
+    #[doc(hidden)]
+    pub fn is_reading(&self) -> bool {
+        self.clip().is_some_and(|clip| clip.kind == Kind::Reading)
+    }
+
+    /// Whether there is playback for **Pause** to stop.
+    #[doc(hidden)]
+    pub fn is_running(&self) -> bool {
+        self.playing || self.clip().is_some() && self.pacing.drive != Drive::Step
+    }
+
+    /// Returns this session without any playback.
+    #[doc(hidden)]
+    pub fn at_rest(mut self) -> Session {
+        self.playing = false;
+        self.pacing.stop();
+        self
+    }
+
+    pub(super) fn driven_by(mut self, drive: Drive) -> Session {
+        self.pacing.drive = drive;
+        self
+    }
+
+    /// Starts, keeps or drops the clips of this session, which `action` made of `before`.
+    fn paced_after(mut self, before: &Session, action: &Action) -> Session {
+        if self.live.is_some() {
+            return self;
+        }
+        let is_same_run = Rc::ptr_eq(&self.trace, &before.trace);
+        let is_same_event = is_same_run && self.cursor == before.cursor;
+        let is_in_place = is_same_event && self.pending_parts == before.pending_parts;
+        let is_aside = matches!(action, Action::Hover(_) | Action::Speed(_) | Action::Present(_));
+        let is_unaffected = is_in_place && self.playing == before.playing;
+        if is_aside || is_unaffected && !before.is_reading() && self.follows() == before.follows() {
+            return self;
+        }
+        self.pacing.viewing = before.pacing.viewing;
+        self.pacing.clips.clear();
+        self.pacing.drive = match (action, before.pacing.drive) {
+            (Action::TogglePlay, _) | (_, Drive::Play) => Drive::Play,
+            _ => Drive::NextPart,
+        };
+        let goes_on = matches!(action, Action::Onward | Action::TogglePlay);
+        if self.playing && !is_same_event {
+            // The first picture of another run has to be seen before it changes.
+            self.with_move_in_place()
+        } else if self.playing {
+            self.after_clip()
+        } else if goes_on && is_same_event && self.pending_parts < before.pending_parts {
+            self.with_move_in_place()
+        } else if goes_on && self.place.chapter_index() == before.place.chapter_index() {
+            self.settled()
+        } else if self.is_held {
+            self
+        } else {
+            self.at_rest()
+        }
+    }
+
+    /// Ends the clip that is playing, and starts the next one.
+    pub(super) fn after_clip(mut self) -> Session {
+        self.pacing.clips.pop();
+        if self.playing && self.pacing.clips.is_empty() {
+            self.pacing.clips = queue(&self.way_from(self.cursor));
+        }
+        self.at_clip()
+    }
+
+    /// Moves the cursor to where the current clip needs it.
+    fn at_clip(mut self) -> Session {
+        let Some(cursor) = self.clip().map(|clip| clip.cursor()) else {
+            self.playing = false;
+            return self.settled();
+        };
+        if cursor == self.cursor { self } else { self.played_to(cursor).with_arrival_clip() }
+    }
+
+    /// Starts to play `way`, which begins at the cursor.
+    pub(super) fn playing_along(&self, way: &Way) -> Session {
+        let mut next = self.clone();
+        next.playing = true;
+        next.pacing.clips = queue(way);
+        next.at_clip()
+    }
+
+    pub(super) fn with_move_in_place(self) -> Session {
+        let clip = Clip::new(Kind::Move, self.cursor, self.cursor);
+        self.with_clip(Clip { move_ms: MOVE_MS, ..clip })
+    }
+
+    pub(super) fn with_clip(mut self, clip: Clip) -> Session {
+        self.pacing.clips = vec![Rc::new(clip)];
+        self.with_arrival_clip()
+    }
+
+    /// Turns a last move into its part's key moment. With reduced motion, any other is over at once.
+    fn with_arrival_clip(mut self) -> Session {
+        if self.playing {
+            return self;
+        }
+        let sequence = self.key_sequence();
+        if let Some((sequence, clip)) = sequence.zip(self.pacing.clips.last_mut()) {
+            let move_ms = sequence.ms();
+            *clip = Rc::new(Clip { move_ms, kind: Kind::KeyMoment(sequence), ..Clip::clone(clip) });
+        } else if self.pacing.viewing.reduces_motion {
+            return self.settled();
+        }
+        self
+    }
+
+    fn key_sequence(&self) -> Option<Sequence> {
+        let moment = self.key_moment()?;
+        let room = self.pacing.viewing.room?;
+        let draw = |it: &Session| {
+            Camera { trace: &it.trace, room, direction: &it.direction() }.after(it.cursor)
+        };
+        Sequence::new(moment, &draw(&self.before_clip()?)?, &draw(self)?)
+    }
+
+    /// Returns the key moment of the part at the cursor. Most keys name a node, so a changed part
+    /// has one only if its title and its focus are still the same.
+    fn key_moment(&self) -> Option<&'static KeyMoment> {
+        self.beat_now().filter(|part| part.at == Some(self.cursor))?;
+        let part = self.part()?;
+        let moment =
+            self.lesson?.story()?.all_key_moments().iter().find(|it| it.part == part.id)?;
+        let written = self.written_chapter()?.parts.iter().find(|it| it.id == part.id);
+        let is_same = written.is_some_and(|it| it.title == part.title && it.focus == part.focus);
+        (is_same || moment.fits_any_run).then_some(moment)
+    }
+
+    /// Returns the resting session from which the clip sets out.
+    #[doc(hidden)]
+    pub fn before_clip(&self) -> Option<Session> {
+        let clip = self.clip()?;
+        let start = self.clone().at_rest();
+        if clip.from == clip.to && self.pending_parts + 1 < self.parts_at(self.cursor) {
+            return Some(start.with_pending_parts(self.pending_parts + 1));
+        }
+        Some(start.with_cursor(clip.from).paced())
+    }
+
+    /// Whether the clip shows again what `earlier` has shown, as after **Replay**.
+    #[doc(hidden)]
+    pub fn rewinds_from(&self, earlier: &Session) -> bool {
+        let is_at_same_part =
+            self.cursor == earlier.cursor && self.pending_parts == earlier.pending_parts;
+        let goes_back = self.cursor < earlier.cursor || is_at_same_part && self.is_settling();
+        goes_back && !earlier.is_settling() && Rc::ptr_eq(&self.trace, &earlier.trace)
+    }
+
+    /// Comes to rest. **Play** only waits until the part has been read.
+    fn settled(mut self) -> Session {
+        self.pacing.clips.clear();
+        let has_more =
+            self.has_another_part_here() || self.has_next_part_elsewhere() || !self.has_told_run();
+        let plays_on = self.pacing.drive == Drive::Play
+            && self.follows()
+            && has_more
+            && !self.ends_chapter()
+            && self.question().is_none()
+            && !self.has_stopping_note(self.cursor);
+        if !plays_on {
+            return self.at_rest();
+        }
+        let page = self.page();
+        let texts = page.parts.iter().map(|part| &part.text);
+        let texts = texts.chain(page.judged.iter().filter_map(|answer| answer.reason.as_ref()));
+        let words: usize = texts.map(|text| text.split(' ').count()).sum();
+        self.reading_for(READING_MS + WORD_MS * words as f64)
+    }
+
+    fn reading_for(mut self, move_ms: f64) -> Session {
+        let clip = Clip::new(Kind::Reading, self.cursor, self.cursor);
+        self.pacing.clips = vec![Rc::new(Clip { move_ms, ..clip })];
+        self
+    }
+}
+
+/// Returns the clips of `way` in reverse, ready to be drawn.
+fn queue(way: &Way) -> Vec<Rc<Clip>> {
+    let mut all: Vec<Rc<Clip>> = Vec::new();
+    for clip in way.plan() {
+        let is_continuation = all.last().is_some_and(|last| last.kind == Kind::Wait);
+        all.push(Rc::new(Clip { direction: way.direction.clone(), is_continuation, ..clip }));
+    }
+    all.reverse();
+    all
+}

@@ -1,0 +1,100 @@
+//! Finds out what an event changes in a scene. This decides whether the event is a step, whether
+//! the time before it is worth watching, and which item gets the halo.
+//!
+//! Two consecutive scenes differ even if only time has passed. So the state before the event is
+//! drawn again at the event's time, and then compared with the state after it.
+
+use crate::draw::{Capsule, Form, Item, Progress, Room, Scene, Shape};
+use crate::lesson::Direction;
+use crate::run::Trace;
+use crate::run::trace::{Record, RecordKind};
+use crate::sim::time::Time;
+
+/// The visible effect of an event.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// Whether a text or a shape's paint changes, or a labeled message leaves, arrives or is lost.
+    pub is_step: bool,
+    /// Whether a dot or an item moves with the time since the previous event.
+    pub follows_time: bool,
+}
+
+/// Draws a run in one room and under one direction, without placing its messages.
+#[derive(Copy, Clone)]
+pub struct Camera<'c> {
+    pub trace: &'c Trace,
+    pub room: Room,
+    pub direction: &'c Direction,
+}
+
+impl Camera<'_> {
+    /// Returns the state after `event` as it looks at the time `now`.
+    pub(super) fn at(self, event: u32, now: Time) -> Option<Scene> {
+        self.trace.stage().scene_at(self.trace, (event, now), self.room, self.direction)
+    }
+
+    /// Returns the scene right after `event`.
+    pub fn after(self, event: u32) -> Option<Scene> {
+        self.at(event, self.trace.record(event).time)
+    }
+
+    fn before(self, event: u32) -> Option<Scene> {
+        self.at(event.checked_sub(1)?, self.trace.record(event).time)
+    }
+
+    /// Classifies `event`. The scenes are those [after](Self::after) its predecessor and itself.
+    pub fn change(self, event: u32, previous: &Scene, after: &Scene) -> Change {
+        let record = self.trace.record(event);
+        let is_later = record.time > self.trace.record(event - 1).time;
+        let aged = is_later.then(|| self.before(event)).flatten();
+        let before = aged.as_ref().unwrap_or(previous);
+        let has_dot = previous.capsules.iter().any(is_moving_dot);
+        Change {
+            is_step: moves_label(record, before, after) || !look_alike(&before.items, &after.items),
+            follows_time: is_later && (has_dot || previous.items != before.items),
+        }
+    }
+
+    /// Returns the key of the item that gets the halo of a step. That is the event's node, unless
+    /// only other items change: a scene may draw a node's role apart from the node.
+    pub(super) fn changed_item(self, event: u32, after: &Scene) -> Option<String> {
+        let before = self.before(event)?;
+        let has_changed = |item: &&Item| {
+            !item.is_backdrop && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
+        };
+        let actor = self.trace.record(event).node.and_then(|node| after.node(node));
+        let changed = actor.into_iter().chain(&after.items).find(has_changed);
+        Some(changed.or(actor)?.key.clone())
+    }
+}
+
+pub(super) fn is_moving_dot(capsule: &Capsule) -> bool {
+    capsule.form == Form::Dot && matches!(capsule.flight.progress, Progress::Moving(_))
+}
+
+/// Whether the event sends, delivers, holds or loses a labeled message.
+fn moves_label(record: &Record, before: &Scene, after: &Scene) -> bool {
+    let all = before.capsules.iter().chain(&after.capsules);
+    all.filter(|capsule| capsule.form != Form::Dot).any(|Capsule { flight, .. }| {
+        let is_only_delayed =
+            record.kind == RecordKind::Fate && matches!(flight.progress, Progress::Moving(_));
+        record.sent.contains(&flight.id) || record.message == Some(flight.id) && !is_only_delayed
+    })
+}
+
+fn look_alike(old: &[Item], new: &[Item]) -> bool {
+    old.len() == new.len() && old.iter().zip(new).all(|(old, new)| looks_like(old, new))
+}
+
+/// Whether two items differ at most in their geometry.
+pub(super) fn looks_like(old: &Item, new: &Item) -> bool {
+    old.opacity == new.opacity
+        && old.shapes.len() == new.shapes.len()
+        && old.shapes.iter().zip(&new.shapes).all(|(old, new)| has_same_paint_and_text(old, new))
+        && look_alike(&old.children, &new.children)
+}
+
+fn has_same_paint_and_text(old: &Shape, new: &Shape) -> bool {
+    (old.fill, old.stroke, old.dash) == (new.fill, new.stroke, new.dash)
+        && old.as_text().map(|text| &text.content) == new.as_text().map(|text| &text.content)
+}

@@ -1,0 +1,62 @@
+//! Draws the time between two steps. Bars, countdowns and dots follow the simulated time, while
+//! labeled messages rest where they can be read.
+
+use super::change::{Camera, is_moving_dot};
+use super::{cuts, signs};
+use crate::draw::{Capsule, Progress, Scene};
+use crate::run::Trace;
+use crate::run::trace::Ending;
+use crate::sim::time::Time;
+
+impl Camera<'_> {
+    /// Returns the picture at `now`, a time between `event` and the next one. `start` is the picture
+    /// with which the wait began.
+    pub fn waiting(self, start: &Scene, event: u32, now: Time) -> Option<Scene> {
+        let mut scene = self.at(event, now)?;
+        for capsule in std::mem::take(&mut scene.capsules) {
+            let old = start.capsules.iter().find(|old| old.flight.id == capsule.flight.id);
+            if is_moving_dot(&capsule) {
+                let end = cuts::stopping_cross(&capsule, &scene.items, self.trace).unwrap_or(1.0);
+                let fraction = position(&capsule, old, end);
+                scene.capsules.push(Capsule { fraction, ..capsule });
+            } else if capsule.flight.progress != Progress::Arrived {
+                scene.capsules.extend(old.filter(|old| old.track == capsule.track).cloned());
+            }
+        }
+        signs::add(&mut scene, self.trace, event, self.direction);
+        for key in self.direction.focus {
+            scene.highlight(key);
+        }
+        Some(scene)
+    }
+}
+
+/// Returns the position of a dot that travels steadily from its `old` place to `end`.
+fn position(dot: &Capsule, old: Option<&Capsule>, end: f64) -> f64 {
+    let (start, spent) = old.map_or((0.0, 0.0), |old| (old.fraction, elapsed(old)));
+    let share = (elapsed(dot) - spent) / (1.0 - spent).max(f64::EPSILON);
+    start + (end - start) * share.clamp(0.0, 1.0)
+}
+
+fn elapsed(capsule: &Capsule) -> f64 {
+    match capsule.flight.progress {
+        Progress::Moving(share) => share,
+        _ => 0.0,
+    }
+}
+
+/// Returns `to`, the scene of `event`, with the messages of `from` that have arrived at an earlier
+/// event. In a transition, they then travel into their receivers instead of fading on the way.
+pub fn with_arrivals(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {
+    let mut scene = to.clone();
+    for old in from.visible_capsules().filter(|old| old.flight.is_in_transit()) {
+        let ending = trace.letters.get(old.flight.id as usize).map(|message| message.ending);
+        let is_drawn = to.capsules.iter().any(|new| new.flight.id == old.flight.id);
+        if !is_drawn && matches!(ending, Some(Ending::Arrived(at)) if at <= event) {
+            let mut arrived = Capsule { fraction: 1.0, opacity: 0.0, ..old.clone() };
+            arrived.flight.progress = Progress::Arrived;
+            scene.capsules.push(arrived);
+        }
+    }
+    scene
+}

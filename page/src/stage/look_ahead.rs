@@ -1,0 +1,35 @@
+//! Classifies the coming way in short slices while the reader reads, so that **Next part** and
+//! **Step** start to move at once.
+
+use crate::widgets::player::Player;
+use gloo_timers::callback::Timeout;
+use patternscope::session::Session;
+use std::rc::{Rc, Weak};
+use yew::prelude::*;
+
+/// Time without a change of the stage before the work starts, in ms.
+const QUIET_MS: u32 = 200;
+/// The length of a slice, and of the pause after it, in ms.
+const SLICE_MS: u32 = 4;
+
+/// Prepares the way ahead of a resting `session`, until the component renders again.
+#[hook]
+pub fn use_look_ahead(session: &Rc<Session>, player: &Player) {
+    let job = Rc::new((session.clone(), player.clone()));
+    if session.live.is_none() && (session.clip().is_none() || session.is_reading()) {
+        continue_in(QUIET_MS, Rc::downgrade(&job));
+    }
+    use_mut_ref(|| job.clone()).replace(job);
+}
+
+fn continue_in(delay_ms: u32, job: Weak<(Rc<Session>, Player)>) {
+    let slice = move || {
+        let Some(current) = job.upgrade() else { return };
+        let (session, player) = &*current;
+        let until = js_sys::Date::now() + f64::from(SLICE_MS);
+        if !session.prepare_way(player.viewing(), &|| js_sys::Date::now() < until) {
+            continue_in(SLICE_MS, job);
+        }
+    };
+    Timeout::new(delay_ms, slice).forget();
+}

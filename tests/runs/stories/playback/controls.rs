@@ -1,0 +1,102 @@
+//! Checks **Play**, **Pause**, **Replay**, and other input while a way plays.
+
+use super::*;
+use patternscope::session::{Guess, Narrator, NodeId};
+use patternscope::view::Target;
+
+#[test]
+fn play_rests_at_every_part_and_stops_only_at_questions_and_at_the_end() {
+    check_patterns(|lesson| {
+        for link in effort::thin(1, chapters(lesson)) {
+            let mut session = open(link.clone());
+            let mut told = vec![session.page().number];
+            while !session.ends_chapter() {
+                let (clips, stopped) = watch(&session, Action::TogglePlay);
+                let read = clips.iter().filter(|it| it.is_reading() && it.clip_ms() > 2_000.0);
+                told.extend(read.chain([&stopped]).map(|it| it.page().number));
+                assert!(stopped.question().is_some() || stopped.ends_chapter(), "{link}");
+                assert!(clips.iter().all(|it| it.question().is_none()), "{link}");
+                session = stopped;
+            }
+            assert!(told.iter().copied().eq(1..=session.page().of), "{link}: {told:?}");
+        }
+        Vec::new()
+    });
+}
+
+#[test]
+fn play_stops_at_the_note_of_a_teacher() {
+    assert_eq!(watch(&at("quorum?note=6.Look"), Action::TogglePlay).1.cursor, 6);
+}
+
+#[test]
+fn next_part_shows_the_text_at_once_and_pause_stops_during_any_clip() {
+    for link in ["quorum?at=2", "failure-detector?at=74", "vector-clock?at=4.1"] {
+        let (clips, end) = watch(&at(link), Action::Onward);
+        for session in clips {
+            let skipped = press(&session, Action::Onward);
+            assert_eq!((skipped.narrator(), &skipped.link), (Narrator::Part, &end.link));
+            let paused = press(&session, Action::TogglePlay);
+            assert!(!paused.is_running() && paused.cursor == session.cursor, "{link}");
+            assert_ne!(paused.narrator(), Narrator::Title, "{link}");
+        }
+    }
+}
+
+#[test]
+fn replay_plays_the_same_way_again() {
+    for link in catalog().iter().take(3).flat_map(chapters) {
+        let mut session = open(link);
+        assert_eq!(session.replay_actions(), None);
+        while !session.ends_chapter() {
+            let (first, arrived) = watch(&session, Action::Onward);
+            if let Some([back, onward]) = arrived.replay_actions() {
+                let (again, end) = watch(&press(&arrived, back), onward);
+                assert!(again[0].rewinds_from(&arrived) && !first[0].rewinds_from(&session));
+                assert_eq!(end.part().unwrap().id, arrived.part().unwrap().id);
+                assert_eq!(again.last().unwrap().clip(), first.last().unwrap().clip());
+            } else {
+                assert!(first.is_empty(), "{}", arrived.link);
+            }
+            session = arrived;
+        }
+    }
+}
+
+#[test]
+fn an_answer_gets_its_verdict_and_its_title_after_the_last_frame() {
+    let asking = at("two-phase-commit?at=7");
+    let guess = Action::Guess(asking.question().unwrap().0.name, Guess::Chose(0));
+    let (clips, end) = watch(&press(&asking, guess), Action::Onward);
+    for page in clips.iter().map(Session::page) {
+        assert!(page.judged.is_empty() && page.question.unwrap().answer.is_none());
+        assert_eq!(page.number, asking.page().number);
+    }
+    assert!(!clips.is_empty() && end.page().judged.len() == 1);
+}
+
+#[test]
+fn play_goes_on_after_a_menu_a_hover_and_a_changed_setting() {
+    let playing = press(&at("quorum?at=2"), Action::TogglePlay);
+    let node = Some(Target::Node(NodeId(1)));
+    assert_eq!(press(&playing, Action::Hover(node)).clip(), playing.clip());
+    let held = press(&playing, Action::Select(node));
+    assert!(held.clip().is_none());
+    assert!(watch(&held, Action::Escape).1.question().is_some());
+    assert!(watch(&playing, Action::SetParam("n", Some("7".into()))).1.cursor > 10);
+}
+
+#[test]
+fn an_exercise_is_never_fast_forwarded() {
+    let (clips, end) = watch(&at("raft?exercise=deposed"), Action::TogglePlay);
+    assert!(end.cursor == end.trace.last() && !clips.iter().any(Session::is_fast_forwarding));
+}
+
+#[test]
+fn a_story_opens_at_normal_speed_and_keeps_a_chosen_one() {
+    let swim = Action::SetParam("detector", Some("swim".to_string()));
+    assert_eq!(at("failure-detector?detector=swim").speed, 100);
+    let start = at("failure-detector");
+    assert_eq!(press(&start, swim.clone()).speed, 100);
+    assert_eq!(press(&press(&start, Action::Speed(50)), swim).speed, 50);
+}

@@ -1,0 +1,110 @@
+//! Checks the page's playback, which follows the picture, in every chapter and in samples of changed
+//! runs, faults and experiments.
+
+mod controls;
+mod key_moments;
+mod sentences;
+mod steps;
+mod ways;
+
+use super::walk::changed_links;
+use patternscope::draw::{Item, Room, Scene};
+use patternscope::lesson::AnyLesson;
+use patternscope::link::Link;
+use patternscope::session::{Action, Session, Viewing};
+use test_catalog::{catalog, is_example};
+use testing::support::{seeded_rng, with_random_interventions};
+
+const LAPTOP: Viewing =
+    Viewing { room: Some(Room::Wide), shows_events: false, reduces_motion: false };
+const PHONE: Viewing = Viewing { room: Some(Room::Narrow), ..LAPTOP };
+
+fn open(link: Link) -> Session {
+    super::open(link).paced()
+}
+
+fn at(link: &str) -> Session {
+    open(Link::parse(link))
+}
+
+fn press_in(viewing: Viewing, session: &Session, action: Action) -> Session {
+    session.update_paced(&catalog(), action, viewing, Session::update_keeping_chapter)
+}
+
+fn press(session: &Session, action: Action) -> Session {
+    press_in(LAPTOP, session, action)
+}
+
+/// Applies `action`, and lets all clips play. Returns the session during each, and at rest.
+fn watch_in(viewing: Viewing, start: &Session, action: Action) -> (Vec<Session>, Session) {
+    let mut clips = Vec::new();
+    let mut session = press_in(viewing, start, action);
+    while session.clip().is_some() {
+        let next = press_in(viewing, &session, session.action_after_clip());
+        clips.push(std::mem::replace(&mut session, next));
+    }
+    assert!(!session.is_running(), "{} is stuck", session.link);
+    (clips, session)
+}
+
+fn watch(start: &Session, action: Action) -> (Vec<Session>, Session) {
+    watch_in(LAPTOP, start, action)
+}
+
+fn is_over(session: &Session) -> bool {
+    if session.chapter().is_some() { session.ends_chapter() } else { session.has_told_run() }
+}
+
+/// Returns the start and the session after each **Step**, up to the last part.
+fn steps(viewing: Viewing, link: &Link) -> Vec<Session> {
+    let mut all = vec![open(link.clone())];
+    while let Some(last) = all.last().filter(|it| !is_over(it) && all.len() < 400) {
+        all.push(watch_in(viewing, last, Action::Step(1)).1);
+    }
+    all
+}
+
+fn total_ms(clips: &[Session]) -> f64 {
+    clips.iter().map(Session::clip_ms).sum()
+}
+
+/// Returns what a scene draws, without its halos.
+fn picture(scene: &Scene) -> Vec<Item> {
+    scene.layers().into_iter().filter(|item| !item.key.starts_with("focus-")).collect()
+}
+
+fn chapters(lesson: &dyn AnyLesson) -> Vec<Link> {
+    let chapters = lesson.storyboard().unwrap().chapters.iter();
+    chapters.map(|chapter| chapter.link(lesson.about().name)).collect()
+}
+
+/// Returns a sample of changed chapters, experiments and chapters with random interventions.
+fn other_runs(lesson: &dyn AnyLesson) -> Vec<Link> {
+    let experiments = lesson.presets().iter().map(|it| it.opening(lesson.about().name));
+    let mut all = effort::sample(10, changed_links(lesson));
+    all.extend(effort::sample(10, experiments));
+    let mut rng = seeded_rng(1, 0);
+    for (number, link) in effort::thin(1, (1..).zip(chapters(lesson))) {
+        let disturbed = with_random_interventions(lesson, &link, &lesson.run(&link), 2, &mut rng);
+        all.push(Link { notes: vec![format!("chapter.{number}")], ..disturbed });
+    }
+    all
+}
+
+/// Fails with the faults that `check` finds in any pattern.
+fn check_patterns(check: impl Fn(&dyn AnyLesson) -> Vec<String> + Sync) {
+    let catalog = catalog();
+    let lessons: Vec<_> = catalog.iter().filter(|it| !is_example(it.about().name)).collect();
+    let faults = crate::parallel_map(&lessons, |lesson| check(*lesson)).concat();
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+}
+
+/// Checks each chapter on a laptop and on a phone, and the other runs on a laptop.
+fn check_runs(check: fn(Viewing, &Link) -> Vec<String>) {
+    check_patterns(|lesson| {
+        let wide = [chapters(lesson), other_runs(lesson)].concat();
+        let narrow = effort::thin(1, chapters(lesson));
+        let on_phone = narrow.iter().flat_map(|it| check(PHONE, it)).map(|it| it + " (phone)");
+        wide.iter().flat_map(|link| check(LAPTOP, link)).chain(on_phone).collect()
+    });
+}

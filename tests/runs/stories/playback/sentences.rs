@@ -1,0 +1,55 @@
+//! Checks that the sentences of a chapter's events are short, and use the names in the picture.
+
+use super::*;
+use patternscope::run::trace::Record;
+use patternscope::session::{Narrator, NodeId};
+
+const WORDS_MAX: usize = 25;
+
+fn sentence(record: &Record) -> String {
+    record.notes.iter().fold(record.text.clone(), |all, note| all + " " + &note.text)
+}
+
+#[test]
+fn no_sentence_of_a_chapter_has_more_than_25_words() {
+    check_patterns(|lesson| {
+        let parts = lesson.storyboard().unwrap().chapters.iter().flat_map(|it| it.parts);
+        let further = parts.filter_map(|part| Some(part.further_run(lesson.about().name)?.0));
+        let mut faults = Vec::new();
+        for link in chapters(lesson).into_iter().chain(further) {
+            let trace = lesson.run(&link);
+            let long = trace.records.iter().map(sentence);
+            let long = long.filter(|text| text.split(' ').count() > WORDS_MAX);
+            faults.extend(long.map(|text| format!("{link}: {text}")));
+        }
+        faults
+    });
+}
+
+/// Returns the nodes that the sentence of a step names, but that its scene does not show.
+fn absent_names(session: &Session) -> Vec<String> {
+    let scene = session.scene(Room::Wide).unwrap();
+    let text = sentence(session.trace.record(session.cursor));
+    let drawn: Vec<_> = scene.items.iter().flat_map(Item::texts).map(|it| &it.content).collect();
+    let mut absent = Vec::new();
+    for (node, actor) in (0..).map(NodeId).zip(&session.trace.cast) {
+        let is_shown = scene.node(node).is_some() || drawn.iter().any(|it| names(it, &actor.name));
+        if names(&text, &actor.name) && !is_shown {
+            absent.push(format!("{}: {} in “{text}”", session.link, actor.name));
+        }
+    }
+    absent
+}
+
+fn names(text: &str, name: &str) -> bool {
+    let (text, name) = (text.to_lowercase(), name.to_lowercase());
+    text.split(&name).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
+}
+
+#[test]
+fn a_step_names_only_nodes_that_its_scene_shows() {
+    check_patterns(|lesson| {
+        let all = chapters(lesson).into_iter().flat_map(|link| steps(LAPTOP, &link));
+        all.filter(|it| it.narrator() == Narrator::Step).flat_map(|it| absent_names(&it)).collect()
+    });
+}

@@ -1,0 +1,96 @@
+//! Checks where **Step** and **Step back** stop, and where the halo goes.
+
+use super::*;
+use patternscope::session::Narrator;
+
+fn place(session: &Session) -> (u64, u32, usize) {
+    (session.trace.digest(), session.cursor, session.page().number)
+}
+
+fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
+    let all = steps(viewing, link);
+    let draw = |session: &Session| session.scene(viewing.room?).map(|scene| picture(&scene));
+    let pictures: Vec<_> = all.iter().map(draw).collect();
+    let mut faults = Vec::new();
+    let mut told = all[0].page().number;
+    for (index, next) in all.iter().enumerate().skip(1) {
+        let record = next.trace.record(next.cursor);
+        if next.narrator() == Narrator::Part {
+            if next.page().number > told + 1 {
+                faults.push(format!("{}: skips a part", next.link));
+            }
+            told = next.page().number;
+        } else if pictures[index].is_some()
+            && pictures[index] == pictures[index - 1]
+            && record.breaks.is_empty()
+        {
+            faults.push(format!("{}: changes nothing", next.link));
+        }
+        let back = press_in(viewing, next, Action::Step(-1));
+        if place(&back) != place(&all[index - 1]) {
+            faults.push(format!("{}: goes back to {}", next.link, back.link));
+        }
+    }
+    faults
+}
+
+#[test]
+fn a_step_changes_the_scene_or_the_part_skips_no_part_and_can_be_undone() {
+    check_runs(faults);
+}
+
+#[test]
+fn an_undrawn_event_is_a_step_only_where_events_are_shown() {
+    // Event 3 only slows a message down.
+    let start = at("quorum?at=2");
+    assert_eq!(press(&start, Action::Step(1)).cursor, 4);
+    for viewing in [Viewing { shows_events: true, ..LAPTOP }, Viewing { room: None, ..LAPTOP }] {
+        assert_eq!(press_in(viewing, &start, Action::Step(1)).cursor, 3);
+    }
+    assert_eq!(press(&at("quorum?at=2&note=3.Look"), Action::Step(1)).cursor, 3);
+    assert_eq!(start.update(&catalog(), Action::Step(1)).cursor, 3);
+}
+
+#[test]
+fn in_an_exercise_every_event_is_a_step() {
+    let mut session = at("raft?exercise=deposed");
+    assert!(session.exercise.is_some());
+    for event in session.cursor + 1..session.cursor + 20 {
+        session = press(&session, Action::Step(1));
+        assert_eq!(session.cursor, event);
+    }
+}
+
+#[test]
+fn the_halo_is_on_the_item_that_changed() {
+    for (link, text) in [("quorum?at=5", "Clinic B"), ("quorum?at=8", "Write coordinator")] {
+        let scene = at(link).scene(Room::Wide).unwrap();
+        let lit: Vec<_> =
+            scene.items.iter().filter_map(|it| it.key.strip_prefix("focus-")).collect();
+        assert_eq!(lit.len(), 1, "{link}");
+        assert!(scene.item(lit[0]).unwrap().texts().iter().any(|it| it.content == text), "{lit:?}");
+    }
+}
+
+#[test]
+fn a_step_during_a_key_moment_shows_its_part() {
+    let merging = press(&at("vector-clock?at=4.1"), Action::Step(1));
+    assert_eq!(merging.narrator(), Narrator::Title);
+    let next = press(&merging, Action::Step(1));
+    assert_eq!((next.narrator(), next.part().unwrap().id), (Narrator::Part, "maximum"));
+}
+
+#[test]
+fn a_question_stays_open_under_its_own_title_while_the_reader_steps() {
+    let mut count = 0;
+    for link in catalog().iter().take(3).flat_map(chapters) {
+        for pair in steps(LAPTOP, &link).windows(2) {
+            if pair[0].question().is_some() && pair[1].narrator() == Narrator::Step {
+                assert!(pair[1].page().question.is_some(), "{}", pair[1].link);
+                assert_eq!(pair[1].page().number, pair[0].page().number, "{}", pair[1].link);
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 0);
+}

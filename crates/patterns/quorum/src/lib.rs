@@ -200,7 +200,11 @@ impl Lesson for Quorum {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::caption(moment)
+        text::caption(moment)
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::note_sentence(self, world, note)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {

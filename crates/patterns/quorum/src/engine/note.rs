@@ -1,5 +1,5 @@
 //! The notes that a clinic reports, such as "a write is confirmed", with their stable ids. Decides
-//! which ones mark the start and the completion of a request. The wording is in `text/events.rs`.
+//! which ones mark the start and the completion of a request. The wording is in `text/notes.rs`.
 
 use super::chart::is_chart;
 use super::message::OpKind;

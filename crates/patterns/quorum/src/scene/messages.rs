@@ -108,7 +108,7 @@ fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Cap
             }
         }
         Message::Ack { op, .. } if ctx.layout.is_wide() && latest(OpKind::Write, op).is_some() => {
-            CapsuleContent::new("late reply", "late")
+            CapsuleContent::new("late ACK", "late")
         }
         Message::Ack { op, .. } if latest(OpKind::Read, op).is_some() => {
             CapsuleContent::new(if ctx.layout.is_wide() { "late ACK" } else { "late" }, "late")

@@ -40,3 +40,36 @@ fn a_cut_that_separates_no_groups_is_no_split() {
 fn a_message_that_is_not_sent_yet_is_not_told_as_sent() {
     assert!(caption_of_last_intervention("0.dup.A-B.1").ends_with("will be sent twice."));
 }
+
+#[test]
+fn an_event_claims_only_what_happened() {
+    for (settings, interventions, said, unsaid) in [
+        ("w=2", "0.dup.A-B.1~1ms.write.A.soy", "but already has “soy”", "keeps its newer"),
+        ("w=3", "0.crash.C~0.dup.B-A.1~1ms.write.A.soy", "again. It has 2 ACKs", "is saved"),
+        ("w=2", "1ms.write.A.soy~8ms.crash.A~9ms.restart.A", "in a crash", "has ended"),
+        ("w=2", "0.crash.A~0.crash.B.0~1ms.read.C", "B receives the read.", "Doctor 2 sees"),
+        ("w=2", "0.crash.A~1ms.read.A", "cannot open the chart", "opens"),
+        (
+            "w=2",
+            "0.delay.A-C.1.60ms~1ms.write.A.soy~20ms.write.B.egg",
+            "keeps its newer “egg”",
+            "already has",
+        ),
+        (
+            "off=keep-newest",
+            "0.delay.A-C.1.60ms~1ms.write.A.soy~20ms.write.B.egg",
+            "(ACK) to Clinic A's coordinator",
+            "keeps",
+        ),
+        ("off=save-first", "1ms.write.A.soy~20ms.crash.B~21ms.restart.B", "and stores", "disk"),
+    ] {
+        let trace =
+            run::<Quorum>(&format!("n=3&latency=constant&skip=all&{settings}&do={interventions}"));
+        let mut all = String::new();
+        for record in &trace.records {
+            all.push_str(&record.text);
+            all.extend(record.notes.iter().map(|note| format!(" {}", note.text)));
+        }
+        assert!(all.contains(said) && !all.contains(unsaid), "{interventions}: {all}");
+    }
+}

@@ -604,6 +604,6 @@ fn a_write_prevented_by_a_crash_is_not_narrated() {
     let part = part_text(&trace, "write").expect("a part");
     assert!(part.ends_with("before it sends anything."), "{part}");
     for text in [&part, &trace.record(2).notes[0].text] {
-        assert!(text.contains("is about to send “latex”") && !text.contains("It sends"), "{text}");
+        assert!(text.contains("is about to send “latex”") && !text.contains("sends “"), "{text}");
     }
 }

@@ -1,16 +1,16 @@
-//! The wording of a run's events: message names, captions, and short labels (flags) on the diagram,
+//! The wording of a run's events: message names, and short labels (flags) on the diagram,
 //! such as "W = 3". Also has the labels of the commands, and the values that their forms
 //! suggest.
 
-use super::names::{change_text, contents, copy_label, read_result, value_text, version_label};
-use crate::engine::chart::{ENTRIES_MAX, added, is_add, is_chart};
-use crate::engine::message::{Command, Message, Note, OpKind, Timer};
-use crate::engine::record::{Copy, Version, clinic};
+use super::names::{copy_label, value_text};
+use crate::Quorum;
+use crate::engine::chart::{ENTRIES_MAX, added, is_add};
+use crate::engine::message::{Command, Message, Note, Timer};
+use crate::engine::record::{Copy, clinic};
 use crate::kit::names::letter;
 use crate::kit::words::{listed, pluralize};
-use crate::lesson::text::{capitalize, in_sentence};
+use crate::lesson::text::capitalize;
 use crate::sim::NodeId;
-use crate::{Line, Quorum};
 use std::fmt;
 
 // Commands.
@@ -93,18 +93,6 @@ pub(crate) fn slow_write(to: NodeId, delay: impl fmt::Display) -> String {
     format!("the write to {} is slow: it takes {delay}", clinic(to))
 }
 
-pub(crate) fn command_caption(node: NodeId, command: &Command) -> String {
-    match command {
-        Command::Write(value) if is_add(value) => {
-            format!("A doctor at {} adds “{}”.", clinic(node), change_text(value))
-        }
-        Command::Write(value) => {
-            format!("A doctor at {} records “{}”.", clinic(node), change_text(value))
-        }
-        Command::Read => format!("A doctor opens the chart at {}.", clinic(node)),
-    }
-}
-
 /// Returns the name of a message on the page.
 pub(crate) fn message_title(message: &Message) -> String {
     let allergies = |copy: &Copy| {
@@ -131,45 +119,6 @@ pub(crate) fn message_title(message: &Message) -> String {
         Message::Sync { copy, .. } => {
             format!("AntiEntropy: {}, {}", allergies(copy), copy_label(copy))
         }
-    }
-}
-
-/// Describes how a clinic handles a message that it sent to itself. `local` is the clinic's copy
-/// afterward. `is_newer` says whether that copy supersedes the message's version.
-pub(crate) fn own_message(
-    quorum: &Quorum,
-    node: NodeId,
-    message: &Message,
-    local: &Copy,
-    is_newer: bool,
-) -> String {
-    let node = clinic(node);
-    let has = |version: Version| local.items().iter().any(|item| item.version == version);
-    let newer = if is_newer { ", which is newer" } else { "" };
-    let (on, store) =
-        if quorum.is_enabled(Line::SaveFirst) { ("on", "disk") } else { ("in", "memory") };
-    let (title, kept) = (in_sentence(&message_title(message)), contents(local));
-    match message {
-        Message::Write { copy, .. } | Message::Repair { copy } if !has(copy.newest()) => {
-            format!("{node} gets its own {title}, but its {store} has {kept}{newer}.")
-        }
-        Message::Write { copy, .. } => {
-            format!("{node} writes {} to its own {store}.", contents(copy))
-        }
-        Message::Repair { copy } => format!("{node} updates its own copy to {}.", contents(copy)),
-        Message::Ack { version, .. } if !has(*version) => {
-            let version = version_label(*version);
-            format!("{node} acknowledges {version}. By now its {store} has {kept}{newer}.")
-        }
-        Message::Ack { version, .. } => {
-            format!("{} is {on} the {store} of {node}.", version_label(*version))
-        }
-        Message::Read { .. } => format!("{node} reads its own copy."),
-        Message::Has { copy, .. } if copy != local => {
-            format!("{node} finds {} in its own copy, which has changed since.", contents(copy))
-        }
-        Message::Has { .. } => format!("{node} finds {kept} in its own copy."),
-        _ => format!("{node} handles its own message: {title}."),
     }
 }
 
@@ -213,98 +162,6 @@ impl fmt::Display for Command {
             },
             Command::Read => f.write_str("read the record"),
         }
-    }
-}
-
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Reading { needs, .. } => {
-                let answers = pluralize(*needs, "answer");
-                write!(f, "It asks for the current version and waits for {answers}.")
-            }
-            Note::Asking { value, needs, .. } if is_chart(value) => {
-                write!(
-                    f,
-                    "It asks for the chart first and waits for {}.",
-                    pluralize(*needs, "answer")
-                )
-            }
-            Note::Asking { value, needs, .. } => write!(
-                f,
-                "Before it sends “{value}”, it asks for the highest version and waits for {}.",
-                pluralize(*needs, "answer")
-            ),
-            Note::Writing { version, value, to, needs, .. } => write!(
-                f,
-                "It sends “{}” ({}) to {} and waits for {}.",
-                value_text(value),
-                version_label(*version),
-                pluralize(*to, "clinic"),
-                match needs {
-                    0 => "no acknowledgement".to_string(),
-                    _ => pluralize(*needs, "acknowledgement"),
-                }
-            ),
-            Note::WritingBack { copy, needs: 0, .. } => {
-                write!(f, "The add had read {}.", copy_label(copy))
-            }
-            Note::WritingBack { copy, needs, .. } => write!(
-                f,
-                "Before it answers, it writes {} back and waits for {}.",
-                contents(copy),
-                pluralize(*needs, "acknowledgement")
-            ),
-            Note::Saved { version, needs: 0, .. } => {
-                let version = version_label(*version);
-                write!(f, "{version} is confirmed before any clinic has acknowledged it.")
-            }
-            Note::Saved { version, last, needs, .. } => write!(
-                f,
-                "The acknowledgement of {} is number {needs}, so {} is confirmed.",
-                clinic(*last),
-                version_label(*version)
-            ),
-            Note::Answered { copy, last, needs, .. } => {
-                let (sees, last) = (read_result(copy), clinic(*last));
-                write!(f, "The reply of {last} is number {needs}, so the doctor sees {sees}.")
-            }
-            _ if self.is_full_chart() => f.write_str(&chart_is_full()),
-            Note::Refused { ask, had, needs, sent, .. } => {
-                let noun = if *sent { "acknowledgement" } else { "answer" };
-                let fails = match (ask, sent) {
-                    (OpKind::Read, _) => "the read fails",
-                    (OpKind::Write, true) => "the write fails. A later read may still find it",
-                    (OpKind::Write, false) => "the write fails before it is sent",
-                };
-                write!(f, "{}, so {fails}.", timeout_clause(*had, "", *needs, noun))
-            }
-            Note::Stale { owner, had, newest } => {
-                let (had, newest) = (contents(had), contents(newest));
-                write!(f, "{} answered with {had}, so {newest} is sent to it.", clinic(*owner))
-            }
-            Note::Hinted { owner, version } => write!(
-                f,
-                "It keeps {} as a hint for {}, whose acknowledgement has not come in time.",
-                version_label(*version),
-                clinic(*owner)
-            ),
-            Note::HandedOver { owner, version } => {
-                let version = version_label(*version);
-                write!(f, "{} has acknowledged {version}, so the hint is deleted.", clinic(*owner))
-            }
-        }
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Reading { .. } | Note::Asking { .. } => &["asks"],
-        Note::Writing { .. } => &["sends"],
-        Note::WritingBack { needs: 1.., .. } => &["writes"],
-        Note::Stale { .. } => &["is sent"],
-        _ => &[],
     }
 }
 

@@ -2,14 +2,19 @@
 //! of settings, and **About**.
 
 pub(crate) mod about;
+mod actors;
+mod captions;
 pub(crate) mod cards;
 mod events;
 mod metrics;
 pub(crate) mod names;
+mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 
+pub(super) use captions::caption;
 pub(super) use events::*;
 pub(super) use metrics::*;
+pub(super) use notes::{note_sentence, sending_verbs};
 pub(super) use settings::*;

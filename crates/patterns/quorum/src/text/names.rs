@@ -85,3 +85,16 @@ pub(crate) fn change_text(value: &str) -> String {
 pub(crate) fn entry_count(count: usize) -> String {
     if count == 1 { "1 entry".to_string() } else { format!("{count} entries") }
 }
+
+pub(crate) fn reply_count(count: u16) -> String {
+    if count == 1 { "1 reply".to_string() } else { format!("{count} replies") }
+}
+
+/// Like `read_result`, but short however many entries or siblings the copy has.
+pub(crate) fn brief_contents(copy: &Copy) -> String {
+    match copy.items() {
+        [one] if chart::entries(&one.value).count() > 1 => copy_label(copy),
+        [_] => read_result(copy),
+        siblings => format!("{} conflicting versions (siblings)", siblings.len()),
+    }
+}

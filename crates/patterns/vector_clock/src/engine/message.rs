@@ -1,6 +1,6 @@
 //! The servers' messages, timers, user commands and notes, and each message's size in bytes. A note
 //! reports what a server did. Chapters and exercises refer to notes by the names defined here. The
-//! text that learners see is in `text/events.rs`.
+//! text that learners see is in `text/events.rs` and `text/notes.rs`.
 //!
 //! This file's documentation uses three terms. A server's *copy* is its replica of a post in the
 //! social feed. The copy's *version* is its version vector, which counts likes and unlikes. The

@@ -29,3 +29,34 @@ fn a_split_into_one_group_separates_no_servers() {
     let trace = run("skip=all&do=1s.split.S1,S2");
     assert!(trace.beats.iter().any(|part| part.name == "split" && part.at.is_none()));
 }
+
+#[test]
+fn an_event_claims_only_what_happened() {
+    for (settings, interventions, said, unsaid) in [
+        (
+            "merge=last-writer-wins&gossip=off",
+            "1ms.like.S1.B~2ms.like.S2.C~3ms.sync.S1",
+            "keeps its own later one",
+            "lock",
+        ),
+        (
+            "merge=last-writer-wins&gossip=off&off=keep-larger",
+            "1ms.like.S1.B~2ms.like.S2.C~3ms.sync.S1",
+            "overwrites its own",
+            "later",
+        ),
+        ("gossip=off&off=own-entry", "1ms.like.S2.B", "the shared entry", "its own"),
+        ("gossip=off", "0.crash.S1~1ms.like.S1.B", "no effect", "shows"),
+        ("gossip=off", "0.crash.S1.0~1ms.comment.S1.B.Hi", "about to send", "sends it"),
+        ("gossip=1s", "1ms.comment.S1.B.Hi", "nothing new", "lock"),
+        ("gossip=1s", "1ms.sync.S1~2ms.like.S1.B", "an earlier copy", "concurrent"),
+    ] {
+        let trace = run(&format!("latency=constant&skip=all&{settings}&do={interventions}"));
+        let mut all = String::new();
+        for record in &trace.records {
+            all.push_str(&record.text);
+            all.extend(record.notes.iter().map(|note| format!(" {}", note.text)));
+        }
+        assert!(all.contains(said) && !all.contains(unsaid), "{interventions}: {all}");
+    }
+}

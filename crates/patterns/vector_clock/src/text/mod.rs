@@ -5,19 +5,23 @@
 //! run comes from functions, which take the run's facts as arguments.
 
 pub(crate) mod about;
+mod captions;
 pub(crate) mod cards;
 mod commands;
 mod events;
 mod metrics;
 pub(crate) mod names;
+mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 
+pub(super) use captions::caption;
 pub(super) use commands::{
     COMMENT, COMMENTS, DOUBLE, LIKE, SYNC, UNLIKE, USER, WRITE_COMMENT, no_command,
 };
-pub(super) use events::{command_caption, flag, message_title, sending_verbs, symbols};
+pub(super) use events::{flag, message_title, symbols};
 pub(super) use metrics::METRICS;
 pub use names::{dotted, named, servers};
+pub(super) use notes::{note_sentence, sending_verbs};
 pub(super) use settings::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};

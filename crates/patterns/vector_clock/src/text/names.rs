@@ -3,10 +3,12 @@
 //! formatted in `engine/slot.rs`.
 
 use crate::engine::crdt::Dot;
-use crate::engine::feed::Comment;
+use crate::engine::feed::{Comment, Feed};
+use crate::engine::likes::{Likes, Register};
 use crate::engine::slot::{Slot, likes, server};
 use crate::kit::words::{listed, pluralize};
 use crate::sim::NodeId;
+use crate::{Merge, VectorClocks};
 
 /// Formats the contents of a copy of the post, such as "2 likes" or "1 like, 3 comments".
 pub(crate) fn copy_summary(count: i128, comments: u32) -> String {
@@ -44,4 +46,17 @@ pub(crate) fn missing_comments(dots: &[Dot<Slot>]) -> String {
     let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
     let all: Vec<String> = dots.iter().map(one).collect();
     listed(&all)
+}
+
+/// Whether these are the settings of chapter 1, which has not introduced the clocks yet.
+pub(super) fn hides_clocks(settings: &VectorClocks) -> bool {
+    settings.merge == Merge::LastWriterWins && settings.gossip.is_none()
+}
+
+/// Returns the write whose timestamp names a copy while the clocks are hidden.
+pub(super) fn last_write(feed: &Feed) -> Option<Register> {
+    match feed.post.likes {
+        Likes::Register(write) => write,
+        _ => None,
+    }
 }

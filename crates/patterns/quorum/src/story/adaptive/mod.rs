@@ -20,8 +20,7 @@ use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
 use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{NodeId, Outcome, Protocol, Status, World};
-use crate::text;
+use crate::sim::{NodeId, Protocol, Status, World};
 use crate::text::names::value_text;
 use crate::{Conflict, Line, Quorum};
 use wording::{CrashLoss, MissReason, Unconfirmed};
@@ -407,24 +406,4 @@ fn converged(now: &Now) -> Option<String> {
     now.arrived()?;
     let copy = common_copy(now.protocol, now.world).filter(|it| it.newest() != INITIAL_VERSION)?;
     adds::kept_chart(now, &copy).or_else(|| Some(wording::converged(now.protocol.n, &copy)))
-}
-
-/// Returns a custom caption for two kinds of step: a doctor's request, and a clinic's message to
-/// itself. A message to itself stands for an access to the clinic's own disk. By the time that
-/// message arrives, the clinic may already hold a newer version than the one in the message.
-pub(crate) fn caption(now: &Now) -> Option<String> {
-    if let Some((node, command)) = now.command() {
-        return (now.step.applied.outcome == Outcome::Done)
-            .then(|| text::command_caption(node, command));
-    }
-    let (_, to, message) = now.arrived().filter(|(from, to, _)| from == to)?;
-    let local = &now.world.node(to).copy;
-    let is_covered = match message {
-        Message::Write { copy, .. } | Message::Repair { copy } => {
-            local.covers(copy.newest(), now.protocol.conflict)
-        }
-        Message::Ack { version, .. } => local.covers(*version, now.protocol.conflict),
-        _ => false,
-    };
-    Some(text::own_message(now.protocol, to, message, local, is_covered))
 }

@@ -109,7 +109,10 @@ fn had_read(trace: &Trace) -> Option<bool> {
         |at: u32, phrase: &str| trace.record(at).notes.iter().any(|n| n.text.contains(phrase));
     let has_read = |read: usize, written: usize| {
         let (phrase, clinic) = &writes[written];
-        let is_this_write = |at: &u32| trace.record(*at).node == *clinic && mentions(*at, phrase);
+        let chart = format!("a new chart{}", phrase.rsplit('”').next().expect("a version"));
+        let is_this_write = |at: &u32| {
+            trace.record(*at).node == *clinic && (mentions(*at, phrase) || mentions(*at, &chart))
+        };
         let mut all = announced(trace, "writes").chain(announced(trace, "writes-chart"));
         let sent = all.find(is_this_write).expect("a write");
         announced(trace, "answered").any(|at| {

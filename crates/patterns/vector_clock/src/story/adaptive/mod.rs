@@ -20,9 +20,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::{AlternateAnswer, Beat, Moment};
 use crate::settings::USERS;
 use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{Fault, NodeId, Outcome, VectorClock};
+use crate::sim::{Fault, NodeId, VectorClock};
 use crate::text::cards::has_lost_disk;
-use crate::text::command_caption;
 use crate::{Disk, VectorClocks};
 use std::cmp::Ordering;
 use wording::{self as text, NewerReason};
@@ -354,12 +353,4 @@ fn parent_arrives(now: &Now) -> Option<String> {
         }
         _ => None,
     })
-}
-
-/// Describes a user's command as carried out. Returns `None` if the server was not running or
-/// crashed in the step. The generic caption then only says that the command was requested.
-pub(crate) fn caption(now: &Now) -> Option<String> {
-    let (node, command) = now.command()?;
-    let is_done = now.step.applied.outcome == Outcome::Done && !now.is_interrupted();
-    is_done.then(|| command_caption(node, command))
 }

@@ -1,0 +1,41 @@
+//! Names the doctor and the coordinator of a request as the scene does. The scene draws only the
+//! latest write and the latest read, or two adds, so other requests are named by their clinic.
+
+use crate::Quorum;
+use crate::engine::chart::is_chart;
+use crate::engine::message::OpKind;
+use crate::engine::record::clinic;
+use crate::sim::{OpId, World};
+
+pub(super) fn doctor(world: &World<Quorum>, op: OpId) -> String {
+    match side(world, op) {
+        Some(OpKind::Write) => "Doctor 1".to_string(),
+        Some(OpKind::Read) => "Doctor 2".to_string(),
+        None => clinic(op.at) + "'s doctor",
+    }
+}
+
+pub(super) fn coordinator(world: &World<Quorum>, op: OpId) -> String {
+    match side(world, op) {
+        Some(OpKind::Write) => "the write coordinator".to_string(),
+        Some(OpKind::Read) => "the read coordinator".to_string(),
+        None => clinic(op.at) + "'s coordinator",
+    }
+}
+
+/// Whether another request of the same kind has begun since `op`.
+pub(super) fn is_earlier(world: &World<Quorum>, op: OpId) -> bool {
+    let entries = &world.history().entries;
+    let own = &entries[&op];
+    // Searching backward at each clinic keeps this cheap in a long run.
+    world.nodes().any(|(at, node)| {
+        let all = (1..=node.numbered).rev().filter_map(|number| entries.get(&OpId { at, number }));
+        all.take_while(|it| it.began > own.began).any(|it| it.ask == own.ask)
+    })
+}
+
+/// Returns the side of the scene that is sure to show `op`.
+fn side(world: &World<Quorum>, op: OpId) -> Option<OpKind> {
+    let entry = &world.history().entries[&op];
+    (!is_chart(&entry.value) && !is_earlier(world, op)).then_some(entry.ask)
+}

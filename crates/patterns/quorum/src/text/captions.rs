@@ -1,0 +1,234 @@
+//! The caption of each event, in the scene's names. The sentences of `notes.rs` follow it.
+
+use super::actors::{coordinator, is_earlier};
+use super::names::{brief_contents, change_text, copy_label, reply_count};
+use crate::Quorum;
+use crate::engine::algorithm::Line;
+use crate::engine::chart::is_chart;
+use crate::engine::coordinator::Phase;
+use crate::engine::message::{Command, Message, Note, OpKind, Timer};
+use crate::engine::record::{Copy, clinic};
+use crate::kit::faults::restarted;
+use crate::kit::words::{capitalize, listed, pluralize};
+use crate::lesson::Moment;
+use crate::sim::{DeliveryStatus, Event, Loss, MessageFault, NodeId, OpId, Outcome};
+
+type Now<'m> = Moment<'m, Quorum>;
+
+/// Returns the caption of an event, or `None` where the shared one fits.
+pub(crate) fn caption(now: &Now) -> Option<String> {
+    let text = match (&now.step.event, now.arrived()) {
+        (_, Some((from, to, message))) => arrival(now, from, to, message),
+        (Some(Event::Command { node, command }), _) => request(now, *node, command),
+        (Some(Event::Timer { node, timer }), _) => expiry(now, *node, *timer),
+        (Some(Event::Fault(_)), _) => restart(now)?,
+        _ => mishap(now)?,
+    };
+    Some(capitalize(&text) + ".")
+}
+
+fn request(now: &Now, node: NodeId, command: &Command) -> String {
+    let place = clinic(node);
+    let (doctor, verb, object) = match command {
+        Command::Write(value) => {
+            let quoted = format!("“{}”", change_text(value));
+            if is_chart(value) {
+                ("a doctor", "add", quoted)
+            } else {
+                ("Doctor 1", "record", quoted)
+            }
+        }
+        Command::Read => ("Doctor 2", "open", "the chart".to_string()),
+    };
+    if now.step.applied.outcome == Outcome::Done {
+        format!("{doctor} {verb}s {object} at {place}")
+    } else {
+        format!("{doctor} cannot {verb} {object}, because {place} is not running")
+    }
+}
+
+fn restart(now: &Now) -> Option<String> {
+    let node = restarted(now).filter(|node| now.protocol.is_replica(*node))?;
+    let how = if now.protocol.is_enabled(Line::SaveFirst) {
+        "with the chart on its disk"
+    } else {
+        "without its memory, so it has the initial chart"
+    };
+    Some(format!("{} restarts {how}: {}", clinic(node), brief_contents(&now.world.node(node).copy)))
+}
+
+fn expiry(now: &Now, at: NodeId, timer: Timer) -> String {
+    let name = clinic(at);
+    let owner = |number| coordinator(now.world, OpId { at, number });
+    let recipients: Vec<String> = now.sent().map(|it| clinic(it.name.to)).collect();
+    let has_sent = !recipients.is_empty();
+    let to = listed(&recipients);
+    match timer {
+        Timer::Deadline(number) => owner(number) + " stops waiting",
+        Timer::Handoff(_) if has_notes(now) => name + " must resend an unacknowledged write",
+        Timer::Handoff(number) if has_sent => {
+            owner(number) + " sends the write to a fallback clinic in place of a silent one"
+        }
+        Timer::Handoff(number) => owner(number) + " checks for missing ACKs",
+        Timer::Replay if has_sent => {
+            format!("{name} sends the write that it kept as a hint to {to}")
+        }
+        Timer::Replay => name + " checks its hints",
+        Timer::AntiEntropy if has_sent => format!("{name} sends its chart to {to} for comparison"),
+        Timer::AntiEntropy => name + " is due to compare its chart, but sends nothing",
+    }
+}
+
+fn has_notes(now: &Now) -> bool {
+    now.notes().next().is_some()
+}
+
+fn arrival(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
+    let (effect, response) = match message {
+        Message::Ack { op, .. } => return ack(now, *op, from),
+        Message::Has { op, copy, .. } => return reply(now, *op, from, copy),
+        Message::Read { .. } => {
+            let chart = brief_contents(&now.world.node(to).copy);
+            (String::new(), format!(" and replies with its chart: {chart}"))
+        }
+        Message::Write { op, copy, .. } => {
+            let owner = coordinator(now.world, *op);
+            (storing(now, to, copy), format!(". It sends an acknowledgment (ACK) to {owner}"))
+        }
+        Message::Repair { copy } | Message::Replay { copy } => {
+            (storing(now, to, copy), ". It sends an ACK".to_string())
+        }
+        Message::Sync { copy, .. } => {
+            (storing(now, to, copy), ". It sends its own chart back".to_string())
+        }
+        Message::Hint { .. } => (" as a fallback".to_string(), " and sends an ACK".to_string()),
+        Message::Replayed { .. } => (" for a hint".to_string(), String::new()),
+    };
+    let response = if now.sent().next().is_some() { &response } else { "" };
+    format!("{} receives {}{effect}{response}", clinic(to), message_name(now, from, message))
+}
+
+/// Says what a clinic has done with the `copy` that it received.
+fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
+    let local = &now.world.node(node).copy;
+    // The engine reaches this line exactly when the copy changes, even if the rule is off.
+    let has_changed = now.step.applied.lines.meets(Line::SaveFirst.into());
+    let verb = if local.items().len() > 1 {
+        if has_changed { " and now holds " } else { " and still holds " }
+    } else if has_changed {
+        " and stores "
+    } else if local == copy {
+        ", but already has "
+    } else if local.newest().ties(copy.newest()) {
+        ", but in a tie keeps "
+    } else {
+        ", but keeps its newer "
+    };
+    verb.to_string() + &brief_contents(local)
+}
+
+fn ack(now: &Now, op: OpId, from: NodeId) -> String {
+    let standing = match tally(now, op, Phase::Update) {
+        Some(tally) => tally,
+        None if has_notes(now) => String::new(),
+        None => uncounted(now, op).to_string(),
+    };
+    receipt(now, op, "an ACK", from) + &standing
+}
+
+fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> String {
+    let version = copy_label(copy);
+    let needs = now.protocol.replies_needed();
+    let standing = match now.notes().next() {
+        None => tally(now, op, Phase::Query).unwrap_or_else(|| uncounted(now, op).to_string()),
+        Some((_, Note::Stale { .. })) if now.notes().count() > 1 => {
+            return clinic(from) + "'s late reply brings " + &version;
+        }
+        Some((_, Note::Stale { .. })) => ". This late reply reveals a stale chart".to_string(),
+        Some((_, Note::Answered { .. })) if now.notes().count() <= 2 => {
+            let owner = coordinator(now.world, op);
+            return format!(
+                "with {}'s {version}, {owner} has {}",
+                clinic(from),
+                reply_count(needs)
+            );
+        }
+        // The notes are long, and leave room for only a few words.
+        Some(_) => return format!("{}'s reply makes {needs}", clinic(from)),
+    };
+    receipt(now, op, &version, from) + &standing
+}
+
+fn receipt(now: &Now, op: OpId, content: &str, from: NodeId) -> String {
+    let again = if is_repeat(now) { " again" } else { "" };
+    format!("{} receives {content} from {}{again}", coordinator(now.world, op), clinic(from))
+}
+
+/// Whether the network has delivered this step's message before.
+fn is_repeat(now: &Now) -> bool {
+    let Some(id) = now.step.flight else { return false };
+    let own = &now.flights[id as usize];
+    let since = &now.flights[own.copy_of.unwrap_or(id) as usize..];
+    let copies = since.iter().filter(|it| it.name == own.name);
+    copies.filter(|it| matches!(it.journey, DeliveryStatus::Arrived(_))).count() > 1
+}
+
+/// Says how far `op` is from its quorum, if it is still in `phase`.
+fn tally(now: &Now, op: OpId, phase: Phase) -> Option<String> {
+    let open = now.world.node(op.at).ops.get(&op.number).filter(|it| it.phase == phase)?;
+    let (has, needs) = match phase {
+        Phase::Query => (reply_count(open.counted), now.protocol.replies_needed()),
+        _ => (pluralize(open.counted, "ACK"), now.protocol.w),
+    };
+    let subject = if is_earlier(now.world, op) { "That earlier request" } else { "It" };
+    Some(format!(". {subject} has {has} and needs {needs}"))
+}
+
+/// Says why an ACK or a reply no longer counts for `op`.
+fn uncounted(now: &Now, op: OpId) -> &'static str {
+    if now.world.history().entries[&op].ended.is_some() {
+        " after the request has ended, so it no longer counts"
+    } else if now.world.node(op.at).ops.contains_key(&op.number) {
+        ", but it has finished reading, so this late reply does not count"
+    } else {
+        ", but it has lost the request in a crash"
+    }
+}
+
+fn message_name(now: &Now, from: NodeId, message: &Message) -> String {
+    let is_read = |op: &OpId| now.world.history().entries[op].ask == OpKind::Read;
+    match message {
+        Message::Write { op, .. } if is_read(op) => "the write-back".to_string(),
+        Message::Write { .. } | Message::Hint { .. } => "the write".to_string(),
+        Message::Read { .. } => "the read".to_string(),
+        Message::Repair { .. } => "the repair".to_string(),
+        Message::Replay { .. } => "the hint".to_string(),
+        Message::Ack { .. } | Message::Replayed { .. } => clinic(from) + "'s ACK",
+        Message::Has { .. } => clinic(from) + "'s reply",
+        Message::Sync { .. } => clinic(from) + "'s chart",
+    }
+}
+
+/// Describes the loss of a message, or a fault that hits one in flight.
+fn mishap(now: &Now) -> Option<String> {
+    let envelope = &now.flights[now.step.flight? as usize];
+    let fault = now.step.fate.map(|(_, fault)| fault);
+    let fate = match (fault, envelope.journey) {
+        (Some(_), _) if now.step.applied.outcome != Outcome::Done => return None,
+        (Some(MessageFault::Delay(span)), _) => &format!("slow: it takes {span}"),
+        (Some(MessageFault::Drop), _) => "dropped",
+        (Some(MessageFault::Duplicate), _) => "duplicated",
+        (Some(MessageFault::Hold), _) => "held in the network",
+        (Some(MessageFault::Deliver), _) => "delivered at once",
+        (_, DeliveryStatus::Lost(_, Loss::Cut)) => "lost, because the connection was cut",
+        (_, DeliveryStatus::Lost(_, Loss::Down)) => {
+            &format!("lost, because {} is down", clinic(envelope.name.to))
+        }
+        _ => "lost in the network",
+    };
+    let to = match envelope.message {
+        Message::Ack { op, .. } | Message::Has { op, .. } => coordinator(now.world, op),
+        _ => clinic(envelope.name.to),
+    };
+    Some(format!("{} to {to} is {fate}", message_name(now, envelope.name.from, &envelope.message)))
+}

@@ -76,6 +76,8 @@ const SUBJECT: Subject = Subject {
         "do=0.dup.S2-S1.1&note=chapter.2",
         "do=0.drop.S2-S1.1&note=chapter.2",
         "merge=last-writer-wins&skip=2&do=200ms.like.S2.C&note=chapter.2",
+        // A count that differs from the number of users
+        "do=20ms.double.S1.D&note=chapter.2",
     ],
     is_true,
     has_problem,

@@ -189,3 +189,27 @@ pub(crate) fn expected_likes(lesson: &VectorClocks, world: &World<VectorClocks>)
         _ => world.history().clicks(),
     }
 }
+
+/// Returns the number of users who like the post, if a counter has counted a double click or an
+/// unlike without a like. The counter then works as designed, but looks wrong to its users.
+pub(crate) fn count_by_users(lesson: &VectorClocks, notes: &[(u32, NodeId, Note)]) -> Option<i128> {
+    let mut is_miscounted = false;
+    let mut last_like = None;
+    let mut users = Vec::new();
+    for (event, _, note) in notes {
+        match note {
+            Note::Liked(click) => {
+                is_miscounted |= last_like.replace(event) == Some(event);
+                if !users.contains(&&click.user) {
+                    users.push(&click.user);
+                }
+            }
+            Note::Unliked(click) => {
+                is_miscounted |= !users.contains(&&click.user);
+                users.retain(|user| **user != click.user);
+            }
+            _ => {}
+        }
+    }
+    (is_miscounted && lesson.merge != Merge::SetOfUsers).then_some(users.len() as i128)
+}

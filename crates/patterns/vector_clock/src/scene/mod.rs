@@ -28,7 +28,7 @@ mod users;
 mod last_write_panel;
 
 use super::{Merge, Topology, VectorClocks};
-use crate::checks::history::expected_likes;
+use crate::checks::history::{count_by_users, expected_likes};
 use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::feed::Post;
 use crate::engine::likes::Likes;
@@ -159,7 +159,10 @@ impl<'s> SceneContext<'s> {
 
     /// Returns the like count that every server should end up with.
     fn expected_count(&self) -> i128 {
-        expected_likes(self.lesson, self.world)
+        // Free play keeps its score by clicks.
+        let notes = if self.shot.has_cue(crate::live::CUE) { &[] } else { self.shot.notes() };
+        count_by_users(self.lesson, notes)
+            .unwrap_or_else(|| expected_likes(self.lesson, self.world))
     }
 
     /// Returns the name of the expected count. After an unlike, or a like that a set of users

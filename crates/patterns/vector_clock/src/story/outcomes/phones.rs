@@ -2,7 +2,7 @@
 
 use super::taps::{Tap, counted_users, why_uncounted};
 use super::{NOTICED, copies};
-use crate::checks::history::expected_likes;
+use crate::checks::history::{count_by_users, expected_likes};
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction, Note};
@@ -21,6 +21,8 @@ const COUNT_MAX: i128 = 999;
 
 const NO_DOUBLE_COUNT: &str =
     "Adding totals can count a like twice, but no such merge happens here.";
+const COUNTS_CLICKS: &str =
+    "That is not how many users like the post, because a counter does not know who clicked.";
 
 pub(super) fn outcome(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     let (cell, outcome) =
@@ -30,6 +32,10 @@ pub(super) fn outcome(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
 
 fn count(run: &Run, id: NodeId) -> i128 {
     run.end.world.node(id).feed.post.likes.count()
+}
+
+fn differs_from_users(run: &Run, id: NodeId) -> bool {
+    count_by_users(run.settings, run.notes(0)).is_some_and(|users| users != count(run, id))
 }
 
 fn halted(run: &Run, id: NodeId) -> (String, Outcome) {
@@ -100,6 +106,7 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
             format!("{fault} {NO_DOUBLE_COUNT}")
         }
         (None, Some(fault), None) => fault,
+        (None, None, None) if differs_from_users(run, id) => COUNTS_CLICKS.to_string(),
         (None, None, None) => {
             format!("Every accepted like has reached {}, and counts only once.", server(id))
         }

@@ -31,11 +31,14 @@ fn names(trace: &Trace, text: &str, node: NodeId) -> bool {
 }
 
 /// Returns the first event after `after` with a note whose fact starts with `fact`, and which names
-/// `node`. A note that names no node is about the one that reports it.
+/// `node`. A note that names no node is about the one that reports it, or a heartbeat's sender.
 fn next(trace: &Trace, after: u32, fact: &str, node: NodeId) -> u32 {
     let has_note = |at: &u32| {
         trace.record(*at).notes.iter().filter(|it| it.fact.starts_with(fact)).any(|it| {
             let names_a_node = it.text.contains("Service ") || it.text.contains("Member ");
+            if !names_a_node && fact == "heard" {
+                return names(trace, &trace.record(*at).text, node);
+            }
             if names_a_node { names(trace, &it.text, node) } else { it.node == node }
         })
     };

@@ -75,9 +75,10 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "yes" => match option {
             "A yes from every node arrives" => last_yes().is_some(),
             "Another node votes no" => sent(&["NO"]).any(|it| it.name.from != node()),
-            "A vote does not arrive in time" => {
-                trace.records.iter().flat_map(|it| &it.notes).any(|it| it.text.contains("in time"))
-            }
+            "A vote does not arrive in time" => trace
+                .records
+                .iter()
+                .any(|it| it.text.contains("in time") && it.text.contains("ABORT")),
             _ => panic!("unknown option {option}"),
         },
         "votes" => {
@@ -134,7 +135,10 @@ fn failures(trace: &Trace) -> Vec<String> {
 /// The first event of a transfer with each of these facts must be told, and so must the first total
 /// that an audit finds.
 fn turns(trace: &Trace) -> Vec<u32> {
-    let is_audit = |at: u32| trace.record(at).text.to_lowercase().contains("audit");
+    let is_audit = |at: u32| {
+        let first_note = trace.record(at).notes.first();
+        first_note.is_some_and(|it| it.text.to_lowercase().contains("audit"))
+    };
     let first = |fact| announced(trace, &[fact]).map(|(at, _)| at).find(|at| !is_audit(*at));
     let turns = ["votes-yes", "votes-no", "commits", "aborts", "takes-over"].into_iter();
     let total = announced(trace, &["adds-up"]).next().map(|(at, _)| at);

@@ -224,10 +224,11 @@ impl Lesson for FailureDetector {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        match self.detector {
-            Detector::Phi => story::adaptive::describe_step(moment),
-            Detector::Swim => story::adaptive::swim::describe_step(moment),
-        }
+        text::caption(moment)
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::note(self, world, note)
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {

@@ -134,7 +134,9 @@ fn events(trace: &Trace, fact: &str, node: &str) -> Vec<u32> {
     let has_note = |at: &u32| {
         let record = trace.record(*at);
         let mut notes = record.notes.iter();
-        notes.clone().any(|it| it.fact.starts_with(fact)) && notes.any(|it| names(&it.text))
+        let is_sender = fact == "heard" && names(&record.text);
+        notes.clone().any(|it| it.fact.starts_with(fact))
+            && (is_sender || notes.any(|it| names(&it.text)))
     };
     (0..=trace.last()).filter(has_note).collect()
 }

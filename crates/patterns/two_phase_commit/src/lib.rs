@@ -200,7 +200,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::describe_step(moment)
+        text::caption(moment)
     }
 
     fn message_title(&self, world: &World<Self>, message: &Message) -> Option<String> {

@@ -1,6 +1,6 @@
 //! The messages, timers, commands and notes of the heartbeat-based detector. Also defines the
 //! message sizes in bytes, the node ids, and service names such as "Service 1" and "S1". The text
-//! of the events is in `text/events.rs`.
+//! of the events is in `text/captions.rs` and `text/notes.rs`.
 
 use super::gaps::Gaps;
 use super::swim;

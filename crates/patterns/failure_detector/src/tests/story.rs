@@ -159,14 +159,14 @@ fn the_alert_itself_answers_the_question() {
 /// outdated.
 #[test]
 fn heartbeats_wait_while_the_monitor_collects_garbage() {
-    let says = |trace: &Trace, text: &str| trace.records.iter().any(|record| record.text == text);
-    let (first, third) = (NodeId(FIRST), NodeId(FIRST + 2));
+    let says =
+        |trace: &Trace, text: &str| trace.records.iter().any(|record| record.text.contains(text));
     let paused = run_experiment("monitor-paused");
-    assert!(says(&paused, &text::heartbeat_queued(third, 7)));
-    assert!(!says(&paused, &text::heartbeat_ignored(third, 7)));
-    assert!(says(&paused, text::TIMER_UNNOTICED));
+    assert!(says(&paused, "Service 3, but is paused"));
+    assert!(!says(&paused, "is a repeat"));
+    assert!(says(&paused, "does not notice"));
     let twice = run("workload=empty&do=0.dup.S1-M.1");
-    assert!(says(&twice, &text::heartbeat_ignored(first, 1)));
+    assert!(says(&twice, "Service 1. It is a repeat"));
 }
 
 /// A service that was merely slow is trusted again when its late heartbeat arrives. Its traffic

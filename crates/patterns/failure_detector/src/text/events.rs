@@ -1,13 +1,11 @@
-//! The wording of the heartbeat monitor's messages, timers, notes and commands, such as "Slow its
+//! The wording of the heartbeat monitor's messages, timers and commands, such as "Slow its
 //! connection". Also has the flags, which are short labels on events in the diagram, and formats
 //! the suspicion level φ and its odds. SWIM's wording is in `swim/`.
 
 use super::{card, swim};
 use crate::engine::message::{
-    Command, GapHandling, Level, LinkQuality, MONITOR, Message, Note, SilenceStart, Site, Timer,
-    code, name,
+    Command, LinkQuality, Message, Note, SilenceStart, Site, Timer, code, name,
 };
-use crate::kit::words::pluralize;
 use crate::lesson::group_digits;
 use crate::sim::{NodeId, Span};
 use std::fmt;
@@ -31,23 +29,6 @@ pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-pub fn describe_command(who: NodeId, command: &Command) -> String {
-    let who = match who {
-        MONITOR => "The monitor".to_string(),
-        who => name(who),
-    };
-    match command {
-        Command::Stop => format!("{who} crashes."),
-        Command::Restore => format!("{who} is started again."),
-        Command::Link(LinkQuality::Slow) => format!("The connection of {who} slows down."),
-        Command::Link(LinkQuality::Jittery) => format!("The connection of {who} gets jittery."),
-        Command::Link(LinkQuality::Calm) => format!("The connection of {who} is back to normal."),
-        Command::Collect(span) => format!("{who} pauses for {span} to collect garbage."),
-        Command::Leave => format!("{who} leaves."),
-        Command::Join => format!("{who} joins again."),
-    }
-}
-
 // Flags on the diagram.
 
 pub fn flag(note: &Note) -> Option<String> {
@@ -62,26 +43,6 @@ pub fn flag(note: &Note) -> Option<String> {
 }
 
 // Events.
-
-/// Describes a heartbeat that arrives while the monitor collects garbage.
-pub fn heartbeat_queued(service: NodeId, number: u32) -> String {
-    format!(
-        "Heartbeat {number} of {} has to wait, because the monitor is collecting garbage.",
-        name(service)
-    )
-}
-
-/// Describes a timer that fires while the monitor collects garbage.
-pub const TIMER_UNNOTICED: &str = "\
-A timer of the monitor expires, but the monitor is collecting garbage and does not notice it.";
-
-/// Describes a heartbeat that the monitor ignores.
-pub fn heartbeat_ignored(service: NodeId, number: u32) -> String {
-    format!(
-        "Heartbeat {number} of {} is a repeat or out of date, so it does not count.",
-        name(service)
-    )
-}
 
 /// Returns the name of a message's kind.
 pub fn message_name(message: &Message) -> &'static str {
@@ -160,133 +121,6 @@ impl fmt::Display for Command {
             Command::Leave => f.write_str("leave the group"),
             Command::Join => f.write_str("join the group again"),
         }
-    }
-}
-
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Wanted { services } => {
-                write!(f, "The orchestrator keeps {} running.", pluralize(*services, "service"))
-            }
-            Note::Started { life } => write!(f, "Instance {life} is running."),
-            Note::Starting { life } => write!(f, "Instance {life} is starting."),
-            Note::Stopped => f.write_str("It sends no heartbeats and answers no requests."),
-            Note::Collecting { span } => write!(f, "It does nothing else for {span}."),
-            Note::Awake => f.write_str("It resumes."),
-            Note::Link { weather: LinkQuality::Calm } => {
-                f.write_str("Its messages take as long as usual.")
-            }
-            Note::Link { weather: LinkQuality::Slow } => {
-                f.write_str("Its messages take longer now.")
-            }
-            Note::Link { weather: LinkQuality::Jittery } => {
-                f.write_str("Some of its messages take much longer now.")
-            }
-            Note::Idle => f.write_str("That changes nothing."),
-            Note::Heard { service, gap, learning, was, .. } => {
-                describe_heartbeat(f, &name(*service), *gap, *learning, *was)
-            }
-            Note::Alerted { service, silence, since } => {
-                let silent = no_heartbeat(*service, *silence, *since);
-                write!(f, "{silent}: the monitor alerts the on-call team.")
-            }
-            Note::Suspected { service, silence, since, .. } => {
-                let silent = no_heartbeat(*service, *silence, *since);
-                write!(f, "{silent}: the monitor suspects a crash.")
-            }
-            Note::Slept { span } => write!(
-                f,
-                "Its own timer is late, so the monitor was paused. It does not count the last \
-                 {span} as silence."
-            ),
-            Note::SetBack { span } => write!(
-                f,
-                "The monitor's clock was set back by {span}. It goes on measuring from there."
-            ),
-            Note::SetForward { span } => write!(
-                f,
-                "The monitor's clock was set forward by {span}. It does not count that time as \
-                 silence."
-            ),
-            Note::Orders { service, to: Site::Standby, .. } => {
-                let service = name(*service);
-                write!(f, "It orders both a failover to the standby and a restart of {service}.")
-            }
-            Note::Orders { service, to: Site::Own, after: 0 } => {
-                write!(f, "It has heard from {}, so it orders its traffic back.", name(*service))
-            }
-            Note::Orders { service, to: Site::Own, .. } => write!(
-                f,
-                "It has heard from a new instance of {}, so it orders its traffic back.",
-                name(*service)
-            ),
-            Note::Ready { service } => {
-                write!(f, "It is ready to answer the clients of {}.", name(*service))
-            }
-            Note::Moved { service, to: Site::Standby } => {
-                write!(f, "The clients of {} are sent to the standby now.", name(*service))
-            }
-            Note::Moved { service, to: Site::Own } => {
-                write!(f, "The clients of {} are sent to the service itself again.", name(*service))
-            }
-            Note::Wants { service, after } => {
-                write!(f, "{} has to run as instance {} or later.", name(*service), after + 1)
-            }
-            Note::Swim(note) => note.fmt(f),
-        }
-    }
-}
-
-/// Formats a phrase such as "No heartbeat from Service 2 for 1.49 s".
-fn no_heartbeat(service: NodeId, silence: Span, since: SilenceStart) -> String {
-    match since {
-        SilenceStart::Heard => format!("No heartbeat from {} for {silence}", name(service)),
-        SilenceStart::Due => silent(service, silence, since),
-    }
-}
-
-fn describe_heartbeat(
-    f: &mut fmt::Formatter<'_>,
-    service: &str,
-    gap: Span,
-    handling: GapHandling,
-    was: Level,
-) -> fmt::Result {
-    let ends = match was {
-        Level::Trusted => "",
-        Level::Alerted => ", so the alert ends",
-        Level::Suspected => ", so the monitor trusts the service again",
-    };
-    match (handling, was) {
-        (GapHandling::Invents, Level::Trusted) => write!(
-            f,
-            "The monitor knows no gaps of {service} yet, so it assumes two to start with."
-        ),
-        (GapHandling::Invents, _) => {
-            write!(f, "This heartbeat of {service} is the first since the monitor started{ends}.")
-        }
-        (GapHandling::Learns, _) => {
-            write!(f, "Heartbeat of {service}, {gap} after the last{ends}.")
-        }
-        (GapHandling::Outage, _) => write!(
-            f,
-            "Heartbeat of {service}, {gap} after the last. The gap counts as an outage and is not \
-             recorded."
-        ),
-        (GapHandling::Asleep, _) => write!(
-            f,
-            "{service} is heard from{ends}. The true gap is unknown, so none joins the statistics."
-        ),
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Orders { .. } => &["orders"],
-        Note::Swim(note) => swim::sending_verbs(note),
-        _ => &[],
     }
 }
 

@@ -7,15 +7,19 @@
 //! `swim/`.
 
 pub(crate) mod about;
+mod captions;
 pub(crate) mod cards;
 mod events;
 mod metrics;
+mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 pub(crate) mod swim;
 
+pub(crate) use captions::caption;
 pub use cards::wording::{card, chart};
 pub use events::*;
 pub use metrics::*;
+pub(crate) use notes::{note, sending_verbs};
 pub use settings::*;

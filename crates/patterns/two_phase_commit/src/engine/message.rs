@@ -1,6 +1,6 @@
 //! The messages, timers, commands and notes of all nodes. Sets each message's size in bytes and
 //! whether it is drawn as a request, an answer or a question. The text that learners see is in
-//! `text/events.rs` and `text/names.rs`.
+//! `text/captions.rs`, `text/notes.rs` and `text/names.rs`.
 //!
 //! In the comments below, a prefix such as "Three-phase:" or "Saga:" marks an enum variant that
 //! only the named protocol uses.

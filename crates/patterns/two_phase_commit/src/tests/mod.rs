@@ -22,6 +22,7 @@ mod replicas;
 mod rules;
 mod saga;
 mod scenes;
+mod sentences;
 mod story;
 mod story_oracles;
 mod sweep_results;

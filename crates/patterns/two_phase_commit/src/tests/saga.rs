@@ -166,7 +166,7 @@ fn only_the_end_of_a_transfer_is_narrated() {
         // list.
         let mut notes = audit.records.iter().flat_map(|record| &record.notes);
         let sum = notes.find(|note| note.fact == "adds-up").expect("a sum");
-        assert!(sum.text.starts_with("$5,000"), "{}", sum.text);
+        assert!(sum.text.ends_with("$5,000."), "{}", sum.text);
     }
 }
 

@@ -1,5 +1,5 @@
 //! The wording of the commands in the coordinator's menu: their labels ("Add up all balances"),
-//! arguments and captions ("A customer orders a transfer…"), and the error for an unknown command.
+//! arguments and captions ("A customer transfers…"), and the error for an unknown command.
 
 use super::names::account;
 use crate::engine::message::Command;
@@ -21,21 +21,17 @@ pub fn no_command(verb: &str) -> String {
 pub fn describe_command(command: &Command) -> String {
     match command {
         Command::Transfer { from, to, amount } => format!(
-            "A customer orders a transfer of {} from {} to {}.",
+            "A customer transfers {} from {} to {}",
             money(*amount),
             account(*from),
             account(*to)
         ),
-        Command::Share { from, amount } => format!(
-            "A customer shares {} of {} among all other accounts.",
-            money(*amount),
-            account(*from)
-        ),
-        Command::Audit => "The bank orders an audit: the sum of all balances.".to_string(),
-        Command::Collect { to, amount } => format!(
-            "A customer collects {} for {} from all other accounts.",
-            money(*amount),
-            account(*to)
-        ),
+        Command::Share { from, amount } => {
+            format!("A customer shares {} of {} among the others", money(*amount), account(*from))
+        }
+        Command::Audit => "The bank orders an audit of all balances".to_string(),
+        Command::Collect { to, amount } => {
+            format!("A customer collects {} for {} from the others", money(*amount), account(*to))
+        }
     }
 }

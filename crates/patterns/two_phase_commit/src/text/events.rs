@@ -1,13 +1,11 @@
-//! The captions of events: what a node did and why, which timer fired, or which records reached the
-//! disk. The diagram's flags, such as "blocked", and the message labels for exports are here too.
-//! The message labels on the page are in `names.rs`.
+//! The diagram's flags, such as "blocked", the labels for exports and the model checker, and the
+//! reasons for a decision. The message labels on the page are in `names.rs`.
 
-use super::names::{COORDINATOR, Names, account, node, signed};
+use super::names::{Names, account, node, signed};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Command, Message, Note, Timer, Vote, Why};
-use crate::engine::record::{Decision, Record, Task, money};
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::text::{capitalize, timer_fired};
+use crate::engine::record::{Decision, money};
+use crate::kit::words::pluralize;
 use crate::sim::NodeId;
 use crate::{TwoPhaseCommit, Variant};
 use std::fmt;
@@ -28,13 +26,6 @@ pub fn flag(note: &Note) -> Option<String> {
 }
 
 // Events.
-
-/// Describes a completed fsync that made `records` durable at the node `who`.
-pub fn on_disk(who: NodeId, records: &[Record], names: Names<'_>) -> String {
-    let labels: Vec<String> = records.iter().map(|record| names.record(record)).collect();
-    let are = if records.len() == 1 { "is" } else { "are" };
-    format!("{} {are} on {}'s disk.", listed(&labels), node(who))
-}
 
 /// The message labels that exports and the model checker use. They keep the wording with which they
 /// were first released. The page shows `Names::message` instead.
@@ -78,25 +69,16 @@ impl fmt::Display for Message {
 
 impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&timer(*self, Names::Codes))
+        let (before, tx, after) = match self {
+            Timer::Deadline(tx) => ("the time for votes on", tx, " is up"),
+            Timer::Resend(tx) => ("not every node has answered about", tx, ""),
+            Timer::Ask(tx) => ("still no decision on", tx, ""),
+            Timer::Silence(tx) => ("the coordinator is silent about", tx, ""),
+            Timer::Tally(tx) => ("the time for replies about", tx, " is up"),
+            Timer::Step(tx) => ("the time for this step of", tx, " is up"),
+        };
+        write!(f, "{before} {tx}{after}")
     }
-}
-
-fn timer(timer: Timer, names: Names<'_>) -> String {
-    match timer {
-        Timer::Deadline(tx) => format!("the time for votes on {} is up", names.of(tx)),
-        Timer::Resend(tx) => format!("not every node has answered about {}", names.of(tx)),
-        Timer::Ask(tx) => format!("still no decision on {}", names.of(tx)),
-        Timer::Silence(tx) => format!("the coordinator is silent about {}", names.of(tx)),
-        Timer::Tally(tx) => format!("the time for replies about {} is up", names.of(tx)),
-        Timer::Step(tx) => format!("the time for this step of {} is up", names.of(tx)),
-    }
-}
-
-/// Returns the event line for a timer that fires at `who`.
-pub fn timer_fires(who: NodeId, fired: Timer, names: Names<'_>) -> String {
-    let who = if who.0 == 0 { COORDINATOR.to_string() } else { node(who) };
-    timer_fired(&who, &timer(fired, names))
 }
 
 impl fmt::Display for Command {
@@ -182,115 +164,5 @@ pub fn decision_clause(
         Why::Told(who) => format!("{does} {tx}, as {} says", node(who)),
         Why::OwnWill => format!("{does} {tx} by itself"),
         why => format!("{does} {tx}, because {}", reason(why, decision, names)),
-    }
-}
-
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&note(self, Names::Codes))
-    }
-}
-
-/// Returns the sentence for a note. The function is long because it has one arm per kind of note.
-pub fn note(note: &Note, names: Names<'_>) -> String {
-    let tx = note.tx().map(|tx| names.of(tx)).unwrap_or_default();
-    let sentence = match note {
-        Note::Begun { task: Task::Transfer, changes, .. } => {
-            let change = |(who, change): (&NodeId, &i64)| {
-                format!("{} by {}", account(*who), signed(*change))
-            };
-            let all: Vec<String> = changes.iter().map(change).collect();
-            format!("{tx} is to change {}.", listed(&all))
-        }
-        Note::Begun { task: Task::Audit, changes, .. } => {
-            let all: Vec<String> = changes.keys().map(|who| account(*who).into()).collect();
-            format!("{tx} is to read {}.", listed(&all))
-        }
-        Note::Queued { behind, .. } => {
-            format!("{tx} has to wait, because {} has locked the account.", names.of(*behind))
-        }
-        Note::Preparing { tx, locks } => {
-            let record = names.entry("PREPARED", *tx);
-            if *locks {
-                format!("It locks the account and writes {record} to its log.")
-            } else {
-                format!("It writes {record} to its log but leaves the account unlocked.")
-            }
-        }
-        Note::Voted { vote: Vote::Yes, .. } => format!("It votes yes on {tx}."),
-        Note::Voted { vote: Vote::No, .. } => format!("It votes no on {tx}."),
-        Note::Verdict { decision: Decision::Commit, why, .. } => {
-            format!("It declares {tx} committed, because {why}.")
-        }
-        Note::Verdict { decision: Decision::Abort, why, .. } => {
-            format!("It declares {tx} aborted, because {}.", reason(*why, Decision::Abort, names))
-        }
-        Note::Applied { decision, why, balance, .. } => {
-            let is = match decision {
-                Decision::Commit => "is now",
-                Decision::Abort => "is still",
-            };
-            format!(
-                "It {}. The balance {is} {}.",
-                decision_clause(&tx, *decision, *why, names),
-                money(*balance)
-            )
-        }
-        Note::InDoubt { peers: false, .. } => {
-            format!("It is in doubt about {tx} and asks the coordinator.")
-        }
-        Note::InDoubt { peers: true, .. } => {
-            format!("It is in doubt about {tx} and asks all other nodes.")
-        }
-        Note::Pointless { bank } => {
-            format!("It rejects the transfer: both accounts are {}.", account(*bank))
-        }
-        Note::Blocked { .. } => {
-            format!("Every other participant has replied that it is in doubt about {tx}, too.")
-        }
-        Note::Precommitted { .. } => format!("It is ready to commit {tx}."),
-        Note::TakesOver { .. } => format!("It takes over {tx} from the coordinator."),
-        Note::Ended { .. } => format!("It waits for no further reply and closes {tx}."),
-        Note::Recovered { open: 0 } => "It has no transfer to resume.".to_string(),
-        Note::Recovered { open } => {
-            format!("It finds {} in its log.", pluralize(*open, "unfinished transfer"))
-        }
-        Note::Moved { change: 0, balance, .. } => {
-            format!("{tx} reads the balance: {}.", money(*balance))
-        }
-        Note::Moved { change, balance, .. } => {
-            format!("{tx} changes the balance by {}, to {}.", signed(*change), money(*balance))
-        }
-        Note::Denied { .. } => format!("{tx} is rejected: the account did not hold enough money."),
-        Note::Audited { sum, .. } => {
-            format!("{} is the sum of the balances that it has read.", money(*sum))
-        }
-        Note::Pending { amount, .. } => {
-            format!("{} of it is pending until {tx} is complete.", money(*amount))
-        }
-        Note::Compensated { change: 0, .. } => {
-            format!("It has not done its step of {tx}, and notes that it never will.")
-        }
-        Note::Compensated { change, balance, seen, .. } => {
-            let (change, balance) = (signed(*change), money(*balance));
-            let seen = seen.map_or_else(String::new, |by| {
-                format!(" {} has used the account in between.", capitalize(&names.of(by)))
-            });
-            format!("It undoes its step of {tx}: {change} makes the balance {balance}.{seen}")
-        }
-        Note::AsksBackups { .. } => {
-            format!("It also asks every other node that keeps the decision on {tx}.")
-        }
-        Note::Released { .. } => format!("The money from {tx} can be spent now."),
-    };
-    capitalize(&sentence)
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Voted { .. } => &["votes"],
-        Note::InDoubt { .. } | Note::AsksBackups { .. } => &["asks"],
-        _ => &[],
     }
 }

@@ -5,20 +5,25 @@
 //! run comes from functions, which take the run's facts as arguments.
 
 pub(crate) mod about;
+mod captions;
 pub(crate) mod cards;
 mod commands;
 pub(crate) mod events;
 mod metrics;
 pub(crate) mod names;
+mod notes;
 pub(crate) mod pseudocode;
+mod reactions;
 pub(crate) mod rules_off;
 mod settings;
 
+pub(super) use captions::caption;
 pub(super) use commands::{
-    AMOUNT, AUDIT, COLLECT, FROM, NO_COLLECT, SHARE, TO, TRANSFER, describe_command, no_command,
+    AMOUNT, AUDIT, COLLECT, FROM, NO_COLLECT, SHARE, TO, TRANSFER, no_command,
 };
-pub(super) use events::{flag, note, on_disk, reason, sending_verbs, timer_fires, took_over};
+pub(super) use events::{flag, reason, took_over};
 pub(super) use metrics::{COUNT_FORMULA, METRICS, PARALLEL_FORMULA, SEQUENTIAL_FORMULA};
 pub(super) use names::{COORDINATOR, Names, TxName, tx_name};
 pub use names::{account, node, signed};
+pub(super) use notes::{note, sending_verbs};
 pub(super) use settings::{MISTAKE, PROTOCOL, SETTINGS};

@@ -49,7 +49,7 @@ pub enum Names<'r> {
 }
 
 impl Names<'_> {
-    fn task(self, tx: Tx) -> Task {
+    pub(super) fn task(self, tx: Tx) -> Task {
         match self {
             Names::Codes => Task::Transfer,
             Names::Words(_, history) => {
@@ -208,6 +208,17 @@ pub fn node(id: NodeId) -> String {
 /// Returns a list of names, such as "Node 1 and Node 2".
 pub fn nodes(ids: &[NodeId]) -> String {
     listed(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
+}
+
+/// Names the nodes `ids` in at most four words.
+pub(super) fn recipients(lesson: &TwoPhaseCommit, ids: &[NodeId]) -> String {
+    match ids {
+        [one] => node(*one),
+        _ if ids.contains(&NodeId(0)) => format!("{} machines", ids.len()),
+        [_, _] if lesson.participants == 2 && !lesson.is_replicated() => "both nodes".to_string(),
+        [first, second] => format!("Nodes {} and {}", first.min(second).0, first.max(second).0),
+        _ => format!("{} nodes", ids.len()),
+    }
 }
 
 /// The account that a participant keeps: Node 1 keeps A.

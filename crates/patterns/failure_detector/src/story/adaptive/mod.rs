@@ -10,6 +10,7 @@ pub(crate) mod swim;
 pub(crate) mod tables;
 pub(crate) mod wording;
 
+use crate::FailureDetector;
 use crate::checks::history::{ServiceHistory, Truth};
 use crate::engine::algorithm::Line;
 use crate::engine::gaps::Gaps;
@@ -21,8 +22,7 @@ use crate::kit::faults::crashed;
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
-use crate::sim::{Event, NodeId, Outcome, Span};
-use crate::{FailureDetector, text};
+use crate::sim::{NodeId, Span};
 use wording::StartReason;
 
 pub(crate) type Now<'m> = Moment<'m, FailureDetector>;
@@ -302,26 +302,4 @@ fn restored(now: &Now) -> Option<String> {
             waited.map(|(service, history_of)| (*service, history_of.downtime)).collect();
         wording::restored(now.step.time, &waited)
     })
-}
-
-/// Returns a custom caption for these steps, and `None` for all others:
-///
-/// - A command that has an effect.
-/// - A timer or heartbeat during the monitor's garbage collection.
-/// - An ignored heartbeat.
-pub(crate) fn describe_step(now: &Now) -> Option<String> {
-    if let Some((who, command)) = now.command() {
-        let idle = now.notes().any(|(_, note)| matches!(note, Note::Idle));
-        let is_done = now.step.applied.outcome == Outcome::Done && !idle;
-        return is_done.then(|| text::describe_command(who, command));
-    }
-    let is_collecting = now.world.node(MONITOR).monitor()?.inbox.is_some();
-    if is_collecting && matches!(now.step.event, Some(Event::Timer { node: MONITOR, .. })) {
-        return Some(text::TIMER_UNNOTICED.to_string());
-    }
-    let (from, _, Message::Heartbeat { number, .. }) = now.arrived()? else { return None };
-    if is_collecting {
-        return Some(text::heartbeat_queued(from, *number));
-    }
-    now.notes().next().is_none().then(|| text::heartbeat_ignored(from, *number))
 }

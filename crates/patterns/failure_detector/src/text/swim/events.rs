@@ -2,30 +2,17 @@
 //! mark events in the diagram.
 
 use super::{code, member, members};
-use crate::engine::message::Command;
 use crate::engine::swim::gossip::Update;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Message, Note, Source, Timer};
 use crate::kit::words::pluralize;
-use crate::sim::{NodeId, Span};
+use crate::sim::Span;
 use std::fmt;
 
 // Commands.
 
 pub const LEAVE: &str = "Leave the group";
 pub const JOIN: &str = "Join it again";
-
-pub fn describe_command(who: NodeId, command: &Command) -> String {
-    match command {
-        Command::Join => format!("{} starts to join the group again.", member(who)),
-        _ => format!("{} leaves the group.", member(who)),
-    }
-}
-
-/// Describes the completed fsync of an instance number.
-pub fn on_disk(who: NodeId, life: u64) -> String {
-    format!("{} has instance number {life} on its disk.", member(who))
-}
 
 // Short labels (flags) that mark notable events in the diagram.
 
@@ -108,19 +95,13 @@ pub fn message_title(message: &Message) -> String {
     format!("{name} + “{} {verb} {}”{more}", first.about.0 + 1, first.standing.state)
 }
 
-/// Returns a member's state in words, followed by its instance or incarnation number. The number is
-/// omitted for the first incarnation of the first instance.
-fn describe_status(status: MemberStatus) -> String {
-    let state = match status.state {
+/// Returns a member's state as the scene names it.
+fn describe_status(status: MemberStatus) -> &'static str {
+    match status.state {
         State::Alive => "alive",
-        State::Suspect => "a suspect",
+        State::Suspect => "suspect",
         State::Dead => "dead",
         State::Left => "gone",
-    };
-    match status.incarnation {
-        Incarnation::FIRST => state.to_string(),
-        Incarnation { life, number: 0 } => format!("{state} (instance {life})"),
-        incarnation => format!("{state} (incarnation {incarnation})"),
     }
 }
 
@@ -162,6 +143,9 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Probes { target, .. } => write!(f, "It pings {}.", member(*target)),
+            Note::AsksOthers { target, relays } if relays.len() > 3 => {
+                write!(f, "It asks {} others to ping {}.", relays.len(), member(*target))
+            }
             Note::AsksOthers { target, relays } => {
                 write!(f, "It asks {} to ping {}.", members(relays), member(*target))
             }
@@ -170,48 +154,47 @@ impl fmt::Display for Note {
             }
             Note::Learns { about, is, from, .. } => describe_update(f, &member(*about), *is, *from),
             Note::Confirmed { about, by, left, .. } => {
-                write!(f, "{} suspects {}, too, so ", member(*by), member(*about))?;
+                write!(f, "{} suspects {} too, leaving ", member(*by), member(*about))?;
                 match left {
-                    Span(0) => f.write_str("the time to refute is over."),
-                    _ => write!(f, "the time left to refute is {left}."),
+                    Span(0) => f.write_str("no time to refute."),
+                    _ => write!(f, "{left} to refute."),
                 }
             }
-            Note::Accused { is, by } => {
+            Note::Accused { is, .. } => {
                 let is = match is.state {
                     State::Dead => "declared dead",
                     _ => "suspected",
                 };
-                write!(f, "It hears from {} that it is {is}.", member(*by))
+                write!(f, "It hears that it is {is}.")
             }
-            Note::Refutes { of } => {
-                write!(f, "It raises its incarnation to {of} and says that it is alive.")
+            Note::Refutes { .. } => {
+                f.write_str("It raises its incarnation number to object: “I am alive”.")
             }
             Note::Leaves { told } if told.is_empty() => f.write_str("It tells no other member."),
             Note::Leaves { told } => write!(f, "It tells {}.", members(told)),
             Note::Idle => f.write_str("That changes nothing."),
-            Note::Believes => f.write_str("It takes that for true and stops."),
+            Note::Believes => f.write_str("It accepts that and stops."),
             Note::Begins { of } => write!(f, "It starts as instance {}.", of.life),
             Note::Seeks { seed } => write!(f, "It asks {} to let it in.", member(*seed)),
             Note::Joined { known } => {
-                write!(f, "It is in, and it knows {}.", pluralize(*known, "other member"))
+                write!(
+                    f,
+                    "It is now in the group, and knows {}.",
+                    pluralize(*known, "other member")
+                )
             }
-            Note::Founds => f.write_str("No member lets it in, so it starts a group of its own."),
-            Note::Asleep { late } => write!(
-                f,
-                "Its own timer is {late} late, so it was paused itself and suspects no other \
-                 member."
-            ),
+            Note::Founds => f.write_str("It starts a group of its own."),
+            Note::Asleep { .. } => {
+                f.write_str("It was paused itself, so it suspects no other member.")
+            }
             Note::Overlooks { late } => {
                 write!(f, "Its own timer is {late} late, but it blames the others.")
             }
             Note::Beats { to } => write!(f, "It sends {}.", pluralize(*to, "heartbeat")),
-            Note::Misses { about, periods } => write!(
-                f,
-                "No heartbeat from {} for more than {periods} periods, so it declares that member \
-                 dead.",
-                member(*about)
-            ),
-            Note::HearsAgain { about } => write!(f, "{} is heard from again.", member(*about)),
+            Note::Misses { about, .. } => {
+                write!(f, "It declares the silent {} dead.", member(*about))
+            }
+            Note::HearsAgain { about } => write!(f, "It lists {} as alive again.", member(*about)),
         }
     }
 }
@@ -224,13 +207,13 @@ fn describe_update(
 ) -> fmt::Result {
     match (is.state, from) {
         (State::Suspect, Source::Silence) => {
-            write!(f, "No answer from {about}, so it suspects a crash.")
+            write!(f, "No ack came from {about}, so it suspects a crash.")
         }
         (State::Dead, Source::Silence) => {
-            write!(f, "No answer from {about}, so it declares that member dead.")
+            write!(f, "No ack came from {about}, so it declares that member dead.")
         }
         (State::Dead, Source::Unrefuted(after)) => {
-            write!(f, "No refutation from {about} for {after}, so it declares that member dead.")
+            write!(f, "No objection came from {about} in {after}, so it declares that member dead.")
         }
         (_, Source::Raised) => {
             let of = is.incarnation;
@@ -238,7 +221,7 @@ fn describe_update(
         }
         (_, Source::Joins) => write!(f, "It lets {about} in as instance {}.", is.incarnation.life),
         (_, Source::Told(_)) => write!(f, "It hears that {about} is {}.", describe_status(is)),
-        _ => write!(f, "{about} says that it is {}.", describe_status(is)),
+        _ => write!(f, "It now lists {about} as {}.", describe_status(is)),
     }
 }
 
@@ -247,7 +230,6 @@ pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
         Note::Probes { .. } | Note::LooksAgain { .. } => &["pings"],
         Note::AsksOthers { .. } | Note::Seeks { .. } => &["asks"],
-        Note::Refutes { .. } => &["says"],
         Note::Leaves { told } if !told.is_empty() => &["tells"],
         Note::Beats { .. } => &["sends"],
         _ => &[],

@@ -1,11 +1,13 @@
 //! The captions, cards and labels of SWIM, with a file for each topic. This file has the names of
 //! the members.
 
+mod captions;
 pub(crate) mod cards;
 mod events;
 mod metrics;
 mod settings;
 
+pub(crate) use captions::{caption, label};
 pub use cards::wording::*;
 pub use events::*;
 pub use metrics::*;

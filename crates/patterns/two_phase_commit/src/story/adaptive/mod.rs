@@ -209,19 +209,3 @@ pub(crate) fn in_doubt(now: &Now) -> Vec<NodeId> {
     };
     now.protocol.banks().filter(is_waiting).collect()
 }
-
-/// Returns a custom caption for three kinds of step: a customer's request, a timer, and a completed
-/// fsync. For an fsync, the generic caption would show only the number of the write, whereas this
-/// one names its records. Returns `None` for other steps.
-pub(crate) fn describe_step(now: &Now) -> Option<String> {
-    if let Some((_, command)) = now.command() {
-        return (now.step.applied.outcome == Outcome::Done)
-            .then(|| text::describe_command(command));
-    }
-    let names = names(now);
-    if let Some(Event::Timer { node, timer }) = now.step.event {
-        return Some(text::timer_fires(node, timer, names));
-    }
-    let (who, written) = forced(now)?;
-    Some(text::on_disk(who, &written, names))
-}

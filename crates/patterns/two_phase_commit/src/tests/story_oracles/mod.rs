@@ -144,7 +144,8 @@ fn transaction_named_in(trace: &Trace, text: &str) -> String {
         _ => None,
     });
     // If there is only one transfer, the text of a log record does not name it.
-    let number = number.or_else(|| first("begins").filter(|_| text.contains("PREPARED")));
+    let has_record = ["BEGIN", "PREPARED", "END"].iter().any(|kind| text.contains(kind));
+    let number = number.or_else(|| first("begins").filter(|_| has_record));
     format!("T{}", number.unwrap_or_else(|| panic!("no transaction is named in “{text}”")))
 }
 

@@ -20,8 +20,7 @@ use crate::kit::faults::{crashed, fault};
 use crate::kit::story::part;
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
-use crate::sim::{Event, Fault, NodeId, Outcome, World};
-use crate::text::swim as text;
+use crate::sim::{Fault, NodeId, World};
 use wording::{Audience, NewsOrder};
 
 pub(crate) type Now<'m> = Moment<'m, FailureDetector>;
@@ -312,18 +311,4 @@ fn was_paused(now: &Now) -> Option<String> {
         Note::Asleep { late } => Some(wording::was_paused(who, *late)),
         _ => None,
     })
-}
-
-/// Returns the caption for a completed fsync, or for a command that has an effect. Returns `None`
-/// for other steps, which get the lab's default caption.
-pub fn describe_step(now: &Now) -> Option<String> {
-    if now.step.applied.outcome != Outcome::Done {
-        return None;
-    }
-    if let Some(Event::Forced { node, token }) = &now.step.event {
-        return Some(text::on_disk(*node, *token));
-    }
-    let (who, command) = now.command()?;
-    let is_idle = notes(now).any(|(_, note)| matches!(note, Note::Idle));
-    (!is_idle).then(|| text::describe_command(who, command))
 }

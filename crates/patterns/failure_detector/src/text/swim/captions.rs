@@ -1,0 +1,77 @@
+//! The caption of a SWIM member's step. The sentences of the step's notes (`events.rs`) follow it.
+
+use super::{member, message_name};
+use crate::FailureDetector;
+use crate::engine::algorithm::Line;
+use crate::engine::message;
+use crate::engine::protocol::Node;
+use crate::engine::swim::member::Phase;
+use crate::engine::swim::message::{Message, Timer};
+use crate::sim::{Event, NodeId};
+use crate::text::captions::Now;
+
+/// Returns the caption of a delivery, a timer or an fsync, without the full stop.
+pub(crate) fn caption(now: &Now, event: &Event<FailureDetector>) -> Option<String> {
+    Some(match event {
+        Event::Deliver { from, to, message: message::Message::Swim(message) } => {
+            member(*to) + &delivery(now, *from, *to, message)
+        }
+        Event::Timer { node, timer: message::Timer::Swim(timer) } => {
+            member(*node) + timeout(now, *timer)
+        }
+        Event::Forced { node, .. } => {
+            member(*node) + " has saved a new instance number on its disk"
+        }
+        _ => return None,
+    })
+}
+
+/// Returns a message's name inside a sentence.
+pub(crate) fn label(message: &Message) -> &'static str {
+    match message {
+        Message::Ping { .. } => "a ping",
+        Message::Ack { .. } => "an ack",
+        Message::PingReq { .. } => "a Ping-req",
+        Message::Heartbeat { .. } => "a heartbeat",
+        _ => message_name(message),
+    }
+}
+
+fn timeout(now: &Now, timer: Timer) -> &'static str {
+    match timer {
+        Timer::Period if now.sent().next().is_none() => "'s period ends",
+        Timer::Period => " begins a new period",
+        Timer::Answer => " has no ack for its ping yet",
+        Timer::Suspicion(_) => "'s countdown ends",
+        Timer::Join => " has had no answer to its Join",
+    }
+}
+
+/// Returns the text that follows the receiver's name.
+fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
+    let sender = &member(from);
+    let next = now.sent().next().map(|it| member(it.name.to));
+    let is_in = matches!(now.world.node(to), Node::Member(it) if it.phase == Phase::In);
+    let rest = match message {
+        _ if now.notes().next().is_some() => "",
+        _ if !is_in => ", but ignores it while outside the group",
+        Message::Ack { .. } if now.step.applied.lines.meets(Line::SendAck.into()) => {
+            ", so its ping has succeeded"
+        }
+        Message::Ack { .. } if !now.is_interrupted() => ", but is not waiting for it",
+        _ => "",
+    };
+    let pieces: &[&str] = match (message, &next) {
+        (Message::Ping { .. }, Some(_)) => &[" answers ", sender, "'s ping with an ack"],
+        (Message::PingReq { .. }, Some(target)) => {
+            &[" pings ", target, " at the request of ", sender]
+        }
+        (Message::Ack { .. }, Some(asker)) => &[" forwards ", sender, "'s ack to ", asker],
+        (Message::Join { .. }, Some(_)) => &[" answers ", sender, "'s Join with Welcome"],
+        (Message::Ack { by, .. }, _) if *by != from => {
+            &[" receives ", &member(*by), "'s ack through ", sender, rest]
+        }
+        _ => &[" receives ", label(message), " from ", sender, rest],
+    };
+    pieces.concat()
+}

@@ -1,0 +1,161 @@
+//! The sentences of notes, which follow an event's caption (`captions.rs`).
+
+use super::events::decision_clause;
+use super::names::{Names, account, recipients, signed};
+use crate::Variant;
+use crate::engine::algorithm::{Line, switched_off};
+use crate::engine::message::{Note, Vote, Why};
+use crate::engine::record::{Changes, Decision, Task, Tx, money};
+use crate::kit::words::pluralize;
+use crate::lesson::text::capitalize;
+use crate::sim::NodeId;
+use std::fmt;
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&note(self, Names::Codes))
+    }
+}
+
+/// Returns the sentence for a note. The function is long because it has one arm per kind of note.
+pub(crate) fn note(note: &Note, names: Names<'_>) -> String {
+    let tx = note.tx().map(|tx| names.of(tx)).unwrap_or_default();
+    let around = |before: &str, after: &str| [before, &tx, after].concat();
+    let sentence = match note {
+        Note::Begun { tx, changes, .. } => begun(*tx, changes, names),
+        Note::Queued { behind, .. } => {
+            format!("{tx} has to wait, because {} has locked the account", names.of(*behind))
+        }
+        Note::Preparing { tx, locks: true } => {
+            logs("it locks the account and", "PREPARED", *tx, names)
+        }
+        Note::Preparing { tx, .. } => logs("without a lock, it", "PREPARED", *tx, names),
+        Note::Voted { vote: Vote::Yes, .. } => {
+            around("it votes YES on ", ", which leaves it in doubt about the decision")
+        }
+        Note::Voted { vote: Vote::No, .. } => around("it votes NO on ", ""),
+        Note::Verdict { decision, why, .. } => verdict(&tx, *decision, *why, names),
+        Note::Applied { tx: id, decision, why: Why::Told(_), balance } => {
+            let effect = match (decision, names.task(*id)) {
+                (Decision::Commit, Task::Transfer) => " brings the balance to ",
+                (Decision::Commit, Task::Audit) => " leaves the balance at ",
+                (Decision::Abort, _) => " is aborted: the balance stays ",
+            };
+            around("", effect) + &money(*balance)
+        }
+        Note::Applied { decision, why, .. } => {
+            ["it ", &decision_clause(&tx, *decision, *why, names)].concat()
+        }
+        Note::InDoubt { peers: false, .. } => {
+            around("in doubt about ", ", it asks the coordinator")
+        }
+        Note::InDoubt { peers: true, .. } => {
+            around("in doubt about ", ", it asks the coordinator and its peers")
+        }
+        Note::AsksBackups { .. } => around("it asks the backups about ", ", too"),
+        Note::Pointless { bank } => {
+            format!("the coordinator rejects the transfer: both accounts are {}", account(*bank))
+        }
+        Note::Blocked { .. } => around("no peer could tell it the decision on ", ""),
+        Note::Precommitted { .. } => around("it logs PRECOMMIT and is ready to commit ", ""),
+        Note::TakesOver { .. } => around("it takes over ", first_act_of_successor(names)),
+        Note::Ended { tx, .. } if is_logged(*tx, names) => {
+            logs("it expects no more replies and", "END", *tx, names)
+        }
+        Note::Ended { .. } => around("that completes ", ""),
+        Note::Recovered { open: 0 } => "it knows of no transfer to resume".to_string(),
+        Note::Recovered { open } => {
+            ["it resumes ", &pluralize(*open, "unfinished transfer"), " from its log"].concat()
+        }
+        Note::Moved { change: 0, balance, .. } => {
+            around("", " reads the balance: ") + &money(*balance)
+        }
+        Note::Moved { change, balance, .. } => {
+            format!("{tx} changes the balance by {}, to {}", signed(*change), money(*balance))
+        }
+        Note::Denied { .. } => around("", " is rejected: the account did not hold enough money"),
+        Note::Audited { sum, .. } => around("", " adds up to ") + &money(*sum),
+        Note::Pending { amount, .. } => {
+            money(*amount) + &around(" is pending, not spendable, until ", " is complete")
+        }
+        Note::Compensated { change: 0, .. } => {
+            around("it has not done its step of ", ", and notes that it never will")
+        }
+        Note::Compensated { change, balance, seen, .. } => {
+            let seen = seen.map(|by| format!(", after {} has used the account", names.of(by)));
+            let seen = seen.unwrap_or_default();
+            let change = signed(*change);
+            format!(
+                "it undoes its step of {tx}: {change} makes the balance {}{seen}",
+                money(*balance)
+            )
+        }
+        Note::Released { .. } => {
+            around("the money from ", " is no longer pending and can be spent")
+        }
+    };
+    capitalize(&sentence) + "."
+}
+
+fn logs(subject: &str, kind: &str, tx: Tx, names: Names<'_>) -> String {
+    format!("{subject} writes {} to its log", names.entry(kind, tx))
+}
+
+/// Whether the coordinator is known to log the start and the end of `tx`.
+fn is_logged(tx: Tx, names: Names<'_>) -> bool {
+    let Names::Words(lesson, _) = names else { return false };
+    !matches!((lesson.variant, names.task(tx)), (Variant::None, _) | (Variant::Saga, Task::Audit))
+}
+
+fn begun(tx: Tx, changes: &Changes, names: Names<'_>) -> String {
+    let start = if is_logged(tx, names) {
+        logs("the coordinator", "BEGIN", tx, names)
+    } else {
+        ["the coordinator starts ", &names.of(tx)].concat()
+    };
+    let Names::Words(lesson, _) = names else { return start };
+    let (message, change_max) = match (lesson.variant, names.task(tx)) {
+        (Variant::Saga, Task::Transfer) => return start + ", listing the steps",
+        (Variant::None, Task::Transfer) => ("DEBIT", -1),
+        (Variant::None | Variant::Saga, Task::Audit) => ("READ", 0),
+        _ => ("PREPARE", i64::MAX),
+    };
+    let asked = changes.iter().filter(|(_, change)| **change <= change_max);
+    let asked: Vec<NodeId> = asked.map(|(id, _)| *id).collect();
+    format!("{start} and sends {message} to {}", recipients(lesson, &asked))
+}
+
+fn verdict(tx: &str, decision: Decision, why: Why, names: Names<'_>) -> String {
+    // With a rule off, or in three-phase commit, another node may decide the opposite.
+    let is_binding = matches!(names, Names::Words(lesson, _)
+        if switched_off(lesson).is_empty() && lesson.variant != Variant::ThreePhase);
+    let is = if is_binding { " is " } else { " is declared " };
+    let outcome = if decision == Decision::Commit { "committed" } else { "aborted" };
+    let is_saga = matches!(names, Names::Words(lesson, _) if lesson.variant == Variant::Saga);
+    let rest = match why {
+        Why::Majority => " by a majority",
+        Why::Logged if !is_saga => ", so the coordinator sends that decision to the nodes",
+        _ => "",
+    };
+    [tx, is, outcome, rest].concat()
+}
+
+fn first_act_of_successor(names: Names<'_>) -> &'static str {
+    match names {
+        Names::Words(lesson, _) if !lesson.is_replicated() => " and asks its peers what they know",
+        Names::Words(lesson, _) if lesson.is_enabled(Line::AskMajority) => {
+            " and asks the other coordinators what they have accepted (BALLOT)"
+        }
+        _ => " from the coordinator",
+    }
+}
+
+/// Returns the verbs with which the sentence for a note says that a message is sent.
+pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
+    match note {
+        Note::Begun { .. } | Note::Verdict { .. } => &["sends"],
+        Note::Voted { .. } => &["votes"],
+        Note::InDoubt { .. } | Note::AsksBackups { .. } | Note::TakesOver { .. } => &["asks"],
+        _ => &[],
+    }
+}

@@ -73,7 +73,10 @@ fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
             let limit =
                 fleet.detector.crossing(&view.watch.gaps, fleet.detector.acting_threshold());
             let short = format!("{} after {}", fleet.action(), seconds(limit));
-            let long = (!fleet.layout.is_narrow()).then(|| format!("A normal silence, so {phi}"));
+            let long = (!fleet.layout.is_narrow()).then(|| match unusual_gap(fleet, view) {
+                Some(gap) => format!("A gap of {} ends, so {phi}", seconds(gap)),
+                None => format!("A normal silence, so {phi}"),
+            });
             long.into_iter().chain([short]).collect()
         }
         ..ODDS_PHI_MAX => {
@@ -84,6 +87,14 @@ fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
         _ => vec![format!("Under 1 gap in a billion, so {phi}"), format!("far too long, {phi}")],
     };
     (wordings, view.alarm().unwrap_or(Color::Answer))
+}
+
+/// Returns the gap that a heartbeat ends in this instant, if it is off by over half an interval.
+fn unusual_gap(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Option<Span> {
+    let interval = fleet.detector.heartbeat.0;
+    // The gaps within a backlog are 0.
+    view.gap
+        .filter(|gap| view.silence.0 == 0 && gap.0 > 0 && gap.0.abs_diff(interval) > interval / 2)
 }
 
 /// Returns the gap between the service's last two heartbeats. Returns `None` if the monitor has
@@ -101,7 +112,7 @@ fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<
 
 fn timeout_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Span>) -> Conclusion {
     let limit = fleet.detector.crossing(&view.watch.gaps, 1.0);
-    match (view.watch.level, gap) {
+    match (view.level(), gap) {
         (Level::Suspected, _) => (vec!["Timed out, declared dead".to_string()], Color::Bad),
         (_, Some(gap)) if gap > limit => {
             let late = format!("{} too late", seconds(Span(gap.0 - limit.0)));

@@ -58,7 +58,7 @@ pub(super) fn phi_equation(view: &MonitorView<'_>) -> String {
 
 /// Returns the text beside a gauge.
 pub(super) fn reading(detector: &FailureDetector, view: &MonitorView<'_>) -> String {
-    match view.watch.level {
+    match view.level() {
         _ if detector.model.is_graded() => match phi_value(view) {
             Some(value) => format!("φ {value}"),
             None => PHI_OFF_SCALE.to_string(),

@@ -40,6 +40,9 @@ pub(super) struct MonitorView<'s> {
     /// Whether the newest heartbeat came from an instance that was already suspected.
     pub(super) was_late: bool,
     acts_on_alert: bool,
+    /// Whether this event both suspects the service and reads its waiting heartbeat. The view then
+    /// shows the suspicion, which no other event would.
+    is_fleeting_suspect: bool,
 }
 
 /// Returns the monitor's status, in which a garbage collection counts as a pause.
@@ -49,6 +52,11 @@ pub(super) fn monitor_status(shot: &DetectorShot<'_>) -> Status {
         Status::Up if is_collecting => Status::Paused,
         status => status,
     }
+}
+
+fn is_suspected_now(shot: &DetectorShot<'_>, id: NodeId) -> bool {
+    let suspects = |note: &Note| matches!(note, Note::Suspected { service, .. } if *service == id);
+    shot.note_now(|_, note| suspects(note).then_some(())).is_some()
 }
 
 impl<'s> Row<'s> {
@@ -104,8 +112,9 @@ impl<'s> MonitorView<'s> {
         id: NodeId,
     ) -> Option<MonitorView<'s>> {
         let is_heard = |note: &Note| matches!(note, Note::Heard { service, .. } if *service == id);
-        let looks_back = shot.has_cue(cue::ENDED_SILENCE)
-            && shot.note_now(|_, note| is_heard(note).then_some(())).is_some();
+        let is_heard_now = shot.note_now(|_, note| is_heard(note).then_some(())).is_some();
+        let is_fleeting_suspect = is_heard_now && is_suspected_now(shot, id);
+        let looks_back = is_fleeting_suspect || is_heard_now && shot.has_cue(cue::ENDED_SILENCE);
         let slot = if looks_back { shot.before } else { shot.world }.slot(MONITOR);
         let monitor = slot.node.monitor()?;
         let now = match monitor_status(shot) {
@@ -119,10 +128,11 @@ impl<'s> MonitorView<'s> {
         let (mut newest_gap, mut was_late) = (None, false);
         // Scan only the recent notes. Older heartbeats have already slid out of sight.
         let recent = 8 * HEARTS * usize::from(detector.services);
-        for (index, (.., note)) in shot.notes().iter().enumerate().rev().take(recent) {
+        for (index, (event, _, note)) in shot.notes().iter().enumerate().rev().take(recent) {
             if let Note::Heard { service, gap, learning: handling, newest, was } = note
                 && *service == id
                 && watch.is_heard()
+                && !(is_fleeting_suspect && *event == shot.event)
             {
                 if hearts.is_empty() && *handling != GapHandling::Invents {
                     newest_gap = Some(*gap);
@@ -145,11 +155,16 @@ impl<'s> MonitorView<'s> {
             gap: newest_gap,
             was_late,
             acts_on_alert,
+            is_fleeting_suspect,
         })
     }
 
+    pub(super) fn level(&self) -> Level {
+        if self.is_fleeting_suspect { Level::Suspected } else { self.watch.level }
+    }
+
     pub(super) fn alarm(&self) -> Option<Color> {
-        match self.watch.level {
+        match self.level() {
             Level::Trusted => None,
             Level::Alerted if !self.acts_on_alert => Some(Color::Warn),
             Level::Alerted | Level::Suspected => Some(Color::Bad),

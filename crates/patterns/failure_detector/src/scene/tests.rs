@@ -299,3 +299,15 @@ fn a_threshold_line_stands_where_dragging_it_would_give_its_value() {
     }
     assert_eq!(settings("phi=5", Room::Wide, &overview), [("phi", 50)]);
 }
+
+#[test]
+fn a_suspicion_is_shown_although_a_waiting_heartbeat_ends_it_at_once() {
+    let trace = run("off=own-pause&workload=empty&do=5200ms.freeze.M.5000");
+    assert_shows(&scene_at(&trace, events(&trace, "suspects")[0]), &["φ > 99", "Alerted"]);
+}
+
+#[test]
+fn a_late_heartbeat_shows_the_gap_that_it_ends() {
+    let trace = run("");
+    assert_shows(&scene_at(&trace, events(&trace, "heard-late")[0]), &["A gap of 1.60 s ends"]);
+}

@@ -173,7 +173,10 @@ impl<'s> Group<'s> {
                 Note::AsksOthers { target, .. } => *target,
                 Note::Learns { about, is, .. } if is.state != State::Alive => *about,
                 Note::Misses { about, .. } | Note::Confirmed { about, .. } => *about,
-                Note::Refutes { .. } | Note::Leaves { .. } | Note::Begins { .. } => *node,
+                Note::Accused { .. }
+                | Note::Refutes { .. }
+                | Note::Leaves { .. }
+                | Note::Begins { .. } => *node,
                 _ => return None,
             };
             Some((*event, id))

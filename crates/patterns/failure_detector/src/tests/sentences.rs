@@ -28,7 +28,7 @@ fn a_claim_is_made_only_where_it_holds() {
         ("φ reaches 8.5,", "phi=8.5", ""),
         ("learns the gap", "", "model=timeout"),
         ("counts as an outage", "", "off=skip-outage"),
-        ("already ordered a restart", "slow=3s", "slow=3s&action=alert"),
+        ("already ordered a restart", "phi=3.5", "phi=3.5&action=alert"),
         ("Service 1 sends a heartbeat", "", "do=0.crash.S1.0"),
         ("outside the group", "detector=swim&do=1ms.leave.M1", "detector=swim&skip=all"),
     ] {

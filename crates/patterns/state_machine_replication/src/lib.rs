@@ -221,11 +221,11 @@ impl Lesson for Raft {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::caption(moment)
+        text::captions::caption(moment)
     }
 
-    fn tell_note(&self, _: &World<Self>, note: &Note) -> String {
-        story::adaptive::note(self, note)
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::captions::note(self, world, note)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {

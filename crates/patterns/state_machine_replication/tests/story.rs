@@ -158,15 +158,20 @@ fn count_in(option: &str) -> usize {
     1 + words.iter().position(|word| option.to_lowercase().contains(word)).expect("a count")
 }
 
-/// Returns the number after the word "entry".
+/// Returns the number after the word "entry", or the end of a range of entries.
 fn entry_in(text: &str) -> Option<u32> {
-    text.split_once("entry ")?.1.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()
+    let (_, rest) = text.split_once("entry ").or_else(|| text.split_once('–'))?;
+    rest.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()
 }
 
 /// Returns the index of the entry that shuts the machine down.
 fn applied_alert(trace: &Trace) -> Option<u32> {
-    let mut notes = with_note(trace, "machine-stops", "").next()?.notes.iter();
-    entry_in(&notes.find(|note| note.fact == "applies" && note.text.contains("alert"))?.text)
+    let stop = trace.records.iter().position(|it| has_note(it, "machine-stops", ""))?;
+    let notes = trace.records[..=stop].iter().flat_map(|record| &record.notes);
+    let appends = notes.filter(|note| note.fact == "takes-request" && note.text.contains("ALERT"));
+    // A leader may also have inherited the entry.
+    let own = appends.clone().find(|note| Some(note.node) == trace.records[stop].node);
+    entry_in(&own.or_else(|| appends.clone().next_back())?.text)
 }
 
 /// Counts the nodes that the leader knows to store the alert when it shuts the machine down.
@@ -176,8 +181,11 @@ fn copies_at_shutdown(trace: &Trace) -> usize {
     let covers_alert = |text: &str| entry_in(text) >= applied_alert(trace);
     let mut stores = vec![false; trace.cast.len()];
     for record in trace.records[..=stop].iter().filter(|it| it.node == Some(leader)) {
-        if record.text.contains("receives Stored") && covers_alert(&record.text) {
-            stores[trace.letters[record.message.unwrap() as usize].name.from.index()] = true;
+        if let Some(message) = record.message.map(|id| &trace.letters[id as usize]) {
+            let title = trace.message_title(message);
+            let has_arrived = record.text.contains("receives");
+            stores[message.name.from.index()] |=
+                has_arrived && title.starts_with("Stored") && covers_alert(title);
         }
         stores[leader.index()] |=
             record.notes.iter().any(|note| note.fact == "saves" && covers_alert(&note.text));
@@ -227,7 +235,7 @@ fn the_further_run_repeats_an_applied_alert_in_any_cluster() {
         for timeout in ["50ms", "400ms"] {
             let settings = format!("nodes={nodes}&election={timeout}");
             let trace = scripted(Some("consistency-first"), &settings);
-            assert!(with_note(&trace, "answers-again", "alert").next().is_some(), "{settings}");
+            assert!(with_note(&trace, "answers-again", "ALERT").next().is_some(), "{settings}");
         }
     }
 }

@@ -175,7 +175,7 @@ fn footer_line(line: &StatusLine, slot: Rect) -> Item {
     Item::new(line.key.clone(), slot).shapes([
         Shape::rect(pill, 7.0).tinted(line.color).stroke(line.color, 1.0),
         line.sign.shape(pill.at(14.0, slot.height / 2.0), line.color, 0.75),
-        figure.fill(line.color).counting(),
+        figure.fill(line.color),
         label.anchor(Anchor::Start).fill(line.color),
     ])
 }

@@ -12,8 +12,9 @@ use crate::engine::state::Role;
 use crate::lesson::Lesson;
 use crate::sim::NodeId;
 use crate::sim::random::{Random, Tag, below};
+use crate::story::adaptive::Now;
 use crate::story::adaptive::wording as text;
-use crate::story::adaptive::{self, Now};
+use crate::text::captions::caption;
 use crate::text::{command_caption, needs_no_repair};
 use std::collections::BTreeSet;
 use testing::wording::{common_suffix, difference};
@@ -165,7 +166,7 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
             if now.step.index > CHECKED_STEPS {
                 return;
             }
-            let mut texts: Vec<String> = adaptive::caption(now).into_iter().collect();
+            let mut texts: Vec<String> = caption(now).into_iter().collect();
             texts.extend(now.notes().map(|(_, note)| note.to_string()));
             let mut fail = |what: &str, text: &str| {
                 failures.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));

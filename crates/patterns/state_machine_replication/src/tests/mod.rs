@@ -27,6 +27,7 @@ mod subscriptions;
 mod sweep_results;
 mod theory;
 mod votes;
+mod sentences;
 mod verdicts;
 mod violations;
 

@@ -12,9 +12,9 @@ use crate::engine::voters::Change;
 use crate::kit::faults::crashed;
 use crate::sim::simulation::End;
 use crate::sim::{NodeId, Protocol, When, World};
-use crate::story::adaptive;
 use crate::story::adaptive::Now;
 use crate::text::Forgotten;
+use crate::text::captions::caption;
 use std::collections::{BTreeMap, VecDeque};
 use testing::wording::common_suffix;
 
@@ -136,7 +136,7 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
         let is_reported = || {
             let [one, other] =
                 [0, 1].map(|id| Forgotten::Changes(&[Change::Add(NodeId(id))]).to_string());
-            adaptive::caption(now).is_some_and(|it| it.contains(common_suffix(&one, &other)))
+            caption(now).is_some_and(|it| it.contains(common_suffix(&one, &other)))
         };
         let settles = |(_, note): &(NodeId, &Note)| {
             matches!(note, Note::Counts { .. } | Note::Reconfigures { .. })

@@ -84,7 +84,7 @@ fn a_missing_entry_may_be_in_flight() {
 #[test]
 fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
     for (query, expected) in [
-        ("", "Of 4 running nodes, only Node C has"),
+        ("", "Among running nodes, only Node C has"),
         ("do=552ms.crash.C", "No running node has"),
         ("do=0.delay.C-S1.2.60ms", "Every running node has"),
     ] {

@@ -110,16 +110,18 @@ fn has_reason(note: &Announcement, why: Why) -> bool {
     note.fact == "steps-down" && note.text.contains(&why.to_string())
 }
 
+/// The prefixes of the last index in "entries 1–4" and in "entry 4".
+const LAST_ENTRY: &[&str] = &["–", "entry "];
+
 /// Returns the last log index that the note announces as durable.
 fn saves(note: &Announcement) -> Option<u32> {
     // If the log is empty or its disk is damaged, the note's only number is the term.
-    let numbers = note.text.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
-    if numbers.count() == 1 { None } else { announced_number(note, "saves", &["entry "]) }
+    if note.text.contains(" and entr") { announced_number(note, "saves", LAST_ENTRY) } else { None }
 }
 
 /// Returns the commit index that the note announces.
 fn commits(note: &Announcement) -> Option<u32> {
-    announced_number(note, "commits", &["entries up to ", "entry "])
+    announced_number(note, "commits", LAST_ENTRY)
 }
 
 /// Returns the nodes that are neither down nor paused at event `at`.
@@ -201,21 +203,21 @@ fn find_shutdown(
 /// Returns the first event after which at least two nodes are up and all of them have applied the
 /// same request.
 fn applied_by_all(trace: &Trace) -> Option<u32> {
-    let mut applied: BTreeMap<NodeId, BTreeSet<u32>> = BTreeMap::new();
+    let mut applied: BTreeMap<NodeId, BTreeSet<&str>> = BTreeMap::new();
     let crashes = downtimes(trace, &nodes(trace));
     (0..=trace.last()).find(|at| {
         for note in &trace.record(*at).notes {
-            let index = announced_number(note, "applies", &["It applies entry "]);
-            applied.entry(note.node).or_default().extend(index);
+            let request = (note.fact == "applies").then_some(note.text.as_str());
+            applied.entry(note.node).or_default().extend(request);
         }
         crashes.iter().filter(|(_, from, _)| from == at).for_each(|(id, ..)| {
             applied.remove(id);
         });
         let up = nodes_up(trace, *at);
-        let has = |id: &NodeId, index| applied.get(id).is_some_and(|all| all.contains(index));
+        let has = |id: &NodeId, it: &str| applied.get(id).is_some_and(|all| all.contains(it));
         let first = up.first().and_then(|id| applied.get(id));
-        let mut indexes = first.into_iter().flatten();
-        up.len() > 1 && indexes.any(|index| up.iter().all(|id| has(id, index)))
+        let mut requests = first.into_iter().flatten();
+        up.len() > 1 && requests.any(|request| up.iter().all(|id| has(id, request)))
     })
 }
 
@@ -223,10 +225,10 @@ fn applied_by_all(trace: &Trace) -> Option<u32> {
 fn without_winner(trace: &Trace) -> Option<u32> {
     let (mut led, mut candidacies) = (BTreeSet::new(), BTreeSet::new());
     notes(trace).find_map(|(at, note)| {
-        led.extend(announced_number(note, "leads", &["It leads term "]));
+        led.extend(announced_number(note, "leads", &[" leads term "]));
         candidacies
             .extend(announced_number(note, "stands", &[" in term "]).map(|term| (note.node, term)));
-        let late = announced_number(note, "wins-nothing", &[" for term "]);
+        let late = announced_number(note, "wins-nothing", &[" won term "]);
         let outvoted = has_reason(note, Why::Outvoted);
         let lost =
             announced_number(note, "steps-down", &["steps down from term "]).filter(|_| outvoted);
@@ -243,7 +245,7 @@ fn under_a_later_leader(trace: &Trace) -> Option<u32> {
         if matches!(note.fact, "leads" | "steps-down" | "restarts") {
             taken.remove(&note.node);
         }
-        if let Some(term) = announced_number(note, "leads", &["It leads term "])
+        if let Some(term) = announced_number(note, "leads", &[" leads term "])
             && *first.get_or_insert(term) < term
         {
             taken.insert(note.node, u32::MAX);
@@ -365,7 +367,7 @@ fn old_term_majority(trace: &Trace) -> Option<u32> {
             if note.fact == "steps-down" {
                 leads.remove(&node);
             }
-            if let Some(term) = announced_number(note, "leads", &["It leads term "]) {
+            if let Some(term) = announced_number(note, "leads", &[" leads term "]) {
                 let term_start = record
                     .notes
                     .iter()

@@ -1,6 +1,5 @@
 //! Text for commands: button labels, argument labels, captions and error messages.
 
-use crate::engine::client::Order;
 use crate::engine::machine::{Action, Quantity};
 use crate::engine::message::Command;
 
@@ -28,30 +27,26 @@ pub fn no_addressee(code: &str) -> String {
     format!("“{code}” is not a Raft node")
 }
 
-/// Describes a command to `who` as a sentence.
+/// Describes a command to `who` as a sentence without its full stop.
 pub fn command_caption(who: &str, command: &Command) -> String {
-    if let Some(Order { action: reading, to: Some(to) }) = command.order() {
-        let measures = command_caption(who, &Command::Ask(reading));
-        return format!("{measures} It will ask {} first.", super::node(to));
-    }
-    match command {
+    match &command.order().map_or(*command, |order| Command::Ask(order.action)) {
         Command::Ask(Action::Reading(quantity, value)) => {
             let (word, unit) = (quantity.word(), quantity.unit());
             let article = if *quantity == Quantity::Energy { "an" } else { "a" };
-            format!("{who} measures {article} {word} of {value} {unit}.")
+            format!("{who} measures {article} {word} of {value} {unit}")
         }
-        Command::Ask(Action::Alert) => format!("{who} measures a dangerous temperature."),
-        Command::Ask(Action::Reset) => format!("{who} asks for a reset of the machine."),
-        Command::Ask(Action::Read) => format!("{who} checks the machine's state."),
-        Command::Subscribe => format!("{who} subscribes to the event stream."),
-        Command::Unsubscribe => format!("{who} unsubscribes from the event stream."),
-        Command::Damage => format!("The disk with the log of {who} is damaged."),
-        Command::Repair => format!("{who} gets a new disk for its log."),
-        Command::Reconfigure(change) => format!("{who} is asked to {change}."),
+        Command::Ask(Action::Alert) => format!("{who} measures a dangerous temperature"),
+        Command::Ask(Action::Reset) => format!("{who} asks for a reset of the machine"),
+        Command::Ask(Action::Read) => format!("{who} checks the machine's state"),
+        Command::Subscribe => format!("{who} subscribes to the event stream"),
+        Command::Unsubscribe => format!("{who} unsubscribes from the event stream"),
+        Command::Damage => format!("The disk with the log of {who} is damaged"),
+        Command::Repair => format!("{who} gets a new disk for its log"),
+        Command::Reconfigure(change) => format!("{who} is asked to {change}"),
     }
 }
 
 /// Describes a repair command to a node that has not lost its log.
 pub fn needs_no_repair(who: &str) -> String {
-    format!("{who} is not waiting for repair, so it keeps its disk.")
+    format!("{who} is not waiting for repair, so it keeps its disk")
 }

@@ -2,16 +2,17 @@
 //! membership change. Also has the short labels (flags) that mark events in the diagram, such as
 //! "steps down". The message labels here are for exported files. The page uses those in `names.rs`.
 
+use super::captions::{self, range};
 use super::names::{self, nodes};
 use super::{entries, letter, letters, node};
 use crate::engine::client::Order;
+use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Occurrence, Status};
 use crate::engine::message::{ChangeStatus, Command, Item, Message, Note, Source, Timer, Why};
 use crate::engine::rules::{Answer, Refusal, Round};
 use crate::engine::state::{Health, Subscription};
 use crate::engine::voters::Change;
 use crate::kit::words::{listed, pluralize};
-use crate::sim::NodeId;
 use std::fmt;
 
 /// Requests that a node kept only in memory when it crashed.
@@ -55,27 +56,6 @@ pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
 
 pub fn unheard_request(number: u32) -> String {
     format!("No node listens to it, so request #{number} is not sent.")
-}
-
-/// Describes the reply to a sensor's alert. `applied_by` lists the nodes that have applied the
-/// alert, and `running` is the number of running nodes.
-pub fn alert_answered(
-    sensor: &str,
-    message: &Message,
-    from: NodeId,
-    (applied_by, running): (&[NodeId], usize),
-) -> String {
-    let applied = match applied_by {
-        [] => "No running node has applied the alert yet".to_string(),
-        all if all.len() == running => "Every running node has applied the alert".to_string(),
-        some => {
-            let all: Vec<String> = some.iter().map(|id| node(*id)).collect();
-            let has = if all.len() == 1 { "has" } else { "have" };
-            let names = listed(&all);
-            format!("Of {running} running nodes, only {names} {has} applied the alert so far")
-        }
-    };
-    format!("{sensor} receives {} from {}. {applied}.", names::title(message), node(from))
 }
 
 /// Returns a short label for `note` in the diagram, or `None` if the note gets no label.
@@ -288,14 +268,6 @@ fn change_status(change: Change, status: ChangeStatus) -> String {
     }
 }
 
-/// Formats an index range: "entry 4", "entries 4 to 6".
-fn range(from: u32, count: usize) -> String {
-    match count as u32 {
-        1 => format!("entry {from}"),
-        count => format!("entries {from} to {}", (from + count).saturating_sub(1)),
-    }
-}
-
 /// Formats a sentence, usually with the announcing node as its subject.
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -329,8 +301,8 @@ impl fmt::Display for Note {
             | Note::Answered { .. }
             | Note::Contradicted { .. } => self.fmt_client(f),
             Note::Counts { voters } => match voters.count() {
-                1 => write!(f, "From now on only the vote of Node {} counts.", letters(*voters)),
-                _ => write!(f, "From now on the votes of {} count.", nodes(*voters)),
+                1 => write!(f, "Its only voter is Node {}.", letters(*voters)),
+                _ => write!(f, "Its voters are {}.", nodes(*voters)),
             },
             Note::Reconfigures { change, course } => f.write_str(&change_status(*change, *course)),
             _ => self.fmt_service(f),
@@ -342,7 +314,7 @@ impl Note {
     fn fmt_election(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Stands { term, round: Round::Pre } => {
-                write!(f, "It checks whether a majority would vote for it in term {term}.")
+                write!(f, "It first checks whether a majority would vote for it in term {term}.")
             }
             Note::Stands { term, round: Round::Real } => {
                 write!(f, "It becomes a candidate in term {term}.")
@@ -353,16 +325,12 @@ impl Note {
             Note::WouldVote { term, candidate } => {
                 write!(f, "It would vote for {} in term {term}.", node(*candidate))
             }
-            Note::Refuses { term, candidate, why } => {
-                write!(f, "It rejects {} for term {term}: {why}.", node(*candidate))
-            }
-            Note::Leads { term } => write!(f, "It leads term {term}."),
-            Note::Follows { term, leader } => {
-                write!(f, "It follows {} in term {term}.", node(*leader))
-            }
+            Note::Refuses { why, .. } => write!(f, "It rejects that: {why}."),
+            Note::Leads { term } => write!(f, "It now leads term {term}."),
+            Note::Follows { leader, .. } => write!(f, "It now follows {}.", node(*leader)),
             Note::StepsDown { term, why } => write!(f, "It steps down from term {term}: {why}."),
             Note::SplitVote { term } => {
-                write!(f, "It did not get a majority for term {term} in time.")
+                write!(f, "It has not won term {term}.")
             }
             _ => Ok(()),
         }
@@ -370,49 +338,51 @@ impl Note {
 
     fn fmt_log(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Note::Logged { prev, entries }
+                if entries.len() == 1 && entries[0].what == Payload::Noop =>
+            {
+                write!(f, "It appends entry {}, which is empty.", prev.index + 1)
+            }
             Note::Logged { prev, entries } => {
-                write!(f, "It appends {} to its log.", range(prev.index + 1, entries.len()))
+                write!(f, "It appends {}.", range(prev.index + 1, entries.len()))
             }
             Note::Cut { from, entries } => {
-                write!(f, "It removes {} from its log.", range(*from, entries.len()))
+                write!(f, "It removes {}.", range(*from, entries.len()))
             }
             Note::Saved { term, last, health: Health::Sound } => match last.index {
-                0 => write!(f, "Term {term} is on its disk."),
-                1 => write!(f, "Term {term} and entry 1 of the log are on its disk."),
-                index => write!(f, "Term {term} and the log up to entry {index} are on its disk."),
+                0 => write!(f, "It has saved term {term}."),
+                index => write!(f, "It has saved term {term} and {}.", range(1, index as usize)),
             },
             Note::Saved { term, health: Health::Damaged, .. } => {
-                write!(f, "Term {term} is on its disk, but its log is written to a damaged one.")
+                write!(f, "It has saved term {term}, but its log's disk is damaged.")
             }
-            Note::Mismatch { at, hint } => {
-                write!(f, "It does not have entry {} of term {}.", at.index, at.term)?;
-                match hint.index {
-                    0 => f.write_str(" The logs may have no entry in common."),
-                    index => write!(f, " The logs may match up to entry {index}."),
-                }
-            }
-            Note::Committed { index: 1, .. } => {
-                f.write_str("It now knows that entry 1 is committed.")
-            }
-            Note::Committed { index, .. } => {
-                write!(f, "It now knows that entries up to {index} are committed.")
-            }
-            Note::Applied { index, request, turn: Occurrence::First } => {
-                write!(f, "It applies entry {index}, “{}”.", request.ask)
-            }
-            Note::Applied { index, turn: Occurrence::Again, .. } => {
-                write!(f, "It skips entry {index}, because it has already applied that request.")
-            }
-            Note::Machine { status, .. } => write!(f, "The machine is {status}."),
-            Note::Snapshot { last } => {
+            Note::Mismatch { at, .. } => {
                 write!(
                     f,
-                    "It takes a snapshot as of entry {} and discards the log up to there.",
-                    last.index
+                    "It rejects that, because it lacks entry {} of term {}.",
+                    at.index, at.term
                 )
             }
+            Note::Committed { index, entries, .. } => {
+                let count = entries.len().max(1);
+                write!(f, "It commits {}.", range(index + 1 - count as u32, count))
+            }
+            Note::Applied { request, turn: Occurrence::First, .. } => {
+                write!(f, "It applies {}.", captions::request(request.ask))
+            }
+            Note::Applied { index, turn: Occurrence::Again, .. } => {
+                write!(f, "It skips entry {index}, a repeat.")
+            }
+            Note::Machine { status, .. } => f.write_str(match status {
+                Status::Running => "Its machine runs normally.",
+                Status::Slowed => "Its machine is slowed.",
+                Status::ShutDown => "Its machine shuts down.",
+            }),
+            Note::Snapshot { last } => {
+                write!(f, "A snapshot replaces {}.", range(1, last.index as usize))
+            }
             Note::Installed { last } => {
-                write!(f, "It installs the leader's snapshot as of entry {}.", last.index)
+                write!(f, "It installs the state as of entry {}.", last.index)
             }
             _ => Ok(()),
         }
@@ -423,7 +393,7 @@ impl Note {
             Note::Back { term, entries: count } => {
                 write!(
                     f,
-                    "It restarts in term {term}, with {} in its log.",
+                    "It is in term {term}, and finds {} on its disk.",
                     entries(*count as usize)
                 )
             }
@@ -438,9 +408,8 @@ impl Note {
             Note::Repaired { lost } if lost.index == 0 => f.write_str("It takes part again."),
             Note::Repaired { lost } => write!(
                 f,
-                "It takes part again, but may not become a candidate until its log is as up to \
-                 date as the lost one, which ended at entry {}.",
-                lost.index
+                "It rejoins, but may not lead until it has made up for {}.",
+                range(1, lost.index as usize)
             ),
             Note::Restored { last } if last.index == 0 => {
                 f.write_str("The log that it lost was empty, so it lacks nothing.")
@@ -463,25 +432,22 @@ impl Note {
             }
             Note::Redirected { op, leader: Some(leader) } => write!(
                 f,
-                "It is redirected to {} and sends request #{} there.",
+                "The reply names {} as the leader, so request #{} is sent there.",
                 node(*leader),
                 op.number
             ),
             Note::Redirected { op, leader: None } => {
-                write!(
-                    f,
-                    "That node knows no leader, so it keeps request #{} for later.",
-                    op.number
-                )
+                write!(f, "That node knows no leader, so request #{} has to wait.", op.number)
             }
-            Note::Answered { op, view, .. } => {
-                let (number, status) = (op.number, view.status);
-                write!(f, "It gets the answer to request #{number}: the machine is {status}.")
+            Note::Answered { ask: Action::Read, view, .. } => {
+                write!(f, "The reply says that the machine is {}.", view.status)
             }
-            Note::Contradicted { op, first, view } => write!(
+            Note::Answered { ask, .. } => {
+                write!(f, "The request, {}, is done.", captions::request(*ask))
+            }
+            Note::Contradicted { first, view, .. } => write!(
                 f,
-                "It gets another answer to request #{}: “{}”.",
-                op.number,
+                "This one says “{}”, which contradicts the first reply.",
                 view.describe_difference(first)
             ),
             _ => Ok(()),
@@ -491,15 +457,19 @@ impl Note {
     fn fmt_service(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::TakesUp { request, index } => {
-                write!(f, "It appends “{}” to its log as entry {index}.", request.ask)
+                write!(f, "It appends {} as entry {index}.", captions::request(request.ask))
             }
             Note::Duplicate { request } => {
-                write!(f, "It has the request “{}” in its log already.", request.ask)
+                write!(
+                    f,
+                    "It has already taken request #{}, so it appends nothing.",
+                    request.sequence
+                )
             }
             // The preceding note already named the applied request.
             Note::Replies { source: Source::Applied, .. } => f.write_str("It answers the client."),
             Note::Replies { request, source: Source::Session } => {
-                write!(f, "It tells the client that “{}” had been applied before.", request.ask)
+                write!(f, "It answers that {} was applied before.", captions::request(request.ask))
             }
             Note::Reads { .. } => {
                 f.write_str("It may answer the read only after a majority confirms that it leads.")
@@ -510,11 +480,12 @@ impl Note {
             Note::ReadReplies { index, .. } => {
                 write!(f, "It answers the read as of entry {index}.")
             }
-            Note::ReadsAlone { index, left, .. } => write!(
-                f,
-                "It answers the read as of entry {index} without asking, because its lease lasts \
-                 another {left}."
-            ),
+            Note::ReadsAlone { left, .. } => {
+                write!(
+                    f,
+                    "It answers at once, because its lease lasts another {left} by its clock."
+                )
+            }
             Note::Published { number, item: Item::Unreadable(who) } => {
                 write!(f, "Event {number}, for the operator: {}'s log is unreadable.", node(*who))
             }
@@ -523,7 +494,7 @@ impl Note {
                 write!(f, "It sends the subscriber events from {next} on.")
             }
             Note::Unsubscribed { .. } => f.write_str("It sends the subscriber no more events."),
-            Note::Took { number, item } => write!(f, "It receives event {number}, “{item}”."),
+            Note::Took { number, item } => write!(f, "Event {number} says “{item}”."),
             _ => Ok(()),
         }
     }
@@ -536,10 +507,9 @@ pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
         Note::Reconfigures { course: ChangeStatus::PassedOn(_), .. } => &["asks"],
         Note::Asked { .. }
         | Note::AsksAgain { .. }
-        | Note::Redirected { leader: Some(_), .. }
         | Note::Subscribed { .. }
         | Note::Reconfigures { course: ChangeStatus::CopiesFirst, .. } => &["sends"],
-        Note::Replies { source: Source::Session, .. } => &["tells"],
+        Note::Redirected { leader: Some(_), .. } => &["is sent"],
         Note::Replies { .. } | Note::ReadReplies { .. } | Note::ReadsAlone { .. } => &["answers"],
         _ => &[],
     }

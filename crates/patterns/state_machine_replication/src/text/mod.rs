@@ -6,6 +6,7 @@
 //! arguments. The callers of those functions decide when a text is shown.
 
 pub(crate) mod about;
+pub(crate) mod captions;
 pub(crate) mod cards;
 mod cluster;
 mod commands;
@@ -24,8 +25,7 @@ pub use commands::{
     no_addressee, no_command,
 };
 pub use events::{
-    Forgotten, alert_answered, crashes_and_forgets, flag, forgets_in_step, sending_verbs,
-    unheard_request,
+    Forgotten, crashes_and_forgets, flag, forgets_in_step, sending_verbs, unheard_request,
 };
 pub use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
 pub use names::{alerts, entries, letter, letters, node};

@@ -11,7 +11,6 @@ use crate::lesson::Moment;
 use crate::live::{EntryId, Journal, Play, duration};
 use crate::sim::world::{Event, Outcome};
 use crate::sim::{Fault, NodeId, Status, Time, World};
-use crate::story::adaptive;
 use crate::text::{self, Cluster, names};
 use crate::{Raft, Replication};
 
@@ -217,7 +216,7 @@ impl Watches {
             let Some(at) = self.open.iter().rposition(|it| it.goal == Goal::Voters(*change)) else {
                 continue;
             };
-            let sentence = adaptive::note(moment.protocol, note);
+            let sentence = text::captions::note(moment.protocol, moment.world, note);
             let subject = format!("{} ", text::node(node));
             let sentence = sentence.strip_prefix("It ").map_or(sentence.clone(), |it| subject + it);
             journal.tell(self.open[at].entry, &sentence);

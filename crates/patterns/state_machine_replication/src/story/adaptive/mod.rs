@@ -10,7 +10,6 @@
 //! switch off rules of the algorithm, so a part names a rule as a cause only if that rule was on.
 
 mod alerts;
-mod captions;
 pub(crate) mod crashes;
 pub(crate) mod elections;
 mod ending;
@@ -36,8 +35,6 @@ use requests::{
     alert, all_stopped, consumed, diverged, factory, late_lease, lease, published, read, reading,
     stops, two_answers,
 };
-
-pub(crate) use captions::{caption, note};
 
 pub(crate) type Now<'m> = Moment<'m, Raft>;
 

@@ -1,7 +1,6 @@
 //! The story parts about sensor readings, alerts, shutdowns, reads of the machine's state, leases
 //! and published events. The wording is in `wording/`.
 
-use super::captions::is_unheard;
 use super::wording::{
     self as text, AllStopped, PublishTiming, ReadMethod, Recipients, RetryPolicy, ShutdownReason,
 };
@@ -11,6 +10,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::machine::{Action, Status};
 use crate::engine::message::{Item, Note};
 use crate::sim::NodeId;
+use crate::text::captions::is_unheard;
 use crate::text::cards::wall_time;
 
 pub(super) fn factory(now: &Now<'_>) -> Option<String> {

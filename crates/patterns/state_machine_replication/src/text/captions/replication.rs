@@ -1,0 +1,138 @@
+//! The captions of a leader's entries and heartbeats, and of the followers' replies.
+
+use super::deliveries::Arrival;
+use super::nouns::range;
+use super::{Clauses, Now, has_note, has_notes};
+use crate::engine::log::Entry;
+use crate::engine::message::{Message, Note};
+use crate::sim::{DeliveryStatus, NodeId};
+use crate::text::{self, node};
+
+/// Number of messages before a reply among which its heartbeat is looked for.
+const SEARCHED_MESSAGES: usize = 64;
+/// Number of notes that leave room for only the shortest caption.
+const MANY_NOTES: usize = 6;
+
+/// Describes the arrival of `entries`, which follow the index `previous` and are called `noun`.
+pub(super) fn append(
+    arrival: &Arrival<'_>,
+    noun: &str,
+    previous: u32,
+    entries: &[Entry],
+) -> Clauses {
+    let Arrival { now, to, server, .. } = *arrival;
+    if now.notes().count() >= MANY_NOTES && commits(now) {
+        return vec![node(to) + " catches up"];
+    }
+    let effect = match entries.last() {
+        _ if commits(now) => " and learns what is committed",
+        _ if has_notes(now) => "",
+        None if now.protocol.may_campaign(server, to) => ", so it restarts its election timer",
+        Some(last) if server.log.get(previous + entries.len() as u32) == Some(last) => {
+            ", but has that in its log already"
+        }
+        _ => "",
+    };
+    if entries.len() > 1 {
+        return arrival.receives(&text::entries(entries.len()), effect);
+    }
+    arrival.receives(noun, effect)
+}
+
+/// Describes a follower's reply that it has the log up to `matched`.
+pub(super) fn accepted(arrival: &Arrival<'_>, matched: u32) -> Clauses {
+    let Arrival { now, server, .. } = *arrival;
+    let voters = now.protocol.voters(server);
+    if commits(now) {
+        let mut clauses = arrival.receives("“stored”", "");
+        // After a change of the voters, the count would not be the one that decided.
+        let has_changed = has_note(now, |it| matches!(it, Note::Counts { .. }));
+        if let Some(count) = copies(arrival, server.commit).filter(|_| !has_changed) {
+            clauses.push(format!(": {count} of {}", voters.count()));
+            clauses.push(" copies, a majority".to_string());
+        }
+        return clauses;
+    }
+    let what = if answers_heartbeat(now) {
+        "a heartbeat reply"
+    } else if matched > server.commit {
+        "“stored”"
+    } else {
+        "a reply"
+    };
+    arrival.receives(what, &progress(arrival, matched))
+}
+
+/// Describes where the leader stands after a reply that commits nothing.
+fn progress(arrival: &Arrival<'_>, matched: u32) -> String {
+    let Arrival { now, server, .. } = *arrival;
+    let Some(lead) = server.lead() else { return String::new() };
+    if has_note(now, |it| matches!(it, Note::ReadReplies { .. })) {
+        return ", so a majority has confirmed its lead".to_string();
+    }
+    if let Some(next) = sent_entries(now).filter(|_| !has_notes(now)) {
+        return format!(" and sends it {next}");
+    }
+    let voters = now.protocol.voters(server);
+    let index = server.commit + 1;
+    if let Some(count) = copies(arrival, index).filter(|_| matched >= index) {
+        let needed = voters.majority();
+        if count >= needed {
+            return format!(". A majority has entry {index}, but the leader may not commit it yet");
+        }
+        let all = voters.count();
+        return format!(". It counts {count} of {all} copies of entry {index} and needs {needed}");
+    }
+    if !lead.reads.is_empty() {
+        return ", but may not answer the read yet".to_string();
+    }
+    if matched == 0 || matched >= index {
+        return String::new();
+    }
+    format!(". That node has entry {matched}, which is already committed")
+}
+
+pub(super) fn after_rejection(now: &Now<'_>) -> String {
+    match sent_entries(now) {
+        Some(what) => format!(", whose log did not match. It goes back and sends {what}"),
+        None if has_notes(now) || now.is_interrupted() => String::new(),
+        None => ", but sends no entries in response".to_string(),
+    }
+}
+
+fn commits(now: &Now<'_>) -> bool {
+    has_note(now, |it| matches!(it, Note::Committed { .. }))
+}
+
+/// Counts the voters that the leader knows to have entry `index`, as the scene does. Returns `None`
+/// if there is no count worth telling.
+fn copies(arrival: &Arrival<'_>, index: u32) -> Option<usize> {
+    let peers = &arrival.server.lead()?.peers;
+    let has_entry = |id: &NodeId| match peers.get(id) {
+        Some(peer) => peer.matched >= Some(index),
+        None => *id == arrival.to && arrival.server.saved >= index,
+    };
+    let voters = arrival.now.protocol.voters(arrival.server);
+    let count = voters.iter().filter(has_entry).count();
+    (count > 0 && voters.count() > 1).then_some(count)
+}
+
+/// Names the part of its log that the leader has sent in this step.
+fn sent_entries(now: &Now<'_>) -> Option<String> {
+    now.sent().find_map(|it| match &it.message {
+        Message::Append { prev, entries, .. } if !entries.is_empty() => {
+            Some(range(prev.index + 1, entries.len()))
+        }
+        Message::Install { .. } => Some("its snapshot".to_string()),
+        _ => None,
+    })
+}
+
+/// Whether the reply that has arrived was sent on the arrival of a heartbeat.
+fn answers_heartbeat(now: &Now<'_>) -> bool {
+    let Some(id) = now.step.flight else { return false };
+    let cause = DeliveryStatus::Arrived(now.flights[id as usize].sent_by);
+    let mut earlier = now.flights[..id as usize].iter().rev().take(SEARCHED_MESSAGES);
+    let request = earlier.find(|it| it.journey == cause).map(|it| &it.message);
+    matches!(request, Some(Message::Append { entries, .. }) if entries.is_empty())
+}

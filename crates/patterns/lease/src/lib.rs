@@ -220,7 +220,7 @@ impl Lesson for Lease {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::caption(moment)
+        text::captions::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {

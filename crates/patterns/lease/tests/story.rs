@@ -110,7 +110,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "holder-crashes" => is_true_of_takeover(asked, option),
         "old-holder" => {
             let mut later = asked.trace.records[asked.event as usize..].iter();
-            let arrival = later.find(|it| it.text.starts_with("Store receives Write $95"));
+            let arrival = later.find(|it| it.text.starts_with("The store receives a write of $95"));
             let is_accepted = has_fact(arrival.expect("the late write"), "accepts");
             option.starts_with(if is_accepted { "Accept it" } else { "Reject it" })
         }

@@ -131,7 +131,7 @@ fn price(content: &NodeContent, slot: Rect, size: f64) -> Item {
     let value = Shape::label(slot.center().offset(0.0, 9.0), text, size).fit(slot.width);
     let caption_color = if color == Color::Ink { Color::Soft } else { color };
     Item::new("copy", bounds)
-        .shapes([line(3.0 - size / 2.0, caption, caption_color), value.fill(color).counting()])
+        .shapes([line(3.0 - size / 2.0, caption, caption_color), value.fill(color)])
 }
 
 fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) -> Item {
@@ -159,10 +159,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) 
     };
     let max_width = if ctx.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
     let value = content.price.map(|(_, dollars, ink)| {
-        Shape::label(center(38.0), amount(dollars, max_width), 20.0)
-            .fit(max_width)
-            .fill(ink)
-            .counting()
+        Shape::label(center(38.0), amount(dollars, max_width), 20.0).fit(max_width).fill(ink)
     });
     if let Some((.., sign)) = outage.filter(|_| status == Status::Down) {
         return item.child(below(state)).child(

@@ -78,7 +78,7 @@ pub(super) fn cylinder(ctx: &SceneContext<'_>) -> Item {
     Item::new("store", frame)
         .shapes(outline)
         .shape(bold(top.offset(-10.0, y - 1.0), role::STORE, Color::Ink, Anchor::End))
-        .shape(price.bold().fit(max_width).fill(ink).counting())
+        .shape(price.bold().fit(max_width).fill(ink))
         .children(second_line)
 }
 

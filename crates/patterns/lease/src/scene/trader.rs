@@ -89,6 +89,6 @@ fn bubble(key: &str, layout: TraderLayout, (caption, text, color): (&str, String
         Shape::rect(frame, 12.0).tinted(color),
         tail.tinted(color),
         caption.anchor(Anchor::Middle).fill(color),
-        value.fill(color).counting(),
+        value.fill(color),
     ])
 }

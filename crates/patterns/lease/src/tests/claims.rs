@@ -12,8 +12,6 @@ use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::sim::{End, Span, Status, Time};
 use crate::text::cards::wording;
-use crate::text::{self};
-use testing::wording::common_suffix;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, metric, moments, promised, property_status,
 };
@@ -147,8 +145,7 @@ fn a_node_without_the_lease_has_to_ask_for_the_price() {
     let answer = part.predict.as_ref().and_then(|question| question.answer);
     let (_, from_b) = answer.expect("a trader asks Node B");
     let from_a = observed.event_at(Time(first!(observed, "T1", Note::Traded { at: A, .. })));
-    let [at_a, at_b] = [A, B].map(|node| text::fetched(1, 95, node));
-    let has_asked = |event: u32| observed.record(event).text.contains(common_suffix(&at_a, &at_b));
+    let has_asked = |event: u32| observed.record(event).text.contains("from the store");
     assert!(has_asked(from_b) && !has_asked(from_a), "a holder shows its own copy");
 }
 

@@ -34,6 +34,7 @@ mod story;
 mod broken_rules;
 mod story_oracles;
 mod sweep_results;
+mod sentences;
 mod verdicts;
 mod writers;
 

@@ -96,7 +96,7 @@ impl fmt::Display for Why {
         match self {
             Why::Held(who) => write!(f, "{} holds the lease", node(*who)),
             Why::Over => f.write_str("that lease is no longer valid"),
-            Why::Waiting => f.write_str("a lease from before the crash may still be valid"),
+            Why::Waiting => f.write_str("an earlier lease may still be valid"),
         }
     }
 }
@@ -134,15 +134,16 @@ impl fmt::Display for Note {
                 write!(f, "It grants the lease to {}, with token {token}.", node(*to))
             }
             Note::Extended { to, token } => {
-                write!(f, "It renews the lease of {}, token {token}, ", node(*to))?;
-                f.write_str("and restarts its timer.")
+                write!(
+                    f,
+                    "It renews {}'s lease, token {token}, and restarts the countdown.",
+                    node(*to)
+                )
             }
             Note::Promised { to } => write!(f, "It promises the lease to {}.", node(*to)),
-            Note::Refused { to, why } => {
-                write!(f, "It rejects the request of {}: {why}.", node(*to))
-            }
-            Note::RanOut { of } => write!(f, "The lease of {} can be granted again.", node(*of)),
-            Note::Freed { by } => write!(f, "{} has released the lease.", node(*by)),
+            Note::Refused { why, .. } => write!(f, "It denies that, because {why}."),
+            Note::RanOut { of } => write!(f, "{}'s lease has expired.", node(*of)),
+            Note::Freed { by } => write!(f, "It frees {}'s lease.", node(*by)),
             Note::Back { holder: Some(holder), .. } => {
                 write!(f, "It reads from its disk that {} holds the lease.", node(*holder))
             }
@@ -153,67 +154,65 @@ impl fmt::Display for Note {
             Note::Back { holder: None, waits: None } => {
                 f.write_str("It assumes that the lease is free.")
             }
-            Note::Checked { price: to, token, .. } => write!(
-                f,
-                "It holds the lease, token {token}, so it starts to set the price to {}.",
-                price(*to)
-            ),
-            Note::Unchecked { price: to, .. } => write!(
-                f,
-                "It starts to set the price to {} without checking its lease.",
-                price(*to)
-            ),
+            Note::Checked { token, .. } => {
+                write!(f, "It checks its lease, token {token}, and starts to prepare the write.")
+            }
+            Note::Unchecked { .. } => {
+                f.write_str("It starts to prepare the write without checking its lease.")
+            }
             Note::NotHolder { price: to, .. } => {
-                write!(f, "It rejects the change to {}, because it has no lease.", price(*to))
+                write!(f, "Without a lease, it rejects {}.", price(*to))
             }
             Note::NothingToRelease => f.write_str("It has no lease to release."),
             Note::Finishes => {
                 f.write_str("It waits for its update to finish before it releases the lease.")
             }
-            Note::Dropped { price: to, .. } => write!(
-                f,
-                "It does not send {}, because it no longer holds the lease for it.",
-                price(*to)
-            ),
+            Note::Dropped { price: to, .. } => {
+                write!(f, "It drops its unsent write of {}.", price(*to))
+            }
             Note::Writing { price: to, token: 0, .. } => {
                 write!(f, "It sends {} to the store, without a token.", price(*to))
             }
             Note::Writing { price: to, token, .. } => {
                 write!(f, "It sends {} with token {token} to the store.", price(*to))
             }
-            Note::Changed { price: to, .. } => write!(f, "It sets its own copy to {}.", price(*to)),
+            Note::Changed { price: to, .. } => {
+                write!(f, "It sets its own copy to {} and sends that to the store.", price(*to))
+            }
             Note::Accepted { price: to, token: 0, .. } | Note::Stored { price: to, .. } => {
-                write!(f, "The price is now {}.", price(*to))
+                write!(f, "Its price is now {}.", price(*to))
             }
             Note::Accepted { price: to, token, .. } => {
-                write!(f, "The price is now {}, set with token {token}.", price(*to))
+                write!(f, "It accepts token {token}, so its price is now {}.", price(*to))
             }
             Note::Rejected { price: to, token: 0, .. } => {
                 write!(f, "It rejects {}, because it comes without a token.", price(*to))
             }
             Note::Rejected { price: to, token, highest, .. } => write!(
                 f,
-                "It rejects {}: it has already seen token {highest}, and {token} is lower.",
+                "It rejects {}: it has seen token {highest}, and {token} is lower.",
                 price(*to)
             ),
             Note::Fenced { token } => {
                 write!(f, "It remembers {token} as the highest token it has seen.")
             }
             Note::Updated { price: to, .. } => {
-                write!(f, "The store has acknowledged its price of {}.", price(*to))
+                write!(f, "Its write of {} is confirmed.", price(*to))
             }
             Note::Failed { price: to, .. } => {
-                write!(f, "The store has rejected its price of {}.", price(*to))
+                write!(f, "Its write of {} was rejected.", price(*to))
             }
             Note::Unknown { price: to, .. } => {
                 write!(f, "It does not know whether the store has accepted {}.", price(*to))
             }
-            Note::Shown { price: is } => write!(f, "It shows {} from its own copy.", price(*is)),
-            Note::Asked { at, .. } => write!(f, "It asks {} for the price.", node(*at)),
-            Note::Traded { at, price: paid, .. } => {
-                write!(f, "It buys {SHARES} shares at {}, shown by {}.", price(*paid), node(*at))
+            Note::Shown { price: is } => {
+                write!(f, "It replies with {} from its own copy.", price(*is))
             }
-            Note::Unanswered { .. } => f.write_str("It gets no answer, so it drops this trade."),
+            Note::Asked { at, .. } => write!(f, "The trader asks {} for the price.", node(*at)),
+            Note::Traded { price: paid, .. } => {
+                write!(f, "The trader buys {SHARES} shares at {}.", price(*paid))
+            }
+            Note::Unanswered { .. } => f.write_str("The trade does not take place."),
             Note::Fails => f.write_str("It reports a fatal error."),
         }
     }
@@ -223,9 +222,10 @@ impl fmt::Display for Note {
 pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
         Note::Renewing { .. } | Note::Asked { .. } => &["asks"],
+        Note::Shown { .. } => &["replies"],
         Note::Granted { .. } => &["grants"],
         Note::Promised { .. } => &["promises"],
-        Note::Writing { .. } => &["sends"],
+        Note::Writing { .. } | Note::Changed { .. } => &["sends"],
         _ => &[],
     }
 }

@@ -6,6 +6,7 @@
 //! a text is shown.
 
 pub(crate) mod about;
+pub(crate) mod captions;
 pub(crate) mod cards;
 mod commands;
 mod events;

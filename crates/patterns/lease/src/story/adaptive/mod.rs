@@ -12,14 +12,13 @@ pub(crate) mod writers;
 
 use crate::checks::guarantees::holders;
 use crate::engine::coordinator::LeaseRecord;
-use crate::engine::message::{Loss, Message, Note, Tenure, Timer};
+use crate::engine::message::{Loss, Message, Note, Tenure};
 use crate::kit::faults::{crashed, fault};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Moment};
 use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{DeliveryStatus, Envelope, Event, Fault, NodeId, Outcome, World};
-use crate::text;
+use crate::sim::{DeliveryStatus, Envelope, Fault, NodeId, World};
 use crate::text::cards::harmful_write;
 use crate::{Lease, Line};
 use wording::{ClockRates, DeadlineRule};
@@ -346,29 +345,4 @@ fn stale_trade(now: &Now) -> Option<String> {
     let lead = if paid_newer { wording::OVERWRITTEN_PRICE } else { wording::CURRENT_PRICE };
     let text = wording::stale_trade(lead, first, trades.off);
     Some(text + if is_unfenced { wording::UNFENCED } else { "" })
-}
-
-/// Returns a custom caption for two kinds of step. One is a user's command. In the other, a trader
-/// receives a price from a node that had to fetch it from the store.
-pub(crate) fn caption(now: &Now) -> Option<String> {
-    let Some((who, command)) = now.command() else {
-        return fetched_caption(now).or_else(|| retry_caption(now));
-    };
-    let trader = who.0.saturating_sub(now.protocol.store().0);
-    (now.step.applied.outcome == Outcome::Done).then(|| text::command_caption(who, trader, command))
-}
-
-fn retry_caption(now: &Now) -> Option<String> {
-    let Some(Event::Timer { node, timer: Timer::Patience(_) }) = now.step.event else {
-        return None;
-    };
-    now.sent().next().map(|_| text::retried(node))
-}
-
-fn fetched_caption(now: &Now) -> Option<String> {
-    let Some((at, to, Message::Price { number, price })) = now.arrived() else { return None };
-    let fetch = Message::Fetch { trader: to, number: *number };
-    let has_asked = now.flights.iter().any(|it| it.name.from == at && it.message == fetch);
-    let trader = to.0.saturating_sub(now.protocol.store().0);
-    has_asked.then(|| text::fetched(trader, *price, at))
 }

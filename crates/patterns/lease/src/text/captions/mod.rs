@@ -1,0 +1,61 @@
+//! The caption of each event, in the scene's names. The event's notes follow it (`text/events.rs`),
+//! so a caption tells an effect only if no note does.
+
+mod deliveries;
+mod network;
+mod nouns;
+mod timers;
+
+use crate::Lease;
+use crate::engine::message::{Command, Message, SHARES};
+use crate::kit::words::capitalize;
+use crate::lesson::Moment;
+use crate::sim::{Event, Fault, NodeId, Outcome};
+use nouns::name;
+
+type Now<'m> = Moment<'m, Lease>;
+
+/// Returns the caption of this step, or `None` to use the generic caption.
+pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+    network::caption(now).or_else(|| {
+        let (actor, predicate) = action(now)?;
+        Some(capitalize(&name(now.protocol, actor)) + &predicate + ".")
+    })
+}
+
+/// Returns the node that acts, and the words after its name.
+fn action(now: &Now<'_>) -> Option<(NodeId, String)> {
+    match now.step.event.as_ref()? {
+        Event::Command { node, command } => Some((*node, request(now, command))),
+        _ if now.step.applied.outcome != Outcome::Done => None,
+        Event::Deliver { from, to, message } => {
+            Some((*to, deliveries::predicate(now, *from, *to, message)))
+        }
+        Event::Timer { node, timer } => Some((*node, timers::predicate(now, *timer).to_string())),
+        Event::Forced { node, .. } => {
+            Some((*node, " finishes writing a lease to disk".to_string()))
+        }
+        Event::Fault(Fault::Restart(node)) if requests_lease(now) => {
+            Some((*node, " restarts without a lease, and asks for one".to_string()))
+        }
+        Event::Start | Event::Fault(_) => None,
+    }
+}
+
+fn request(now: &Now<'_>, command: &Command) -> String {
+    match (now.step.applied.outcome, command) {
+        (Outcome::Done, Command::Read(_)) => format!(" wants to buy {SHARES} shares"),
+        (Outcome::Done, _) => format!(" is asked to {command}"),
+        (Outcome::Lost(why) | Outcome::Void(why), _) => {
+            format!(" is asked to {command}. It has no effect: {why}")
+        }
+    }
+}
+
+fn first_sent<'m>(now: &Now<'m>) -> Option<&'m Message> {
+    now.sent().next().map(|envelope| &envelope.message)
+}
+
+fn requests_lease(now: &Now<'_>) -> bool {
+    matches!(first_sent(now), Some(Message::Acquire { .. }))
+}

@@ -24,8 +24,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Phrase, Run, Shot,
-    Study, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, Params, Phrase,
+    Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Network, NodeId, World};
 use engine::message::{Message, Note};
@@ -80,6 +80,10 @@ impl Lesson for Paxos {
 
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(&self.0)
+    }
+
+    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+        text::captions::caption(moment)
     }
 
     fn tell_note(&self, world: &World<Self>, note: &Note) -> String {

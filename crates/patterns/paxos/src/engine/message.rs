@@ -116,22 +116,20 @@ pub enum Note {
 describe! {
     impl Note as NoteKind {
         Note::Proposes(request, color) => fact("proposes").begins(request),
-            "Its own color is {color}.";
+            "It plans {color}.";
         Note::Busy => fact("ignored"), "It ignores this, because it is still busy with that car.";
         Note::AlreadyPainted => fact("ignored"),
             "It ignores this, because it has already painted that car.";
-        Note::Started(ballot, _) => fact("started"), "It starts ballot {ballot}.";
-        Note::CountedPromise(.., 1) => fact("counted"), "It has 1 promise.";
-        Note::CountedPromise(.., count) => fact("counted"), "It has {count} promises.";
-        Note::CountedAccepted(.., 1) => fact("counted"), "It has 1 reply with that color.";
-        Note::CountedAccepted(.., count) => fact("counted"),
-            "It has {count} replies with that color.";
-        Note::Outdated => fact("outdated"), "It is no longer waiting for this reply.";
+        Note::Started(ballot, _) => fact("started").sending(&["sends"]),
+            "It starts ballot {ballot} and sends Prepare to every acceptor.";
+        Note::CountedPromise(..) | Note::CountedAccepted(..) => fact("counted"),
+            "That makes a quorum.";
+        Note::Outdated => fact("outdated"), "It no longer waits for this reply, so it ignores it.";
         Note::Repeated => fact("repeated"), "It has already counted this acceptor.";
         Note::Compared(report) => fact("compared").flag("compares", Tone::Plain),
-            "They report both colors, and {report} prevails.";
+            "Reports differ, and ballot {} prevails.", report.ballot.number;
         Note::Adopted(_, report) => fact("adopted").flag("adopts", Tone::Good),
-            "A promise reports {report}, so it adopts that color.";
+            "It adopts the reported {}.", report.color;
         Note::Asked(vote) => fact("asked").sending(&["sends"]),
             "It sends Accept with {}.", vote.color;
         Note::Painted(Vote { ballot, color }) =>
@@ -139,14 +137,16 @@ describe! {
             "It paints its half {color}.";
         Note::Abandoned(ballot) => fact("abandoned"), "It abandons ballot {}.", ballot.number;
         Note::BacksOff => fact("backs-off").flag("backs off", Tone::Plain),
-            "It waits a random time.";
+            "It waits a random time before its next try.";
         Note::GaveUp(ballot) =>
             fact("gave-up").completes(ballot.request()).flag("gives up", Tone::Bad),
             "That was its last try, so it gives up.";
         Note::ForgotBallots => fact("forgot").flag("forgets", Tone::Bad),
             "It has forgotten which ballots it used.";
-        Note::Promised(ballot) => fact("promised"), "It promises ballot {}.", ballot.number;
-        Note::Accepted(vote) => fact("accepted").flag(vote.color.name(), Tone::Plain),
+        Note::Promised(ballot) => fact("promised").sending(&["replies"]),
+            "It promises ballot {}, and replies with the color it holds, if any.", ballot.number;
+        Note::Accepted(vote) =>
+            fact("accepted").sending(&["replies"]).flag(vote.color.name(), Tone::Plain),
             "It accepts {vote}.";
         Note::Overwrote(color) => fact("overwrote").flag("overwrites", Tone::Warn),
             "That overwrites {color}.";

@@ -3,6 +3,7 @@
 mod chapters;
 mod engine;
 mod experiments;
+mod sentences;
 mod verdicts;
 
 use crate::Paxos;

@@ -1,14 +1,21 @@
 //! The wording of notes and messages that depends on the run. It hides the ballots of the naive
 //! protocols, and adds what no node can see.
 
+mod events;
+mod network;
+
 use crate::Paxos;
+use crate::engine::algorithm::Line;
 use crate::engine::ballot::{Vote, for_car};
 use crate::engine::cast::acceptors;
-use crate::engine::message::{Message, Note};
+use crate::engine::message::{Message, Note, Reply};
 use crate::engine::protocol::slot;
+use crate::kit::words::pluralize;
 use crate::lesson::{Phrase, phrase};
 use crate::settings::Settings;
 use crate::sim::World;
+
+pub(crate) use events::caption;
 
 /// The narrator's wording for the flagged notes.
 pub const FACTS: &[Phrase] = &[
@@ -26,17 +33,35 @@ pub const FACTS: &[Phrase] = &[
 pub fn tell_note(settings: &Settings, world: &World<Paxos>, note: Note) -> String {
     let car = |vote: Vote| world.history().car(vote.ballot.car);
     let is_naive = !settings.is_paxos();
+    let may_miscount = !settings.is_on(Line::CountOnce) || !settings.is_on(Line::ThisBallot);
     match note {
         Note::Started(..) if is_naive => "It starts an attempt.".to_string(),
         Note::Abandoned(_) if is_naive => "It abandons the attempt.".to_string(),
-        Note::Accepted(vote) if is_naive => format!("It holds {}.", vote.color),
+        Note::Accepted(vote) if is_naive => {
+            format!("It holds {} and replies with that color.", vote.color)
+        }
         Note::Accepted(vote) if car(vote).votes[&vote].len() == usize::from(settings.q2) => {
-            format!("{note} A quorum has done so, which means that {} is chosen.", vote.color)
+            format!("{note} A quorum has done so: {} is chosen.", vote.color)
         }
         Note::Accepted(vote) if only_seems_chosen(settings, world, vote) => {
-            format!(
-                "{note} A quorum holds that color, but from different ballots: it is not chosen."
-            )
+            format!("{note} A quorum holds it, but from different ballots: it is not chosen.")
+        }
+        Note::CountedPromise(.., count) if count < settings.q1 => {
+            format!("It has {} and needs {}.", pluralize(count, "promise"), settings.q1)
+        }
+        Note::CountedPromise(.., count) if may_miscount => {
+            format!("It counts {}.", pluralize(count, "promise"))
+        }
+        Note::CountedAccepted(_, Reply { vote: Some(vote), .. }, count) => {
+            let replies = if count == 1 { "reply" } else { "replies" };
+            let tally = format!("It has {count} {replies} for {}", vote.color);
+            if count < settings.q2 {
+                format!("{tally} and needs {}.", settings.q2)
+            } else if may_miscount {
+                tally + "."
+            } else {
+                tally + ", a quorum."
+            }
         }
         Note::Painted(vote) if car(vote).is_ruined() => format!("{note} The car is ruined."),
         _ => note.to_string(),

@@ -2,6 +2,7 @@
 //! The scene's status labels and the feed of free play both use it, so they agree.
 
 use crate::Raft;
+use crate::engine::rules::acknowledged;
 use crate::engine::run_end::{connected, working_server};
 use crate::engine::state::Server;
 use crate::sim::{NodeId, Status, World};
@@ -14,6 +15,20 @@ impl Raft {
     ) -> impl Iterator<Item = (NodeId, &'w Server)> + use<'w> {
         let servers = self.servers().filter_map(|id| Some((id, world.node(id).server()?)));
         servers.filter(|(id, it)| it.lead().is_some() && world.slot(*id).status != Status::Down)
+    }
+
+    /// Returns the uncommitted entry whose copies matter to `leader`. That is the next one, unless
+    /// a majority has later entries, which their old term keeps from being committed.
+    pub(crate) fn awaited_entry(&self, leader: NodeId, server: &Server) -> u32 {
+        let voters = self.voters(server);
+        let indexes: Vec<_> = voters.iter().map(|id| known_index(leader, server, id)).collect();
+        acknowledged(&indexes).unwrap_or(0).max(server.commit + 1)
+    }
+
+    /// Returns the voters that `leader` knows to have entry `index` on disk.
+    pub(crate) fn known_copies(&self, leader: NodeId, server: &Server, index: u32) -> Vec<NodeId> {
+        let has_entry = |id: &NodeId| known_index(leader, server, *id) >= Some(index);
+        self.voters(server).iter().filter(has_entry).collect()
     }
 
     /// Returns the leader with the highest term.
@@ -55,4 +70,10 @@ impl Raft {
     pub(crate) fn has_majority(&self, world: &World<Raft>) -> bool {
         self.largest_group(world) >= self.latest_voters(world).majority()
     }
+}
+
+/// Returns the last index that `leader` knows to be on the disk of node `id`.
+fn known_index(leader: NodeId, server: &Server, id: NodeId) -> Option<u32> {
+    let peers = &server.lead()?.peers;
+    if id == leader { Some(server.saved) } else { peers.get(&id)?.matched }
 }

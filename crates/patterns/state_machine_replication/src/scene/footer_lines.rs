@@ -66,20 +66,16 @@ fn share(count: usize, voters: Voters) -> String {
 }
 
 /// Returns each leader's replica count for one entry. If the leader has just committed an entry,
-/// that entry is counted. Otherwise it is the next entry to commit, or the last entry if all are
+/// that entry is counted. Otherwise it is the entry that it awaits, or the last entry if all are
 /// committed.
 pub(super) fn replica_counts(ctx: &SceneContext<'_>) -> Vec<ReplicaCount> {
     let count = |(leader, server): (NodeId, &Server)| {
         let before = ctx.shot.before.node(leader).server()?.commit;
         let has_just_committed = before < server.commit;
         let is_committed = has_just_committed || server.commit >= server.log.last().index;
-        let index = server.commit + u32::from(!is_committed);
-        let peers = &server.lead()?.peers;
-        let has_entry = |id: &NodeId| match peers.get(id) {
-            Some(peer) => peer.matched >= Some(index),
-            None => *id == leader && server.saved >= index,
-        };
-        let stored = ctx.raft.voters(server).iter().filter(has_entry).collect();
+        let index =
+            if is_committed { server.commit } else { ctx.raft.awaited_entry(leader, server) };
+        let stored = ctx.raft.known_copies(leader, server, index);
         let is_current = has_just_committed || !is_committed;
         (index > 0).then_some(ReplicaCount { leader, index, stored, is_committed, is_current })
     };

@@ -5,7 +5,7 @@ use super::nouns::range;
 use super::{Clauses, Now, has_note, has_notes};
 use crate::engine::log::Entry;
 use crate::engine::message::{Message, Note};
-use crate::sim::{DeliveryStatus, NodeId};
+use crate::sim::DeliveryStatus;
 use crate::text::{self, node};
 
 /// Number of messages before a reply among which its heartbeat is looked for.
@@ -74,7 +74,7 @@ fn progress(arrival: &Arrival<'_>, matched: u32) -> String {
         return format!(" and sends it {next}");
     }
     let voters = now.protocol.voters(server);
-    let index = server.commit + 1;
+    let index = now.protocol.awaited_entry(arrival.to, server);
     if let Some(count) = copies(arrival, index).filter(|_| matched >= index) {
         let needed = voters.majority();
         if count >= needed {
@@ -86,7 +86,7 @@ fn progress(arrival: &Arrival<'_>, matched: u32) -> String {
     if !lead.reads.is_empty() {
         return ", but may not answer the read yet".to_string();
     }
-    if matched == 0 || matched >= index {
+    if matched == 0 || matched > server.commit {
         return String::new();
     }
     format!(". That node has entry {matched}, which is already committed")
@@ -107,13 +107,8 @@ fn commits(now: &Now<'_>) -> bool {
 /// Counts the voters that the leader knows to have entry `index`, as the scene does. Returns `None`
 /// if there is no count worth telling.
 fn copies(arrival: &Arrival<'_>, index: u32) -> Option<usize> {
-    let peers = &arrival.server.lead()?.peers;
-    let has_entry = |id: &NodeId| match peers.get(id) {
-        Some(peer) => peer.matched >= Some(index),
-        None => *id == arrival.to && arrival.server.saved >= index,
-    };
     let voters = arrival.now.protocol.voters(arrival.server);
-    let count = voters.iter().filter(has_entry).count();
+    let count = arrival.now.protocol.known_copies(arrival.to, arrival.server, index).len();
     (count > 0 && voters.count() > 1).then_some(count)
 }
 

@@ -45,7 +45,7 @@ fn is_true(&Asked { trace, part, event, .. }: &Asked, option: &str) -> bool {
 
 fn failures(trace: &Trace) -> Vec<String> {
     let count = |fact| events(trace, fact).len();
-    let is_page = |at: &u32| trace.record(*at).text.contains("Value(");
+    let is_page = |at: &u32| trace.record(*at).text.contains("’s reply");
     let pages = count("shown") + events(trace, "keeps-newer").into_iter().filter(is_page).count();
     let saves = (count("saves") > count("confirmed")).then_some("not confirmed");
     let reloads = (count("reloads") > pages).then_some("got no answer");
@@ -78,7 +78,7 @@ fn failover(interventions: &str) -> String {
 fn a_user_who_missed_the_announcement_asks_who_leads() {
     let query = failover("0.drop.M-Ana.1~1s.restart.A~60s.save.Ana.elm");
     let trace = run(&query);
-    assert!(trace.record(trace.last()).text.contains("NewLeader(Node B)"));
+    assert!(trace.record(trace.last()).text.contains("the news that B leads"));
     assert!(story(&query).contains("asks the failover manager which node leads"));
 }
 

@@ -146,7 +146,11 @@ impl Lesson for LeaderFollower {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::caption(moment)
+        text::caption(moment)
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::note(self, world, note)
     }
 
     fn sending_verbs(note: &Note) -> &'static [&'static str] {

@@ -133,7 +133,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "An error" => page.is_none(),
         "Either address, depending on the node" => is_saved && sees("Oak"),
         "It compares its position with her session" => {
-            deciding.text.contains("Read(position 2) from Ana")
+            deciding.text.contains("Ana’s read")
+                && deciding.notes.iter().any(|note| note.text.contains("reaches position 2"))
                 && deciding.notes.iter().any(|note| note.fact == "holds-read")
         }
         "It checks how long ago she saved" => false,

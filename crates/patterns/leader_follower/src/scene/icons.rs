@@ -59,7 +59,7 @@ pub fn coin(left: Point, number: u32) -> [Shape; 3] {
         // Put the number on a tinted center, because no text color is readable on gold in both
         // themes.
         Shape::rect(frame.grown(-3.0), 8.0).solid(Color::Warn.tint()),
-        Shape::label(frame.center(), number.to_string(), MIN_SIZE).counting(),
+        Shape::label(frame.center(), number.to_string(), MIN_SIZE),
     ]
 }
 

@@ -2,7 +2,7 @@
 
 use crate::checks::guarantees::OWN_WRITES;
 use crate::run::Trace;
-use testing::{assert_violated, narration};
+use testing::{assert_violated, narration, sentences_of};
 
 fn run(interventions: &str) -> Trace {
     super::run(&format!("latency=constant&skip=all&do={interventions}"))
@@ -55,4 +55,28 @@ fn a_copy_from_a_replaced_leader_is_not_called_lag() {
     let unfenced = run("50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm&off=fence");
     assert!(narration(&unfenced, "copy").contains("although it knows epoch 2"));
     assert!(narration(&run("100ms.save.Ana.elm&off=fence"), "copy").contains("replication lag"));
+}
+
+fn has_caption(trace: &Trace, words: &str) -> bool {
+    trace.records.iter().any(|record| record.text.contains(words))
+}
+
+#[test]
+fn a_leader_is_said_to_confirm_at_once_only_if_it_does() {
+    for (rest, words) in [
+        ("", "confirms at once"),
+        ("&replication=sync", "waits for 2 ACKs"),
+        ("&replication=sync&off=wait-for-acks", "confirms at once"),
+        ("~0.crash.A.0", "is about to confirm"),
+    ] {
+        let trace = run(&format!("100ms.save.Ana.elm{rest}"));
+        assert!(sentences_of(&trace, "appends")[0].contains(words), "{rest}");
+    }
+}
+
+#[test]
+fn a_node_has_no_role_in_the_event_that_changes_it() {
+    let trace = run("0.crash.A~100ms.failover.M");
+    assert!(has_caption(&trace, "Node B receives the failover manager’s order"));
+    assert!(has_caption(&trace, "Follower C receives a copy of Leader B’s log"));
 }

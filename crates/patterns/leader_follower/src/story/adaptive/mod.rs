@@ -14,24 +14,12 @@ use crate::engine::note::Note;
 use crate::engine::protocol::{newest_leader, replicas, user};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
-use crate::lesson::text::timer_fired;
 use crate::lesson::{Beat, Moment};
 use crate::settings::{Reads, Replication};
-use crate::sim::{Event, NodeId, Outcome};
+use crate::sim::NodeId;
 use crate::{HOP, LeaderFollower};
 
 pub(crate) type Now<'m> = Moment<'m, LeaderFollower>;
-
-/// Returns the caption of a command, or of a timer whose step a crash interrupts. All other events
-/// have the generic caption.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
-    if let Some(Event::Timer { node, timer }) = now.step.event {
-        let cause = wording::timer_cause(timer).filter(|_| now.is_interrupted())?;
-        return Some(timer_fired(&name(node), &cause));
-    }
-    let (node, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
-    Some(wording::command(node, command))
-}
 
 /// Returns the parts. Each occurs at the first step for which its function returns a caption.
 pub(crate) fn parts() -> Vec<Beat<LeaderFollower>> {

@@ -6,7 +6,7 @@ pub(crate) mod questions;
 use crate::checks::history::Reply;
 use crate::engine::address::Address;
 use crate::engine::cast::name;
-use crate::engine::message::{Command, Message, Timer};
+use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::lesson::{Phrase, phrase};
@@ -33,23 +33,6 @@ pub(crate) const PARTS: &[Phrase] = &[
     phrase("no-page", "A reload times out", ""),
     phrase("who-leads", "An app asks who leads", ""),
 ];
-
-/// Returns the cause of a timer that sends a message, for a step that crashes before it sends.
-pub(crate) fn timer_cause(timer: Timer) -> Option<&'static str> {
-    match timer {
-        Timer::Resend => Some("an acknowledgment is overdue"),
-        Timer::FindLeader => Some("the leader has not answered"),
-        Timer::GiveUp(_) => None,
-    }
-}
-
-pub(crate) fn command(node: NodeId, command: &Command) -> String {
-    match command {
-        Command::Save(address) => format!("{} saves {address}.", name(node)),
-        Command::Reload(_) => format!("{} reloads the page.", name(node)),
-        Command::Failover => "The manager starts a failover.".to_string(),
-    }
-}
 
 pub(crate) fn leader_waits(node: NodeId, address: &Address, mode: Replication) -> Option<String> {
     let (mode, followers) = match mode {

@@ -18,7 +18,7 @@ pub(super) fn check(board: &Board<'_>) {
     } else {
         board.assert_count("unanswered", count("gives-up"));
     }
-    // The sentence is "It stores cart 63." or "It stores 2 carts."
+    // The sentence begins with "It stores cart 63" or "It stores 2 carts".
     let carts = |text: &str| text.split(' ').nth(2).and_then(|it| it.parse().ok()).unwrap_or(1);
     let imports = notes().filter(|note| note.fact == "imports");
     board.assert_count("moved", imports.map(|note| carts(&note.text)).sum());

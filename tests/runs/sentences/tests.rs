@@ -29,14 +29,14 @@ fn a_message_that_was_not_sent_is_caught() {
 #[test]
 fn a_message_that_went_elsewhere_is_caught() {
     let link = format!("{SHARDING}&do=200ms.join.K.D");
-    assert_caught(&link, "Node A receives NewMap", "It sends cart 38 to Node B.", "to Node B");
+    assert_caught(&link, "Node A receives the new map", "It sends cart 38 to Node B.", "to Node B");
 }
 
 #[test]
 fn a_message_that_has_arrived_is_caught() {
     let link = format!("{SHARDING}&do=0.delay.K-A.1.300ms~100ms.leave.K.C~200ms.view.R.63");
     let sentence = "The handoff from Node C has not arrived.";
-    assert_caught(&link, "Node A receives NewMap", sentence, "has arrived");
+    assert_caught(&link, "Node A receives the new map", sentence, "has arrived");
     assert_caught(&link, "The cluster starts", "A write is still on its way.", "in flight");
 }
 

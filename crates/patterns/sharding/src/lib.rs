@@ -152,7 +152,7 @@ impl Lesson for Sharding {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::caption(moment)
+        text::caption(moment)
     }
 
     fn sending_verbs(note: &Note) -> &'static [&'static str] {

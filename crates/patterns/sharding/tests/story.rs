@@ -139,7 +139,7 @@ fn carts_with_new_remainder() -> usize {
 
 fn reaction_to_tea(asked: &Asked) -> &'static str {
     let mut later = asked.trace.records[asked.event as usize..].iter();
-    let arrival = later.find(|record| record.text.contains("receives Add “tea”"));
+    let arrival = later.find(|record| record.text.contains("receives the request to add “tea”"));
     match arrival.and_then(|record| record.sent.first()) {
         Some(reply) if asked.trace.letters[*reply as usize].label.starts_with("Moved") => {
             "Redirect the request"

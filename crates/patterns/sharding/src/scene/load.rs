@@ -209,7 +209,6 @@ fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item
         item = item.children([flame(center.offset(0.0, -16.0)), cart]);
     }
     let top = column.at(middle, column.height - load.served() * unit - 12.0);
-    item.shape(Shape::label(foot.offset(0.0, 4.0), letter(id), 15.0).fill(color(id))).child(
-        Item::of_text("value", Shape::label(top, value.to_string(), 15.0).fill(ink).counting()),
-    )
+    item.shape(Shape::label(foot.offset(0.0, 4.0), letter(id), 15.0).fill(color(id)))
+        .child(Item::of_text("value", Shape::label(top, value.to_string(), 15.0).fill(ink)))
 }

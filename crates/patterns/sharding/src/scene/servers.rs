@@ -182,7 +182,7 @@ fn cart_count_label(id: NodeId, shard: &Shard, area: Rect) -> Vec<Item> {
     let size = (area.width / 6.0).clamp(MIN_SIZE, 20.0);
     let label = Shape::label(area.center(), content, size).fit(area.width).fill(color(id));
     let is_blank = count == 0 && shard.is_done();
-    (!is_blank).then(|| Item::of_text("count", label.counting())).into_iter().collect()
+    (!is_blank).then(|| Item::of_text("count", label)).into_iter().collect()
 }
 
 /// Returns the carts that a node is waiting for. Carts created during the run are left out.

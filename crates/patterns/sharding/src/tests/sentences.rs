@@ -14,7 +14,7 @@ fn a_request_that_waits_for_the_map_does_not_wait_for_the_handoff() {
     assert_eq!(sentences_of(&trace, "answered").len(), 1);
     assert_eq!(sentences_of(&trace, "waits"), [""; 0]);
     assert!(trace.beats.iter().all(|part| part.name != "held"));
-    assert!(trace.records.iter().any(|it| it.text.contains("lacks version 2 of the map")));
+    assert!(trace.records.iter().any(|it| it.text.contains("lacks the new map")));
 }
 
 #[test]
@@ -46,4 +46,21 @@ fn a_handoff_that_a_crash_prevents_is_not_told_as_sent() {
     let text = narration(&trace, "handoff");
     assert!(text.contains("about to hand cart 38"), "{text}");
     assert!(text.ends_with("before it sends anything."), "{text}");
+}
+
+fn has_caption(trace: &Trace, words: &str) -> bool {
+    trace.records.iter().any(|record| record.text.contains(words))
+}
+
+#[test]
+fn a_reply_that_a_crash_prevents_is_not_told_as_sent() {
+    assert!(has_caption(&run("do=100ms.view.R.63"), "replies with"));
+    assert!(!has_caption(&run("do=0.crash.C.0~100ms.view.R.63"), "replies with"));
+}
+
+#[test]
+fn a_repeated_handoff_is_told_as_ignored_only_if_it_is() {
+    let query = "do=0.drop.D-C.1~200ms.join.K.D";
+    assert!(has_caption(&run(query), "stores nothing"));
+    assert!(!has_caption(&run(&format!("{query}&off=import-once")), "stores nothing"));
 }

@@ -1,4 +1,4 @@
-//! The names of messages, and the captions of timers, commands and notes.
+//! The names of messages, timers and commands, and the sentences of notes.
 
 use crate::engine::message::{Change, Command, Message, Note, Request, Timer};
 use crate::engine::message::{contents, describe_carts, keys};
@@ -68,8 +68,11 @@ impl Display for Timer {
 impl Display for Note {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         f.write_str(&match self {
-            Note::Asked { request, to } => {
-                format!("Its map puts cart {} on {}.", request.key, name(*to))
+            Note::Asked { to, .. } => {
+                format!(
+                    "Going by the cart's hash, the app server sends the request to {}.",
+                    name(*to)
+                )
             }
             Note::Answered { request: Request { key, item: Some(item), .. }, .. } => {
                 format!("It confirms that “{item}” is in cart {key}.")
@@ -81,21 +84,23 @@ impl Display for Note {
                 let quoted: Vec<String> = items.iter().map(|item| format!("“{item}”")).collect();
                 format!("The shopper sees {}.", listed(&quoted))
             }
-            Note::Cached { key, items } => {
-                format!("It shows cart {key} from its cache: {}.", contents(items))
+            Note::Cached { key, .. } => {
+                format!("The app server shows cart {key} from its cache, without asking a node.")
             }
             Note::GaveUp(request) => {
                 format!("The shopper gets no answer for cart {}.", request.key)
             }
-            Note::Learned(map) => format!("It now routes by version {} of the map.", map.version),
+            Note::Learned(map) => {
+                format!("It now routes by the map of {}.", pluralize(map.nodes.len(), "node"))
+            }
             Note::DoubtsMap(node) => {
                 format!(
-                    "{} has not answered since a timeout, so the map may be stale.",
+                    "{} stays silent, so it asks the coordinator for the latest map.",
                     name(*node)
                 )
             }
             Note::Rerouted { key, owner } => {
-                format!("That map puts cart {key} on {}.", name(*owner))
+                format!("It asks {} for cart {key}.", name(*owner))
             }
             Note::KeptChanges(count) => {
                 format!("It finds {} on its disk.", pluralize(*count, "postponed change"))
@@ -104,9 +109,9 @@ impl Display for Note {
             Note::Rejected(change, why) => format!("It does not {change}, because {why}."),
             Note::Published(map) => {
                 let nodes = pluralize(map.nodes.len(), "node");
-                format!("It publishes version {} of the map, with {nodes}.", map.version)
+                format!("It sends out a new map, which lists {nodes}.")
             }
-            Note::Finished(map) => format!("Every node is done with version {}.", map.version),
+            Note::Finished(_) => "Every node is done, so the change is complete.".to_string(),
             Note::Redirected { key, owner } => {
                 format!("Its map puts cart {key} on {}, so it replies Moved.", name(*owner))
             }
@@ -116,7 +121,7 @@ impl Display for Note {
             Note::HandedOff { to, keys, .. } => {
                 format!("It hands {} to {}.", describe_carts(keys), name(*to))
             }
-            Note::Imported(keys) => format!("It stores {}.", describe_carts(keys)),
+            Note::Imported(keys) => format!("It stores {} and sends an ACK.", describe_carts(keys)),
             Note::Deleted(keys) => format!("It deletes its copy of {}.", describe_carts(keys)),
         })
     }
@@ -125,7 +130,8 @@ impl Display for Note {
 /// Returns the verbs with which the sentence for a note says that a message is sent.
 pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
-        Note::Published(_) => &["publishes"],
+        Note::Asked { .. } | Note::Published(_) | Note::Imported(_) => &["sends"],
+        Note::DoubtsMap(_) | Note::Rerouted { .. } => &["asks"],
         Note::Redirected { .. } => &["replies"],
         Note::HandedOff { .. } => &["hands"],
         _ => &[],

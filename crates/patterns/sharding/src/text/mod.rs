@@ -2,11 +2,14 @@
 //! of settings, and **About**.
 
 pub(crate) mod about;
+mod captions;
 pub(crate) mod cards;
 mod events;
+mod mishaps;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 
+pub(super) use captions::caption;
 pub(super) use events::*;
 pub(super) use settings::*;

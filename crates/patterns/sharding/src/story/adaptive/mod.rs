@@ -8,15 +8,14 @@ pub(crate) mod wording;
 use crate::Sharding;
 use crate::checks::guarantees::missing_item;
 use crate::checks::history::AnsweredView;
-use crate::engine::message::{Message, Note, Origin, Request, Timer};
-use crate::engine::placement::{Key, Map, name};
+use crate::engine::message::{Message, Note, Origin, Request};
+use crate::engine::placement::{Key, Map};
 use crate::engine::protocol::{app, coordinator, misplaced_carts, moving_carts, shards};
 use crate::kit::story::{find_note, part};
 use crate::lesson::narration::Narration;
-use crate::lesson::text::{message_delivered, timer_fired};
 use crate::lesson::{Beat, Moment};
 use crate::settings::Placement;
-use crate::sim::{Event, NodeId, Protocol};
+use crate::sim::NodeId;
 
 pub(crate) fn parts() -> Vec<Beat<Sharding>> {
     vec![
@@ -47,22 +46,6 @@ pub(crate) fn narration() -> Narration<Sharding> {
 }
 
 pub(crate) type Now<'m> = Moment<'m, Sharding>;
-
-/// Returns the caption for a resend that a crash interrupts, and for a request that is ahead of its
-/// node's map. All other events have the generic caption.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
-    let name_of = |id: NodeId| now.protocol.cast().swap_remove(id.index()).name;
-    if let Some(Event::Timer { node, timer: Timer::Resend }) = now.step.event {
-        return now.is_interrupted().then(|| timer_fired(&name_of(node), &wording::OVERDUE));
-    }
-    let (from, to, message @ Message::Ask { version, .. }) = now.arrived()? else { return None };
-    let (_, shard) = shards(now.world).find(|(id, _)| *id == to)?;
-    let waits = *version > shard.map.version && shard.waiting.contains(&(from, message.clone()));
-    waits.then(|| {
-        let arrival = message_delivered(message, &name_of(from), &name(to));
-        wording::waits_for_map(&arrival, version)
-    })
-}
 
 fn placement(now: &Now<'_>) -> Option<String> {
     if now.step.index > 0 {

@@ -29,14 +29,6 @@ pub(crate) const PARTS: &[Phrase] = &[
 /// The parts whose text says that their step sends a message.
 pub(crate) const SENDING_PARTS: &[&str] = &["routed", "handoff", "redirect"];
 
-/// The cause of a resend, for a step that crashes before it sends.
-pub(crate) const OVERDUE: &str = "a reply is overdue";
-
-/// Continues the caption `arrival` for a request that is ahead of its node's map.
-pub(crate) fn waits_for_map(arrival: &str, version: impl Display) -> String {
-    format!("{arrival} The request waits, because the node lacks version {version} of the map.")
-}
-
 /// Returns the lowest and the highest of `values`.
 fn bounds(values: &[usize]) -> (usize, usize) {
     values.iter().fold((usize::MAX, 0), |(least, most), it| (least.min(*it), most.max(*it)))

@@ -141,14 +141,17 @@ fn has_hidden_change(session: &Session, own: &Session) -> bool {
 }
 
 /// Returns each node that `part` names and the run lacks, and each vector in its text that the
-/// run's captions do not have.
+/// run's notes, badges and messages do not have.
 fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<String> {
     let (trace, storyboard) = (&session.trace, session.storyboard().unwrap());
     let marked = part.pieces().filter(|(_, is_marked)| *is_marked);
     let nodes = marked.filter_map(|(text, _)| storyboard.word(text)).map(|word| word.node);
     let absent = nodes.filter(|code| !code.is_empty() && trace.node(code).is_none());
     let notes = trace.records.iter().flat_map(|record| &record.notes);
-    let captions: String = notes.map(|note| note.text.replace('\u{a0}', " ")).collect();
+    let chips = trace.records.iter().filter_map(|record| Some(&record.chip.as_ref()?.0));
+    let labels = trace.letters.iter().map(|message| &message.label);
+    let texts = notes.map(|note| &note.text).chain(chips).chain(labels);
+    let captions: String = texts.map(|text| text.replace('\u{a0}', " ")).collect();
     let text: String = part.pieces().map(|(piece, _)| piece.replace('\u{a0}', " ")).collect();
     let vectors = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0));
     let unknown = vectors.filter(|vector| !captions.contains(&format!("[{vector}]")));

@@ -194,7 +194,7 @@ impl Lesson for VersionVectors {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::caption(moment)
+        text::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {

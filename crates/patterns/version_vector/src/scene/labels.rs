@@ -26,11 +26,10 @@ pub(super) fn amount(mut value: i64, max_width: f64) -> String {
     label
 }
 
-/// Draws the number of items in stock, or a question mark if `value` is `None`. A change of the
-/// number is animated by counting up or down.
+/// Draws the number of items in stock, or a question mark if `value` is `None`.
 pub(super) fn stock(center: Point, value: Option<i64>, size: f64, max_width: f64) -> Shape {
     let label = value.map_or("?".to_string(), |value| amount(value, max_width));
-    Shape::label(center, label, size).fit(max_width).counting()
+    Shape::label(center, label, size).fit(max_width)
 }
 
 /// Returns centered text in a muted color.
@@ -55,7 +54,7 @@ pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<I
         let (fill, ink) = if filled.contains(&id) { (own, Color::On) } else { (own.tint(), own) };
         item = item.shapes([
             Shape::rect(cell, 5.0).fill(fill).stroke(own, 1.1),
-            Shape::label(cell.center(), label, size).fit(pitch - 2.0).fill(ink).counting(),
+            Shape::label(cell.center(), label, size).fit(pitch - 2.0).fill(ink),
         ]);
     }
     Some(item)

@@ -35,7 +35,10 @@ fn text_of<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
 }
 
 fn child<'s>(scene: &'s Scene, key: &str, child: &str) -> Option<&'s Item> {
-    scene.item(key).expect("an item").children.iter().find(|it| it.key == child)
+    let item = scene.item(key).expect("an item");
+    // The content of a warehouse is in its only child, whose key names the layout.
+    let body = if WAREHOUSES.contains(&key) { &item.children[0] } else { item };
+    body.children.iter().find(|it| it.key == child)
 }
 
 fn stocks(scene: &Scene) -> [String; 3] {

@@ -3,6 +3,7 @@
 
 use super::crate_piles::{Pile, crate_shapes};
 use super::labels::{self, caption, cells, letters};
+use super::layout::Arrangement;
 use super::{Accuracy, SceneContext, WarehouseState, color, cue};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
@@ -25,8 +26,12 @@ pub(super) fn building(frame: Rect, eaves: f64, color: Color, status: Status) ->
 
 pub(super) fn draw_warehouse(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let frame = ctx.layout.frame(id);
-    let item = Item::new(format!("warehouse-{}", letter(id)), frame).node(id);
-    if ctx.layout.is_large() { large(ctx, id, item) } else { small(ctx, id, item) }
+    // A building cannot be interpolated between two layouts. With a key for each, it fades as a
+    // whole, and its figures do not travel without it.
+    let key = if ctx.layout.arrangement == Arrangement::Column { "in-column" } else { "on-map" };
+    let body = Item::new(key, frame);
+    let body = if ctx.layout.is_large() { large(ctx, id, body) } else { small(ctx, id, body) };
+    Item::new(format!("warehouse-{}", letter(id)), frame).node(id).child(body)
 }
 
 fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {

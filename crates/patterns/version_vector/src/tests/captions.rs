@@ -2,8 +2,8 @@
 
 use super::{narration, run, shown};
 use crate::checks::guarantees::STOCK;
-use testing::assert_holds;
 use testing::support::grammar::texts;
+use testing::{assert_holds, sentences_of};
 
 #[test]
 fn siblings_with_the_same_stock_show_that_stock() {
@@ -35,4 +35,19 @@ fn a_lost_write_is_not_blamed_on_a_rule_that_would_not_have_kept_it() {
 fn a_split_into_one_group_separates_no_warehouses() {
     let trace = run("skip=all&do=1s.split.A,B,C");
     assert!(trace.beats.iter().any(|part| part.name == "split" && part.at.is_none()));
+}
+
+#[test]
+fn equal_timestamps_are_not_called_earlier_or_later() {
+    let trace = run("scheme=last-writer-wins&warehouses=2&sync=off&skip=all&\
+                     do=10ms.receive.A.20~10ms.ship.B.5~20ms.sync.A");
+    assert!(sentences_of(&trace, "finds-earlier")[0].contains("wins the tie"));
+    assert!(sentences_of(&trace, "finds-later")[0].contains("loses the tie"));
+}
+
+#[test]
+fn an_ack_of_an_earlier_record_does_not_confirm_the_current_one() {
+    let trace = run("warehouses=2&skip=all&do=10ms.receive.A.20~20ms.sync.A~21ms.ship.A.5");
+    let ack = trace.records.iter().find(|record| record.text.contains("acknowledgment"));
+    assert!(ack.expect("an ACK").text.contains("of an earlier sync"));
 }

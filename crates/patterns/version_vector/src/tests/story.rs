@@ -4,7 +4,6 @@
 use super::{A, C, events, narration, run, shown, stocks};
 use crate::checks::guarantees::LAWS;
 use crate::engine::message::{Note, ShownStock};
-use crate::lesson::text::command_issued;
 use crate::lesson::{Durability, Lesson};
 use crate::link::Link;
 use crate::run::Trace;
@@ -13,7 +12,6 @@ use crate::sim::NodeId;
 use crate::text::cards::wording as words;
 use crate::{VersionVectors, text};
 use testing::support::stories;
-use testing::wording::common_prefix;
 use testing::{assert_no_violations, badges, check_alternative_answers, metric, notes, promised};
 
 #[test]
@@ -271,8 +269,7 @@ fn a_rejected_command_is_not_reported_as_done() {
     let ships = text("skip=all&do=10ms.ship.A.40");
     assert_eq!(ships, "Warehouse A ships 40 items.");
     for query in ["skip=all&do=10ms.ship.A.400", "skip=all&do=10ms.merge.A"] {
-        let [one, other] = ["a", "b"].map(|what| command_issued("Warehouse A", &what, None));
-        assert!(text(query).starts_with(common_prefix(&one, &other)), "{query}: {}", text(query));
+        assert!(text(query).starts_with("Warehouse A is asked to"), "{query}: {}", text(query));
     }
     // With a negative stock, every shipment is rejected.
     let query = "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A~\

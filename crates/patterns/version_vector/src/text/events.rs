@@ -1,39 +1,15 @@
-//! The text for a run's commands, notes and messages. Also has the diagram's flags and their
+//! The names of a run's messages, timers and commands. Also has the diagram's flags and their
 //! symbols for the legend. A flag is a short label such as "conflict" or "pruned". Long vectors are
 //! left out of flags.
 
 use super::cards::wording::stocks;
-use super::names::{
-    describe_movement, items, letters, shipment, short_list, tag_label, vector_suffix, warehouses,
-};
-use crate::engine::message::{
-    Command, CompareBy, Comparison, Message, Note, Read, StoredWrite, Timer, WriteKind,
-};
-use crate::engine::record::{Kind, Record, Tag};
+use super::names::{items, tag_label, vector_suffix};
+use crate::engine::message::{Command, CompareBy, Comparison, Message, Note, Timer, WriteKind};
+use crate::engine::record::{Kind, Record};
 use crate::engine::vectors::CausalOrder;
-use crate::engine::version::{Version, Writer, dots, dotted, number, signed, versions, warehouse};
+use crate::engine::version::{Version, dotted, number, signed, warehouse};
 use crate::lesson::Symbol;
 use std::fmt;
-
-/// Describes `who` carrying out `command`.
-pub fn command_caption(who: Writer, command: &Command) -> String {
-    match command {
-        Command::Receive(items) => format!("{who} {}.", describe_movement(*items)),
-        Command::Ship(items) => format!("{who} {}.", describe_movement(-items)),
-        Command::Read => format!("A person reads the record at {who}."),
-        Command::Sync => format!("{who} syncs with the other warehouses."),
-        Command::Pick(version) => format!("A person at {who} keeps {}.", dotted(*version)),
-        Command::Merge => format!("A person at {who} merges the versions."),
-        Command::Count(stock) => {
-            format!("A person at {who} counts {} on the shelves.", items(*stock))
-        }
-        Command::Look(at) => format!("{who} reads the record of {}.", warehouse(*at)),
-        Command::Book(at, delta) => {
-            format!("{who} {} through {}.", describe_movement(*delta), warehouse(*at))
-        }
-        Command::Forget => format!("{who} forgets the last read."),
-    }
-}
 
 // Flags: the short labels beside events in the diagram.
 
@@ -88,7 +64,7 @@ fn comparison_flag(comparison: &Comparison) -> Option<String> {
     }
 }
 
-// Messages and notes.
+// Messages.
 
 /// Formats a record as its stock and vector, such as "130 at [2, 0, 0]". With conflicting versions
 /// (siblings), all stocks come before the vector, because a message on screen shows only its first
@@ -201,165 +177,5 @@ impl fmt::Display for Command {
             }
             Command::Forget => f.write_str("forget what was read"),
         }
-    }
-}
-
-/// Describes the result of a comparison, without a final period.
-fn describe_comparison(comparison: &Comparison) -> String {
-    let Comparison { found, by, mine, theirs, came, had, .. } = comparison;
-    let (mine, theirs) = (tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
-    match (by, found) {
-        (CompareBy::Time, CausalOrder::Same) => "Both records are the same".to_string(),
-        (CompareBy::Time, CausalOrder::After) => {
-            if had.is_empty() {
-                format!("{} replaces the opening stock", dots(came))
-            } else {
-                format!("{} counts as later, at {theirs}, and replaces {}", dots(came), dots(had))
-            }
-        }
-        (CompareBy::Time, _) => {
-            if came.is_empty() {
-                "The sender has no writes".to_string()
-            } else {
-                format!("{} counts as earlier, at {theirs}", dots(came))
-            }
-        }
-        (_, CausalOrder::Same) if mine == theirs => format!("Both records are at {mine}"),
-        (_, CausalOrder::Same) => format!("{theirs} and its own {mine} have the same sum"),
-        (CompareBy::Sum, CausalOrder::After) => {
-            format!("{theirs} has a larger sum than its own {mine}")
-        }
-        (CompareBy::Sum, _) => format!("{theirs} has a smaller sum than its own {mine}"),
-        (_, CausalOrder::Before) => format!("{theirs} is older than its own {mine}"),
-        (_, CausalOrder::After) => format!("{theirs} is newer than its own {mine}"),
-        (_, CausalOrder::Concurrent) => format!("{theirs} and its own {mine} are in conflict"),
-    }
-}
-
-impl fmt::Display for Comparison {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Comparison { had, held, .. } = self;
-        f.write_str(&describe_comparison(self))?;
-        match (held.dots != *had, held.dots.len()) {
-            (false, _) => f.write_str(", so nothing changes."),
-            (true, 1) => write!(f, ". The stock is now {}.", held.shows),
-            (true, _) => {
-                write!(f, ". It keeps {} siblings and shows {}.", held.dots.len(), held.shows)
-            }
-        }
-    }
-}
-
-impl fmt::Display for StoredWrite {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let StoredWrite { what, dot, tag, read, gone, held, .. } = self;
-        let name = dotted(*dot);
-        match what {
-            WriteKind::Movement(delta) => {
-                write!(f, "It records {} as write {name}", signed(*delta))?
-            }
-            WriteKind::Counted(delta) => {
-                write!(f, "It records the difference, {}, as write {name}", signed(*delta))?;
-            }
-            WriteKind::Merged => write!(f, "It records the result as write {name}")?,
-            WriteKind::Picked(_) => write!(f, "It records the choice as write {name}")?,
-        }
-        match tag {
-            None => f.write_str(", which is dropped at once: the record has a later time")?,
-            Some(Tag::Dot(_)) => write!(f, " at {}", held.vector)?,
-            Some(tag) => write!(f, " at {tag}")?,
-        }
-        match (read, gone.as_slice()) {
-            (_, []) => {}
-            (Read::Nothing, gone) => {
-                write!(
-                    f,
-                    " and replaces {}, although it was sent without a context",
-                    short_list(gone)
-                )?;
-            }
-            (_, gone) => write!(f, " and replaces {}", short_list(gone))?,
-        }
-        match held.dots.len() {
-            0 | 1 => write!(f, ". The stock is now {}.", held.shows),
-            many => {
-                write!(f, ". There are {} now, and the stock is {}.", versions(many), held.shows)
-            }
-        }
-    }
-}
-
-impl fmt::Display for Note {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Note::Booked(write) => write.fmt(f),
-            Note::Again { dot } => {
-                write!(
-                    f,
-                    "It already has this write, {}, and does not count it again.",
-                    dotted(*dot)
-                )
-            }
-            Note::TooFew { asked, known } => write!(
-                f,
-                "The known stock is {}, so {} is rejected.",
-                items(*known),
-                shipment(*asked)
-            ),
-            Note::NoConflict { has } => {
-                write!(f, "There is nothing to decide, because the record has {}.", versions(*has))
-            }
-            Note::NoSuch { wanted, has } => {
-                write!(
-                    f,
-                    "The record has no version {}, only {}.",
-                    dotted(*wanted),
-                    short_list(has)
-                )
-            }
-            Note::Said { held } => match held.dots.len() {
-                0 => write!(f, "The stock is still {}.", held.shows),
-                _ => write!(f, "The stock is {}, by {}.", held.shows, short_list(&held.dots)),
-            },
-            Note::Pushed { to, held } => match held.dots.len() {
-                0 => write!(f, "It sends the opening stock to {}.", warehouses(to)),
-                1 => write!(f, "It sends its stock of {} to {}.", held.shows, warehouses(to)),
-                count => write!(f, "It sends its {count} siblings to {}.", warehouses(to)),
-            },
-            Note::Compared(comparison) => comparison.fmt(f),
-            Note::Pruned { gone, vector } => {
-                let plural = if gone.len() == 1 { "entry" } else { "entries" };
-                write!(
-                    f,
-                    "It drops the oldest {plural}, {}, from the vector: {vector}.",
-                    letters(gone)
-                )
-            }
-            Note::Booted { held } => match held.dots.len() {
-                0 => f.write_str("Its disk has the opening stock."),
-                _ => write!(f, "Its disk still has {}.", short_list(&held.dots)),
-            },
-            Note::HasRead { at, held } => {
-                write!(f, "The clerk has read a stock of {} at {}.", held.shows, warehouse(*at))
-            }
-            Note::Sends { at, delta, context, .. } => {
-                write!(f, "The clerk sends {} to {}", signed(*delta), warehouse(*at))?;
-                match context {
-                    Some(context) if context.warehouses == 0 => f.write_str("."),
-                    Some(context) => write!(f, ", based on the last read: {context}."),
-                    None => f.write_str(" without saying what was read."),
-                }
-            }
-            Note::Confirmed { dot, .. } => write!(f, "The write is confirmed as {}.", dotted(*dot)),
-            Note::Forgot => f.write_str("Until another read, this clerk writes blind."),
-        }
-    }
-}
-
-/// Returns the verbs with which the sentence for a note says that a message is sent.
-pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
-    match note {
-        Note::Pushed { .. } | Note::Sends { .. } => &["sends"],
-        _ => &[],
     }
 }

@@ -8,19 +8,24 @@
 //! or a shipment. The writer of a version is called its *author*.
 
 pub(crate) mod about;
+mod captions;
 pub(crate) mod cards;
 mod commands;
 mod events;
 mod metrics;
+mod mishaps;
 pub(crate) mod names;
+mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 
+pub(crate) use captions::caption;
 pub use commands::{
     COUNT, COUNTED, FORGET, ITEMS, LOOK, MERGE, NO_CLERKS, NO_VERSION, PICK, READ, RECEIVE, SHIP,
     SYNC, VERSION, WAREHOUSE, no_command,
 };
-pub use events::{command_caption, flag, message_name, message_title, sending_verbs, symbols};
+pub use events::{flag, message_name, message_title, symbols};
 pub use metrics::{METRICS, TIMESTAMP_SIZE_SOURCE, VECTOR_SIZE_SOURCE};
+pub(crate) use notes::sending_verbs;
 pub use settings::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};

@@ -16,7 +16,7 @@ use crate::checks::guarantees::{has_seen_all, have_same_versions, shown_at};
 use crate::checks::stock_counts::ExpectedStock;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{
-    Command, CompareBy, Comparison, Note, Read, ShownStock, StoredWrite, WriteKind,
+    CompareBy, Comparison, Note, Read, ShownStock, StoredWrite, WriteKind,
 };
 use crate::engine::record::Tag;
 use crate::engine::resolve::merge_movements;
@@ -27,8 +27,7 @@ use crate::kit::story::part;
 use crate::kit::tables::when;
 use crate::lesson::narration::Narration;
 use crate::lesson::{AlternateAnswer, Beat, Moment};
-use crate::sim::{Dot, Fault, NodeId, Outcome, Status};
-use crate::text::command_caption;
+use crate::sim::{Dot, Fault, NodeId, Status};
 use crate::{Resolve, Scheme, VersionVectors};
 use wording::{self as text, BlindWriteOutcome, LossCause, ReplaceReason, Resolution};
 
@@ -490,18 +489,4 @@ fn false_conflict(now: &Now) -> Option<String> {
     let is_pruned =
         !now.protocol.is_enabled(Line::KeepEntries) && now.protocol.is_enabled(Line::NumberOnce);
     Some(text::false_conflict(node, old, new, is_pruned))
-}
-
-/// Describes a user's command as a sentence that says it was carried out. Returns `None` if the
-/// command had no effect. A generic sentence is then used, which only says that it was requested.
-pub(crate) fn caption(now: &Now) -> Option<String> {
-    let (node, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
-    let is_done = match command {
-        Command::Read => true,
-        Command::Forget => false,
-        Command::Sync => !now.is_interrupted(),
-        Command::Look(_) | Command::Book(..) => now.sent().next().is_some(),
-        _ => stored_write(now).is_some(),
-    };
-    is_done.then(|| command_caption(now.protocol.writer(node), command))
 }

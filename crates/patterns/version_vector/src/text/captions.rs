@@ -1,0 +1,115 @@
+//! The first sentence of each event, which says what happens. `notes.rs` adds the effect.
+
+use super::mishaps::mishap;
+use super::names::{describe_movement, items};
+use crate::VersionVectors;
+use crate::engine::message::{Command, Message, Note};
+use crate::engine::record::{Record, Tag};
+use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
+use crate::lesson::Moment;
+use crate::sim::{Event, NodeId, Outcome};
+
+type Now<'m> = Moment<'m, VersionVectors>;
+
+/// The most entries of a vector that a caption has room for.
+const ENTRIES_MAX: u16 = 3;
+
+/// Returns the caption of an event, or `None` if the generic one will do.
+pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+    let name = |id| now.protocol.writer(id);
+    if let Some((sent, predicate)) = mishap(now) {
+        let from = name(sent.name.from);
+        let to = name(sent.name.to);
+        return Some(format!("The {} from {from} to {to} {predicate}.", noun(&sent.message)));
+    }
+    match (now.step.event.as_ref()?, now.step.applied.outcome) {
+        (Event::Deliver { from, to, message }, Outcome::Done) => {
+            Some(format!("{} receives {}.", name(*to), arrival(now, *from, *to, message)))
+        }
+        (Event::Timer { node, .. }, Outcome::Done) => {
+            Some(format!("{}'s sync timer fires.", name(*node)))
+        }
+        (Event::Command { node, command }, Outcome::Done) if is_carried_out(now, command) => {
+            Some(action(name(*node), command))
+        }
+        (Event::Command { node, command }, Outcome::Done) => {
+            Some(format!("{} is asked to {command}.", name(*node)))
+        }
+        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::Void(why)) => {
+            Some(format!("{} is asked to {command}. It has no effect: {why}.", name(*node)))
+        }
+        _ => None,
+    }
+}
+
+fn noun(message: &Message) -> &'static str {
+    match message {
+        Message::Sync { .. } => "record",
+        Message::Back { .. } | Message::Stock { .. } | Message::Booked { .. } => "reply",
+        Message::Have { .. } => "acknowledgment",
+        Message::Look { .. } => "read (Get)",
+        Message::Book { .. } => "write (Put)",
+    }
+}
+
+/// Describes a delivered message, with any effect that no note reports.
+fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> String {
+    let sender = now.protocol.writer(from);
+    let noun = noun(message);
+    let effect = match message {
+        Message::Sync { record, .. } | Message::Back { record, .. } => {
+            return format!("{}'s {noun}: {}", letter(from), content(now, record));
+        }
+        Message::Book { delta, .. } => return format!("{sender}'s write of {}", signed(*delta)),
+        Message::Have { revision } => match now.world.node(to).as_warehouse() {
+            Some(own) if own.revision() == *revision => ", so it knows that its record has arrived",
+            _ => " of an earlier sync, which changes nothing",
+        },
+        Message::Look { .. } if now.sent().next().is_some() => " and replies with its record",
+        Message::Stock { .. } if now.notes().next().is_none() => {
+            " and ignores it, because it is late or a duplicate"
+        }
+        _ => "",
+    };
+    format!("{sender}'s {noun}{effect}")
+}
+
+/// Describes a record as its message shows it: "130 with [2, 0, 0]", or "2 siblings".
+fn content(now: &Now<'_>, record: &Record) -> String {
+    let stock = match record.versions().as_slice() {
+        [] => number(now.protocol.opening),
+        [version] => number(version.value.stock),
+        several => return format!("{} siblings", several.len()),
+    };
+    let has_room = now.protocol.warehouses <= ENTRIES_MAX && now.notes().count() < 2;
+    match record.record_tag() {
+        Some(Tag::Time(time)) => format!("{stock}, written at {time}"),
+        Some(vector) if has_room => format!("{stock} with {vector}"),
+        _ => stock,
+    }
+}
+
+fn is_carried_out(now: &Now<'_>, command: &Command) -> bool {
+    match command {
+        Command::Read | Command::Sync | Command::Forget => true,
+        Command::Look(_) | Command::Book(..) => now.sent().next().is_some(),
+        _ => now.notes().any(|(_, note)| matches!(note, Note::Booked(_))),
+    }
+}
+
+/// Describes `who` carrying out `command`.
+fn action(who: Writer, command: &Command) -> String {
+    match command {
+        Command::Receive(delta) | Command::Book(_, delta) => {
+            format!("{who} {}.", describe_movement(*delta))
+        }
+        Command::Ship(items) => format!("{who} {}.", describe_movement(-items)),
+        Command::Read => format!("A person reads the record at {who}."),
+        Command::Sync => format!("{who} starts a sync."),
+        Command::Pick(version) => format!("A person at {who} keeps version {}.", dotted(*version)),
+        Command::Merge => format!("A person at {who} merges the versions."),
+        Command::Count(stock) => format!("A person at {who} counts {}.", items(*stock)),
+        Command::Look(at) => format!("{who} sends a read (Get) to {}.", warehouse(*at)),
+        Command::Forget => format!("{who} forgets the last read."),
+    }
+}

@@ -92,8 +92,8 @@ fn failures(trace: &Trace) -> Vec<String> {
     let says = |words| results.iter().any(|(_, text)| text.contains(words));
     let all = [
         (count("asks") > results.len(), "got no result"),
-        (says("It is partial"), "got a partial result"),
-        (says("It is stale"), "marked as stale"),
+        (says("partial"), "got a partial result"),
+        (says("stale"), "marked as stale"),
         (count("sells") > count("sold"), "got no reply"),
     ];
     all.iter().filter(|(holds, _)| *holds).map(|(_, words)| words.to_string()).collect()
@@ -102,7 +102,7 @@ fn failures(trace: &Trace) -> Vec<String> {
 /// Returns the arrivals of the first complete and the first partial result.
 fn turns(trace: &Trace) -> Vec<u32> {
     let results = received(trace);
-    let first = |kind| results.iter().find(|(_, text)| text.contains("It is partial") == kind);
+    let first = |kind| results.iter().find(|(_, text)| text.contains("partial") == kind);
     [false, true].into_iter().filter_map(first).map(|(at, _)| *at).collect()
 }
 

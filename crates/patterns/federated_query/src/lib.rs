@@ -232,7 +232,7 @@ impl Lesson for Federation {
     }
 
     fn tell(&self, moment: &story::adaptive::Now<'_>) -> Option<String> {
-        story::adaptive::tell(moment)
+        text::caption(moment)
     }
 
     fn is_corrected(&self, moment: &story::adaptive::Now<'_>) -> bool {

@@ -119,7 +119,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     }
     let message = trace.record(asked.decided).message.expect("the result");
     let computed = trace.letters[message as usize].sent_by;
-    let is_partial = says(trace, computed, "It is partial");
+    let is_partial = says(trace, computed, "partial");
     let has_new_prices = has_new_prices(trace, computed);
     match option {
         "None, only an error" | "No result at all" => {
@@ -199,7 +199,7 @@ fn a_second_replica_helps_under_every_bound_for_which_it_is_advised() {
     for bound in ["2.3s", "3s", "7.6s"] {
         let script = "skip=2~6&do=2.8s.cut.FB1-FB2~8.2s.crash.FB1";
         let trace = run(&format!("freshness={bound}&replicas=3&{script}"));
-        assert!(!(0..=trace.last()).any(|event| says(&trace, event, "It is partial")), "{bound}");
+        assert!(!(0..=trace.last()).any(|event| says(&trace, event, "partial")), "{bound}");
     }
 }
 
@@ -258,14 +258,15 @@ fn the_close_up_marks_a_fault_outside_the_feed_that_it_follows() {
         let trace = run(query);
         let scene = view::stage::scene(&trace, trace.last(), Room::Wide, &direction).expect(query);
         let item = scene.items.iter().find(|item| item.key == key).expect(query);
-        assert!(item.shapes.iter().any(|shape| shape.stroke == Some(Color::Bad)), "{query}");
+        let mut shapes = item.children.iter().chain([item]).flat_map(|it| &it.shapes);
+        assert!(shapes.any(|shape| shape.stroke == Some(Color::Bad)), "{query}");
     }
 }
 
 #[test]
 fn the_screen_shows_the_latest_result_while_an_earlier_query_is_open() {
     let trace = run("do=0.drop.E-M.1");
-    let second = (0..trace.last()).find(|at| says(&trace, *at, "has the result of query 2"));
+    let second = (0..trace.last()).find(|at| says(&trace, *at, "Result 2 has"));
     let event = second.expect("the second result");
     let scene = view::stage::scene(&trace, event, Room::Wide, &Direction::default());
     let items = scene.expect("a scene").items;

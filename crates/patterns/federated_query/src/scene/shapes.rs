@@ -52,7 +52,7 @@ impl Line {
         let width = text::width(content, MIN_SIZE);
         let icon = self.icon.filter(|_| width + 16.0 <= max_width);
         let shift = if icon.is_some() && width > 0.0 { 8.0 } else { 0.0 };
-        let label = plain(center.offset(shift, 0.0), content, Anchor::Middle, self.ink).counting();
+        let label = plain(center.offset(shift, 0.0), content, Anchor::Middle, self.ink);
         let icon = icon.map(|it| it.shape(center.offset(-width / 2.0, 0.0), self.ink, 0.75));
         [if self.is_bold { label.bold() } else { label }].into_iter().chain(icon).collect()
     }

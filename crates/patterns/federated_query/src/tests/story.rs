@@ -306,16 +306,10 @@ fn command_captions_describe_their_effect() {
         let has_note = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
         text_of(&trace, (0..=trace.last()).find(has_note).expect("the note is emitted"))
     };
-    assert_eq!(
-        caption("no-own-prices"),
-        text::command_caption("Feed B replica", false, &Command::Tick(5))
-    );
-    assert_eq!(caption("asks"), text::command_caption("Portfolio manager", false, &Command::Ask));
+    assert_eq!(caption("no-own-prices"), "Feed B's replica is asked for new prices.");
+    assert_eq!(caption("asks"), "The manager sends her query.");
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
-    assert!(
-        all.contains(&text::command_caption("Feed B", true, &Command::Tick(-8)).as_str()),
-        "{all:?}"
-    );
+    assert!(all.contains(&"All prices on Feed B fall by 8%."), "{all:?}");
     let manager = trace.name(trace.node("M").expect("the manager"));
     let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
     let has_no_effect = |text: &&&str| text.starts_with(common_prefix(&one, &other));

@@ -2,15 +2,16 @@
 //! limit is reached. The diagram's flags ("too old") and the command labels ("Send the query") are
 //! here too.
 
+use super::captions::{actor, sentence, sub_query, table_of};
 use super::{are, bytes, money, short_duration};
-use crate::Federation;
 use crate::engine::algorithm::Line;
-use crate::engine::answer::{Answer, Consistency};
+use crate::engine::answer::Answer;
 use crate::engine::formats::Formats;
 use crate::engine::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Switch;
-use crate::sim::{Span, World};
+use crate::sim::World;
+use crate::{Execution, Federation};
 use std::fmt;
 
 impl fmt::Display for SubId {
@@ -67,25 +68,11 @@ impl fmt::Display for Command {
 }
 
 /// Describes a price change, such as "All prices fall by 8%".
-fn price_change(subject: &str, percent: i32) -> String {
+pub(super) fn price_change(subject: &str, percent: i32) -> String {
     match percent {
         0 => format!("{subject} change"),
         1.. => format!("{subject} rise by {percent}%"),
         _ => format!("{subject} fall by {}%", percent.unsigned_abs()),
-    }
-}
-
-/// Returns the caption for a user command that reached its node. `who` is that node's name, and
-/// `has_prices` is whether it has new prices as a result.
-pub fn command_caption(who: &str, has_prices: bool, command: &Command) -> String {
-    match command {
-        Command::Ask => "The portfolio manager sends the query.".to_string(),
-        Command::Sell(_) => "The portfolio manager trades on the result.".to_string(),
-        Command::Tick(percent) if has_prices => {
-            format!("{}.", price_change(&format!("All prices on {who}"), *percent))
-        }
-        Command::Tick(_) => format!("{who} is asked for new prices."),
-        Command::Speed(_) => format!("The speed of {who} changes."),
     }
 }
 
@@ -110,20 +97,15 @@ impl Answer {
             write!(f, ", {} in all", money(total))?;
         }
         f.write_str(".")?;
-        if !self.reads.is_empty() {
-            write!(f, " Its data {is} up to {} old", short_duration(self.age()))?;
-            if let Consistency::Skewed(span) = self.consistency {
-                write!(f, ", with prices {} apart at most", short_duration(span.max(Span::ms(1))))?;
-            }
-            f.write_str(".")?;
+        if !self.reads.is_empty() && self.is_complete() {
+            write!(f, " Its data {is} up to {} old.", short_duration(self.age()))?;
         }
         if !self.missing.is_empty() {
             let missing = listed(&self.names_of(&self.missing));
             write!(f, " It is partial: {missing} {} missing.", are(&self.missing))?;
         }
         if !self.stale.is_empty() {
-            let stale = listed(&self.names_of(&self.stale));
-            write!(f, " It is stale: the data of {stale} is older than the bound.")?;
+            f.write_str(" It is marked as stale.")?;
         }
         Ok(())
     }
@@ -134,45 +116,25 @@ impl fmt::Display for Note {
         match self {
             Note::Asked { op } => write!(f, "This is query {}.", op.number),
             Note::Planned { number, queried, pruned } => {
+                let only = if pruned.is_empty() { "" } else { "only " };
                 let needs = pluralize(queried.len() as u64, "source");
-                write!(f, "Query {number} needs {needs}.")?;
-                match pruned.len() {
-                    0 => Ok(()),
-                    1 => f.write_str(" The catalog rules out 1 other."),
-                    count => write!(f, " The catalog rules out {count} others."),
-                }
+                write!(f, "Query {number} needs {only}{needs}.")
             }
-            Note::Sent { id, why, .. } => match why {
-                Why::First => write!(f, "It sends sub-query {id}."),
-                Why::Rejected => write!(f, "Sub-query {id} goes to another node for newer data."),
-                Why::TimedOut => write!(f, "Sub-query {id} goes to another node instead."),
-                Why::Hedged => write!(f, "Sub-query {id} goes to another node as well."),
-            },
-            Note::RowsReceived { id, age, rows, .. } => {
-                let rows = pluralize(*rows, "row");
-                write!(f, "Sub-query {id} returns {rows}, {} old.", short_duration(*age))
+            Note::Sent { id, .. } => write!(f, "It sends sub-query {id}."),
+            Note::RowsReceived { id, age, .. } | Note::CacheHit { id, age, .. } => {
+                write!(f, "Sub-query {id} has its rows, {} old.", short_duration(*age))
             }
-            Note::Ignored { id, had_rows: true, .. } => {
-                write!(f, "Sub-query {id} already has its rows, so these are ignored.")
+            Note::Ignored { had_rows: true, .. } => {
+                f.write_str("It already has rows for that request, so it ignores these.")
             }
-            Note::Ignored { id, .. } => {
-                write!(f, "The engine has given up on sub-query {id}, so these rows are ignored.")
+            Note::Ignored { .. } => {
+                f.write_str("It has given up on that request, so it ignores the reply.")
             }
-            Note::CountedTwice { id, .. } => {
-                write!(f, "Sub-query {id} already has its rows, but these are counted as well.")
+            Note::CountedTwice { .. } => {
+                f.write_str("It already has rows for that request, but counts these as well.")
             }
-            Note::CacheHit { id, age, .. } => {
-                write!(
-                    f,
-                    "Sub-query {id} finds its rows in the engine, {} old.",
-                    short_duration(*age)
-                )
-            }
-            Note::Missing { id, .. } => write!(f, "No replica has sent rows for sub-query {id}."),
-            Note::Answered { answer } => write!(f, "{answer}"),
-            Note::Received { answer, .. } => {
-                write!(f, "It has the result of query {}.", answer.number)
-            }
+            Note::Missing { id, .. } => write!(f, "It gives up on sub-query {id}."),
+            Note::Answered { answer } | Note::Received { answer, .. } => answer.fmt(f),
             Note::TooOld { bound: Bound { at: Some(_), .. }, .. } => f.write_str(
                 "It rejects the sub-query, because it has no data from the requested moment yet.",
             ),
@@ -183,10 +145,14 @@ impl fmt::Display for Note {
                     short_duration(*age)
                 )
             }
-            Note::Ticked { version, .. } => write!(f, "It has new prices, update {version}."),
+            Note::Ticked { .. } => f.write_str("It has new prices."),
             Note::Sells { shares, symbol, expected } => {
                 let shares = pluralize(shares.unsigned_abs(), "share");
-                write!(f, "It sells {shares} of {symbol}, expecting {} each.", money(*expected))
+                write!(
+                    f,
+                    "She orders a sale of {shares} of {symbol}, expecting {} each.",
+                    money(*expected)
+                )
             }
             Note::Sold { shares, symbol, expected, paid, .. } => {
                 let loss = (expected - paid) * shares;
@@ -217,19 +183,19 @@ impl fmt::Display for Note {
                 "With this many rows the limit for price updates is {limit}, so no price changes."
             ),
             Note::GaveUp { number } => {
-                write!(f, "No attempt has brought a result, so it gives up on query {number}.")
+                write!(f, "No attempt has brought a result, so she gives up on query {number}.")
             }
             Note::KeepsNewer { number } => {
-                write!(f, "It keeps showing result {number}, which has newer prices.")
+                write!(f, "Her screen keeps result {number}, which has newer prices.")
             }
             Note::CopyLimitReached => f.write_str(
                 "The limit for copied rows is reached, so this copy is not updated any more.",
             ),
             Note::Speed(percent) => write!(f, "From now on it works at {percent}% of its speed."),
             Note::Copied { bytes: count, missing } => {
-                write!(f, "It has copied {}", bytes(*count))?;
+                write!(f, "The copy is done: {}", bytes(*count))?;
                 match missing.len() as u64 {
-                    0 => f.write_str(", all tables of all sources."),
+                    0 => f.write_str("."),
                     some => write!(f, ", but not all tables of {}.", pluralize(some, "source")),
                 }
             }
@@ -241,7 +207,7 @@ impl fmt::Display for Note {
                 )
             }
             Note::Regressed { from, to } => {
-                write!(f, "It had the data of {from} and goes back to that of {to}.")
+                write!(f, "Its data goes back in time, from {from} to {to}.")
             }
             Note::SoldAgain { symbol, paid } => {
                 let paid = money(*paid);
@@ -252,76 +218,86 @@ impl fmt::Display for Note {
 }
 
 /// Returns the sentence for a note. Unlike the note's `Display`, it uses source names instead of
-/// indices.
+/// indices. A note that comes once for each source or table has only a few words.
 pub fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> String {
     let is = age_verb(lesson);
+    let is_central = lesson.centralised == Switch::On;
     match note {
-        Note::Answered { answer } => fmt::from_fn(|f| answer.describe(is, f)).to_string(),
-        Note::Sent { source, why: Why::First, id, .. } => {
-            // Query number 0 copies all tables to the engine, with one sub-query per table.
-            let verb = if id.query == 0 { "copies a table of" } else { "asks" };
-            format!("It {verb} {}.", lesson.source_name(*source))
+        Note::Planned { .. } if is_central => "The database reads its copy.".to_string(),
+        Note::Answered { answer } => returned(lesson, answer),
+        Note::Received { answer, .. } => fmt::from_fn(|f| answer.describe(is, f)).to_string(),
+        // Query number 0 copies all tables to the engine, with one sub-query per table.
+        Note::Sent { id: id @ SubId { query: 0, .. }, source, why: Why::First, .. } => {
+            let table = sub_query(world, *id).map_or("rows", |sub| table_of(&sub.query));
+            if lesson.execution == Execution::Sequential {
+                sentence(&["It requests ", table, " from ", &lesson.source_name(*source)])
+            } else if lesson.is_feed(*source) {
+                sentence(&[&lesson.source_name(*source), "'s ", table])
+            } else {
+                sentence(&[table])
+            }
         }
-        Note::Sent { to, why: Why::Hedged, .. } => {
-            format!("It asks {} as well.", lesson.node_in_sentence(*to))
-        }
-        Note::Sent { to, .. } => format!("It retries at {}.", lesson.node_in_sentence(*to)),
+        Note::Sent { source, to, why, .. } => match why {
+            Why::First => sentence(&["It asks ", &lesson.source_name(*source)]),
+            Why::Hedged => sentence(&["It asks ", &actor(lesson, *to), " as well"]),
+            _ => sentence(&["It retries at ", &actor(lesson, *to)]),
+        },
         Note::RowsReceived { age, source, rows, .. } => {
             let unit = match lesson.formats() {
                 _ if *rows == 0 || lesson.json_feed() != Some(*source) => "",
-                Formats::Changed => " Cents count as dollars.",
-                _ => " Cents are converted.",
+                Formats::Changed => ". Cents count as dollars",
+                _ => ". Cents are converted",
             };
-            format!("The data {is} {} old.{unit}", short_duration(*age))
+            sentence(&["The data ", is, " ", &short_duration(*age), " old", unit])
         }
-        Note::Ignored { had_rows: true, .. } => {
-            "The sub-query already has its rows, so these are ignored.".to_string()
-        }
-        Note::Ignored { .. } => {
-            "The engine has given up on the sub-query, so these rows are ignored.".to_string()
-        }
-        Note::CountedTwice { .. } => {
-            "The sub-query already has its rows, but these are counted as well.".to_string()
-        }
-        Note::CacheHit { source, age, .. } => {
-            let store = if lesson.centralised == Switch::On { "copy" } else { "cache" };
+        Note::CacheHit { source, age, .. } if is_central => {
             let knows_age =
                 [Line::TimeAtSource, Line::AgeOfData].into_iter().all(|it| lesson.is_enabled(it));
-            let taken = if knows_age { "" } else { "taken to be " };
-            format!(
-                "{}: from the {store}, {taken}{} old.",
-                lesson.source_name(*source),
-                short_duration(*age)
-            )
+            let taken = if knows_age { ": " } else { ": taken to be " };
+            sentence(&[&lesson.short_source_name(*source), taken, &short_duration(*age), " old"])
         }
+        Note::CacheHit { source, .. } => sentence(&[&lesson.source_name(*source), ": cached"]),
         Note::Missing { id, source } => {
-            let query = for_query(world, *id);
-            format!("No node of {} has sent rows{query}.", lesson.source_name(*source))
+            sentence(&["It gives up on ", &lesson.source_name(*source), &for_query(world, *id)])
+        }
+        Note::Ticked { source, .. } => {
+            latest_price(lesson, world, *source).unwrap_or_else(|| note.to_string())
         }
         _ => note.to_string(),
     }
 }
 
+/// Says that the engine sends `answer` to the manager.
+fn returned(lesson: &Federation, answer: &Answer) -> String {
+    // The notes about a cache or a copy leave room for only a few words.
+    let has_room = lesson.centralised == Switch::Off && lesson.cache.is_none();
+    let opening = match (answer.missing.len(), answer.stale.len()) {
+        (0, 0) if has_room && answer.reads.len() > 1 => "It combines the rows and returns ",
+        (0, 0) => "It returns ",
+        (0, _) => "It returns a stale result: ",
+        (_, 0) => "It returns a partial result: ",
+        _ => "It returns a partial, stale result: ",
+    };
+    let rows = || pluralize(answer.rows.rows().len() as u64, "row");
+    sentence(&[opening, &answer.total.map_or_else(rows, money)])
+}
+
+/// States the live price of the share that the scene shows for `feed`.
+fn latest_price(lesson: &Federation, world: &World<Federation>, feed: u8) -> Option<String> {
+    let symbol = lesson.shown.get(usize::from(feed))?.as_deref()?;
+    let primary = world.node(lesson.replica(feed, 0)).source()?;
+    let cents = lesson.price(feed, symbol, &primary.ticks)?;
+    Some(sentence(&["The share ", symbol, " now trades at ", &money(cents)]))
+}
+
 /// Returns " for query 2" if several queries are open, and otherwise nothing.
-fn for_query(world: &World<Federation>, id: SubId) -> String {
+pub(super) fn for_query(world: &World<Federation>, id: SubId) -> String {
     match id.query {
         own if world.history().stats.open.keys().all(|open| *open == own) => String::new(),
         // Query number 0 copies all tables to the engine.
         0 => " for the copy".to_string(),
         number => format!(" for query {number}"),
     }
-}
-
-/// Returns the sentence for a timer of a sub-query, with the name of its source.
-pub fn timer(lesson: &Federation, world: &World<Federation>, timer: &Timer) -> Option<String> {
-    let (id, happens) = match timer {
-        Timer::Timeout(id) => (id, "times out"),
-        Timer::Hedge(id) => (id, "takes longer than most"),
-        _ => return None,
-    };
-    let part = lesson.split.parts.get(usize::from(id.sub_query)).filter(|_| id.query > 0)?;
-    let (source, query) = (lesson.source_name(part.query.source), for_query(world, *id));
-    Some(format!("The sub-query to {source}{query} {happens}."))
 }
 
 pub const PARTIAL_FLAG: &str = "partial";
@@ -363,8 +339,9 @@ pub fn no_command(verb: &str) -> String {
 /// Returns the verbs with which the sentence for a note says that a message is sent.
 pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
-        Note::Sent { .. } => &["asks", "copies", "retries"],
-        Note::Sells { .. } => &["sells"],
+        Note::Sent { .. } => &["asks", "requests", "retries"],
+        Note::Sells { .. } => &["orders"],
+        Note::Answered { .. } => &["returns"],
         _ => &[],
     }
 }

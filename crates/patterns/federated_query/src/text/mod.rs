@@ -5,17 +5,20 @@
 //! is free to change. Text that depends on a run is built by pure functions.
 
 pub(crate) mod about;
+mod captions;
 pub(crate) mod cards;
 mod events;
 mod format;
 pub(crate) mod formats;
 mod messages;
 mod metrics;
+mod mishaps;
 pub mod plan;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 
+pub(crate) use captions::caption;
 pub use events::*;
 pub use format::*;
 pub use messages::{capsule, message_title, table_in_scene};

@@ -22,7 +22,18 @@ pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
         }
         items.extend((0..lesson.replicas).map(|number| machine(view, source, number)));
     }
-    items
+    let layout = view.seats.enlarged.map_or("even", |source| data_name(view, source));
+    items.into_iter().map(|item| in_layout(item, layout)).collect()
+}
+
+/// Moves the content of `item` into a child with the key `layout`. A cylinder cannot be
+/// interpolated between two layouts, so it and its card fade together instead of drifting apart.
+fn in_layout(mut item: Item, layout: &str) -> Item {
+    let mut content = Item::new(layout, item.bounds);
+    content.is_backdrop = item.is_backdrop;
+    std::mem::swap(&mut content.shapes, &mut item.shapes);
+    std::mem::swap(&mut content.children, &mut item.children);
+    item.child(content)
 }
 
 /// Returns the name of the data that a source holds.

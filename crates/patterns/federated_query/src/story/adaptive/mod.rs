@@ -19,13 +19,12 @@ pub(crate) use questions::ALTERNATE_ANSWERS;
 
 use crate::engine::algorithm::{Line, broken_rules};
 use crate::engine::answer::Answer;
-use crate::engine::cast::MANAGER;
-use crate::engine::message::{Command, Note, Why};
+use crate::engine::message::{Note, Why};
 use crate::kit::story::part;
 use crate::lesson::narration::Narration;
 use crate::lesson::{Beat, Switch};
-use crate::sim::{Event, NodeId, Outcome};
-use crate::{Federation, Hedge, Moment, Workload, text};
+use crate::sim::NodeId;
+use crate::{Federation, Hedge, Moment, Workload};
 use fallbacks::{counted_twice, hedges, late_reply, missing, next_replica, rejects, uses_cache};
 use market::{catches_up, jump, old_prices, pays, result_after_sale, sells, update_lost};
 use planning::{copied, from_copy, query, queue, split};
@@ -203,23 +202,4 @@ pub(crate) fn received_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
         Note::Received { answer, .. } => Some(&**answer),
         _ => None,
     })
-}
-
-/// Returns a custom caption for a user command or a sub-query's timer, or `None` to use the generic
-/// caption.
-pub(crate) fn tell(now: &Now) -> Option<String> {
-    if let Some(Event::Timer { timer, .. }) = &now.step.event {
-        let is_done = now.step.applied.outcome == Outcome::Done;
-        return text::timer(now.protocol, now.world, timer).filter(|_| is_done);
-    }
-    let (who, command) = now.command()?;
-    let it = now.protocol;
-    let has_prices = now.notes().any(|(_, note)| matches!(note, Note::Ticked { .. }));
-    let name = if who == MANAGER { text::MANAGER.to_string() } else { it.node_name(who) };
-    let is_done = match command {
-        // A crash or the limit for queries can keep the message from being sent.
-        Command::Ask => now.sent().next().is_some(),
-        _ => now.step.applied.outcome == Outcome::Done && !now.is_interrupted(),
-    };
-    is_done.then(|| text::command_caption(&name, has_prices, command))
 }

@@ -94,11 +94,11 @@ impl Lesson for Idempotency {
     }
 
     fn tell(&self, now: &Moment<'_, Self>) -> Option<String> {
-        story::adaptive::caption(now)
+        text::captions::caption(now)
     }
 
     fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
-        story::adaptive::note(self, world, note)
+        text::notes::sentence(self, world, note)
     }
 
     fn sending_parts() -> &'static [&'static str] {

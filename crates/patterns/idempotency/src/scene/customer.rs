@@ -162,7 +162,7 @@ fn card(view: &View<'_>, frame: Rect) -> Item {
         Shape::rect(frame, 10.0).fill(fill.tint()).stroke(ink, 1.5),
         Shape::rect(chip, 4.0).fill(Color::GOLD).stroke(Color::Ink, 1.2),
         name.fill(Color::Soft),
-        amount.bold().anchor(Anchor::End).fill(ink).counting(),
+        amount.bold().anchor(Anchor::End).fill(ink),
     ])
 }
 

@@ -106,7 +106,7 @@ impl Count {
                 .shape(sign.shape(center, color, 0.9))
         });
         let value = Shape::label(at, self.value.to_string(), size).fit(2.0 * gap - 14.0);
-        Item::new(self.key, frame).shape(value.fill(color).counting()).children(mark)
+        Item::new(self.key, frame).shape(value.fill(color)).children(mark)
     }
 
     fn column(&self, frame: Rect) -> Item {
@@ -201,7 +201,7 @@ fn load_chart(view: &View<'_>, start: Time) -> Item {
     panel.child(Item::new("chart", body).shapes((0..).zip(bins).map(bar)).shapes([
         Shape::line(&axis).stroke(Color::Soft, 1.0),
         below(0.0, "0".to_string(), Anchor::Start).fill(Color::Soft),
-        below(plot.width * 0.42, total, Anchor::Middle).bold().counting(),
+        below(plot.width * 0.42, total, Anchor::Middle).bold(),
         below(plot.width, bin.times(BINS as u64).to_string(), Anchor::End).fill(Color::Soft),
     ]))
 }

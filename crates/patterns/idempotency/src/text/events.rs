@@ -1,7 +1,8 @@
-//! Describes the messages and the notes, and has the captions of timers and commands.
+//! Describes the messages and the notes, and has the labels of timers and commands.
 
 use crate::engine::message::{Answer, Message, Note, PRICE, Pay, RUSH, Request, Timer};
 use crate::engine::protocol::CROWD;
+use crate::engine::service::WORKERS;
 use crate::lesson::{Tone, pluralize};
 use crate::sim::{OpId, Span};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, request};
@@ -52,33 +53,38 @@ impl Display for Pay {
 // step.
 describe! {
     impl Note as NoteKind {
-        Note::Pays(id) => fact("pays").begins(id), "It starts purchase {}.", id.number;
-        Note::Rush(count) => fact("pays"), "It starts {} at once.", pluralize(count, "purchase");
+        Note::Pays(id) => fact("pays").begins(id).sending(SENDS),
+            "The phone sends “Charge ${PRICE}” to the payment service.";
+        Note::Rush(count) => fact("pays").sending(SENDS),
+            "It sends {} to the payment service.", pluralize(count, "charge request");
         Note::Sleeps(_, Span(0), longest) => fact("backs-off"),
             "It waits up to {longest} before it retries.";
         Note::Sleeps(_, _, longest) => fact("backs-off"), "It waits {longest} before it retries.";
-        Note::Retries(it) => fact("retries").sending(SENDS), "It sends attempt {}.", it.attempt;
+        Note::Retries(_) => fact("retries").sending(&["retries"]), "It retries “Charge ${PRICE}”.";
         Note::GivesUp(_) => fact("gives-up").flag("gives up", Tone::Bad),
-            "It gives up and shows “Result unknown”.";
+            "It gives up without knowing the result.";
         Note::Confirmed(OpId { at: CROWD, .. }) => fact("confirmed"), "{CONFIRMED}";
         Note::Confirmed(id) => fact("confirmed").completes(id), "{CONFIRMED}";
         Note::Starts(_) => fact("starts"), "It starts to charge the card.";
         Note::Replays(key) => fact("replays").flag("known key", Tone::Good).sending(SENDS),
-            "It finds key {key} and sends the stored reply.";
-        Note::StillRunning(key) => fact("still-running"),
-            "Key {key} is running, so nothing new starts.";
-        Note::Sheds => fact("busy"), "Every worker is busy, so it rejects the request.";
-        Note::Charges(_, charge) => fact("charged"), "It saves charge {charge} of ${PRICE}.";
-        Note::SavesKey(key) => fact("saves-key"), "It saves key {key} with its reply.";
+            "It finds key {key} in its database and sends the stored reply, charging nothing.";
+        Note::StillRunning(key) => fact("still-running").sending(REPLIES),
+            "It is already working on key {key}, so it replies “Still running”.";
+        Note::Sheds => fact("busy").sending(REPLIES),
+            "It is at its limit of {WORKERS} running requests, so it replies “Busy”.";
+        Note::Charges(_, charge) => fact("charged"), "It saves charge {charge}.";
+        Note::SavesKey(key) => fact("saves-key"), "It also saves key {key}.";
         Note::Expires(key) => fact("expires").flag("key expired", Tone::Warn),
-            "It deletes key {key} and its reply.";
+            "It deletes key {key} and its stored reply.";
         Note::Relays => fact("relays").sending(SENDS),
-            "It sends every OrderPaid that has no ACK yet.";
-        Note::Ships(charge) => fact("ships"), "It ships a parcel for charge {charge}.";
-        Note::Skips(charge) => fact("skips").flag("known order", Tone::Good),
-            "Charge {charge} has its parcel, so nothing ships.";
+            "It sends each unacknowledged OrderPaid to the warehouse.";
+        Note::Ships(charge) => fact("ships").sending(SENDS),
+            "It ships a parcel for charge {charge}.";
+        Note::Skips(charge) => fact("skips").flag("known order", Tone::Good).sending(SENDS),
+            "Charge {charge} already has its parcel, so it skips the repeat and sends an ACK.";
     }
 }
 
 const SENDS: &[&str] = &["sends"];
-const CONFIRMED: &str = "It stops retrying and shows “Paid”.";
+const REPLIES: &[&str] = &["replies"];
+const CONFIRMED: &str = "It now knows that the payment went through.";

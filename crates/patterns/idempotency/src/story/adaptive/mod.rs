@@ -24,15 +24,6 @@ fn text_if_noted(now: &Now<'_>, predicate: impl Fn(&Note) -> bool, text: &str) -
     now.notes().any(|(_, note)| predicate(note)).then(|| text.to_string())
 }
 
-/// Returns a custom caption for this step if the generic caption would be misleading.
-pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
-    if now.step.index == 0 {
-        return Some(text::START.to_string());
-    }
-    let saves = |note: &Note| matches!(note, Note::Charges(..) | Note::SavesKey(_));
-    text_if_noted(now, saves, text::INTERRUPTED).filter(|_| !now.world.is_up(SERVICE))
-}
-
 /// Returns the name of a purchase, such as "purchase 2", if its phone has made several.
 pub(crate) fn name_among_several(world: &World<Idempotency>, purchase: OpId) -> Option<String> {
     let has_several = phone(world, purchase.at).purchases.len() > 1;
@@ -43,16 +34,6 @@ pub(crate) fn name_among_several(world: &World<Idempotency>, purchase: OpId) -> 
 fn attempt(world: &World<Idempotency>, purchase: OpId) -> u32 {
     let mut all = phone(world, purchase.at).purchases.iter();
     all.rfind(|it| it.id() == purchase).map_or(1, |it| it.request.attempt)
-}
-
-/// Returns the sentence for a note. If the phone has several purchases, it says which one is meant.
-pub(crate) fn note(settings: &Idempotency, world: &World<Idempotency>, note: &Note) -> String {
-    let purchase = match *note {
-        Note::Sleeps(id, ..) | Note::GivesUp(id) | Note::Confirmed(id) => id,
-        Note::Retries(request) => request.key.purchase,
-        _ => return note.to_string(),
-    };
-    text::note(settings, note, name_among_several(world, purchase), attempt(world, purchase))
 }
 
 pub(crate) fn parts() -> Vec<Beat<Idempotency>> {

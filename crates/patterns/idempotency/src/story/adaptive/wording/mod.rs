@@ -5,7 +5,6 @@ pub(crate) mod questions;
 
 use crate::Idempotency;
 use crate::engine::algorithm::Line;
-use crate::engine::message::Note;
 use crate::engine::service::WORKERS;
 use crate::lesson::{Phrase, phrase};
 use crate::settings::Backoff;
@@ -36,12 +35,6 @@ pub(crate) const PARTS: &[Phrase] = &[
 pub(crate) const SENDING_PARTS: &[&str] =
     &["pay", "busy", "retry", "running", "replay", "order-again", "relay"];
 
-pub(crate) const START: &str = "The payment service waits for its first request.";
-
-/// The caption of a step in which the service saves something and then crashes. The page continues
-/// it: it says that the service “crashes in the middle of it”, and lists what was saved.
-pub(crate) const INTERRUPTED: &str = "Payment service begins a step: first save, then send.";
-
 pub(crate) const CRASH: &str = "The service loses everything in its memory, including the requests \
                                 that were running. Its database survives.";
 
@@ -66,33 +59,6 @@ pub(crate) const RELAY: &str = "OrderPaid was saved in the outbox, so it has sur
 
 pub(crate) fn purchase_name(purchase: OpId) -> String {
     format!("purchase {}", purchase.number)
-}
-
-/// Returns the sentence for a note. `name` says which of several purchases is meant, and
-/// `attempt` is the number of its latest attempt.
-pub(crate) fn note(
-    settings: &Idempotency,
-    note: &Note,
-    name: Option<String>,
-    attempt: u32,
-) -> String {
-    match (*note, name) {
-        (Note::Sleeps(_, shortest, longest), Some(name)) => {
-            let up_to = if shortest == Span(0) { "up to " } else { "" };
-            format!("It waits {up_to}{longest} before it retries {name}.")
-        }
-        (Note::Retries(request), Some(name)) => {
-            format!("It sends attempt {} of {name}.", request.attempt)
-        }
-        (Note::GivesUp(_), Some(name)) => {
-            format!("It gives up on {name} and shows “Result unknown”.")
-        }
-        (Note::Confirmed(_), name) if !can_retry(settings, attempt) => {
-            format!("It shows “Paid”{}.", for_purchase(name))
-        }
-        (Note::Confirmed(_), Some(name)) => format!("It stops retrying {name} and shows “Paid”."),
-        _ => note.to_string(),
-    }
 }
 
 /// Whether another attempt could follow the one with this number.

@@ -1,0 +1,91 @@
+//! The caption of each event, in the names that the scene uses. The event's notes continue it.
+
+use super::network;
+use crate::Idempotency;
+use crate::engine::message::{Answer, Message, Note, Pay, Timer};
+use crate::engine::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
+use crate::lesson::Moment;
+use crate::lesson::text::capitalize;
+use crate::sim::{Event, Fault, NodeId, Outcome};
+
+type Now<'m> = Moment<'m, Idempotency>;
+
+/// Returns the caption of an event, or `None` if the shared one fits. The captions of commands and
+/// faults do not depend on the settings, because they identify a script when runs are compared.
+pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+    let clause = match (&now.step.event, now.step.applied.outcome) {
+        (None, Outcome::Done) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
+            return network::caption(now);
+        }
+        (Some(Event::Command { node, command }), Outcome::Lost(_)) => {
+            format!("{} is not running, so it cannot {command}", name(*node))
+        }
+        (Some(event), Outcome::Done) => clause(now, event)?,
+        _ => return None,
+    };
+    Some(capitalize(&clause) + ".")
+}
+
+fn clause(now: &Now<'_>, event: &Event<Idempotency>) -> Option<String> {
+    Some(match *event {
+        Event::Start => "the payment service waits for its first request".into(),
+        Event::Command { command: Pay::Once, .. } => "Ana starts a purchase on her phone".into(),
+        Event::Command { .. } => "Ana's phone starts many purchases at once".into(),
+        Event::Deliver { from, to, message } => arrival(now, from, to, message),
+        Event::Timer { timer: Timer::Work(_) | Timer::SaveKey(_), .. } if now.is_interrupted() => {
+            "the payment is almost done".into()
+        }
+        Event::Timer { timer: Timer::Rush, .. } => "the crowd of other customers pays".into(),
+        Event::Timer { node, timer } => [actor(node), timer_action(now, timer)?].join(" "),
+        Event::Fault(Fault::Restart(SERVICE)) => {
+            "the payment service restarts with its database, but with an empty memory".into()
+        }
+        _ => return None,
+    })
+}
+
+/// Returns the name of a node inside a sentence.
+pub(super) fn name(node: NodeId) -> &'static str {
+    match node {
+        ANA => "Ana's phone",
+        SERVICE => "the payment service",
+        WAREHOUSE => "the warehouse",
+        _ => "the crowd",
+    }
+}
+
+fn actor(node: NodeId) -> &'static str {
+    if node == CROWD { "a phone in the crowd" } else { name(node) }
+}
+
+fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> String {
+    let title = match message {
+        Message::Charge(request) if request.attempt > 1 => "a retry",
+        Message::OrderPaid(_) => message.title(),
+        Message::Ack(_) => "an ACK",
+        _ => &format!("“{}”", message.title()),
+    };
+    let effect = match message {
+        Message::Reply(_, Answer::InProgress | Answer::Busy) => {
+            ". That confirms no payment, so the phone does not act on it"
+        }
+        Message::Reply(..) if now.notes().next().is_none() => ", but already knew that result",
+        Message::Ack(_) => ". That OrderPaid is delivered, so it need not be sent again",
+        _ => "",
+    };
+    format!("{} receives {title} from {}{effect}", actor(to), name(from))
+}
+
+fn timer_action(now: &Now<'_>, timer: Timer) -> Option<&'static str> {
+    let (_, note) = now.notes().next()?;
+    Some(match (timer, note) {
+        (Timer::Timeout(_), _) => "times out without hearing “Paid”",
+        (Timer::Backoff(_), _) => "has finished waiting",
+        (Timer::Work(_), Note::Charges(key, _)) if key.purchase.at == ANA => "charges Ana $40",
+        (Timer::Work(_), _) => "charges another customer $40",
+        (Timer::SaveKey(_), _) => "follows the charge with a second write",
+        (Timer::Relay, _) => "is still missing an ACK",
+        (Timer::Expire(_), _) => "has kept a key for its whole lifetime",
+        (Timer::Rush, _) => return None,
+    })
+}

@@ -24,8 +24,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Study,
-    Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, Params, Run, Shot,
+    Study, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Message, Note};
@@ -84,8 +84,12 @@ impl Lesson for Caching {
         story::script::script()
     }
 
+    fn tell(&self, now: &Moment<'_, Self>) -> Option<String> {
+        text::captions::caption(now)
+    }
+
     fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
-        engine::message::tell_note(world, note)
+        text::notes::sentence(self, world, note)
     }
 
     fn algorithm(&self) -> Algorithm {

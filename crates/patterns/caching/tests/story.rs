@@ -165,7 +165,7 @@ fn has_text(record: &Record, text: &str) -> bool {
 }
 
 fn wait_of_last_read_ms(trace: &Trace) -> f64 {
-    let time = |fact| with_note(trace, fact).find(|it| has_text(it, "equest 8")).expect(fact).time;
+    let time = |fact| with_note(trace, fact).last().expect(fact).time;
     time("shown").since(time("reads")).as_ms()
 }
 

@@ -1,9 +1,7 @@
 //! The messages, timers and notes, each with its wording.
 
-use super::protocol::database;
-use crate::Caching;
 use crate::lesson::{Phrase, Tone, phrase};
-use crate::sim::{OpId, Span, World};
+use crate::sim::{OpId, Span};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
 use std::fmt::{self, Display};
 
@@ -128,31 +126,32 @@ pub enum Note {
 
 describe! {
     impl Note as NoteKind {
-        Note::Reads(read, _) => fact("reads").begins(read),
-            "It starts request {}, a read.", read.number;
-        Note::Bypasses(read) => fact("bypassed").flag("skips cache", Tone::Warn),
-            "It gives up on the cache for request {}.", read.number;
+        Note::Reads(read, _) => fact("reads").begins(read).sending(&["asks"]),
+            "The server asks the cache for the price with a Get.";
+        Note::Bypasses(_) => fact("bypassed").flag("skips cache", Tone::Warn).sending(SENDS),
+            "It skips the cache and sends a Query to the database.";
         Note::Shown(read, price, _) => fact("shown").completes(read),
-            "Request {} shows ${price}.", read.number;
+            "The shopper sees ${price}.";
         Note::Failed(read) => fact("failed").completes(read).flag("read fails", Tone::Bad),
-            "Request {} fails without a price.", read.number;
-        Note::Writes(write, price) => fact("writes").begins(write),
-            "It starts to change the price to ${price}.";
+            "The read fails, so the shopper's page does not load.";
+        Note::Writes(write, price) => fact("writes").begins(write).sending(SENDS),
+            "It sends Write ${price} to the database.";
         Note::Confirmed(write, price) => fact("confirmed").completes(write),
             "The change to ${price} is confirmed.";
-        Note::Hit(price) => fact("hit").flag("hit", Tone::Good),
-            "It has a copy of ${price}, so this is a hit.";
-        Note::Missed(_) => fact("missed").flag("miss", Tone::Plain),
-            "It has no copy, so this is a miss.";
+        Note::Hit(price) => fact("hit").flag("hit", Tone::Good).sending(REPLIES),
+            "It has a copy of the price, so it replies Hit ${price}.";
+        Note::Missed(_) => fact("missed").flag("miss", Tone::Plain).sending(REPLIES),
+            "It has no copy, so it replies Miss.";
         Note::Leased(_, token) => fact("leased").sending(&["grants"]),
-            "It grants a lease with token {token}.";
-        Note::Waits(_) => fact("waits").flag("wait", Tone::Plain),
-            "It has no copy, but it has already granted a lease.";
-        Note::Stored(price) => fact("stored").flag("filled", Tone::Plain), "It stores ${price}.";
+            "It grants a lease for one Set: token {token}.";
+        Note::Waits(_) => fact("waits").flag("wait", Tone::Plain).sending(REPLIES),
+            "It has no copy, but it has already granted a lease, so it replies Wait.";
+        Note::Stored(price) => fact("stored").flag("filled", Tone::Plain),
+            "It stores ${price} as its copy.";
         Note::Rejected(token) => fact("rejected").flag("Set rejected", Tone::Good),
             "It rejects the Set, because token {token} is no longer valid.";
         Note::Updated(_, price) => fact("updated").flag("updated", Tone::Plain),
-            "It stores ${price}.";
+            "It stores ${price} as its copy.";
         Note::Deleted(_, Some(price)) => fact("deleted").flag("deleted", Tone::Plain),
             "It deletes its copy of ${price}.";
         Note::Deleted(_, None) => fact("deleted").flag("no copy", Tone::Plain),
@@ -162,15 +161,20 @@ describe! {
             "Token {token} expires, so the next miss gets a new lease.";
         Note::Expired(price) => fact("expired").flag("expired", Tone::Plain),
             "It deletes its copy of ${price}.";
-        Note::Queued(_, 1) => fact("queued"), "It starts the query.";
+        Note::Queued(_, 1) => fact("queued"), "It starts to look up the price.";
         Note::Queued(_, 8) => fact("queued").flag("8 in line", Tone::Warn),
             "The query is number 8 in line, so it waits up to 700\u{a0}ms for its turn.";
         Note::Queued(_, 20) => fact("queued").flag("20 in line", Tone::Bad),
             "The query is number 20 in line, so it waits up to 1.9\u{a0}s for its turn.";
-        Note::Queued(_, place) => fact("queued"), "The query is number {place} in line.";
-        Note::Saved(_, price) => fact("saved").flag("saved", Tone::Plain), "It saves ${price}.";
+        Note::Queued(_, place) => fact("queued"),
+            "It is busy, so this query waits as number {place} in line.";
+        Note::Saved(_, price) => fact("saved").flag("saved", Tone::Plain).sending(REPLIES),
+            "It saves ${price} and replies Saved.";
     }
 }
+
+const SENDS: &[&str] = &["sends"];
+const REPLIES: &[&str] = &["replies"];
 
 /// The narrator's wording for the flagged notes.
 pub const FACTS: &[Phrase] = &[
@@ -188,14 +192,3 @@ pub const FACTS: &[Phrase] = &[
     phrase("queued", "Queries pile up", ""),
     phrase("saved", "The price changes", ""),
 ];
-
-/// Returns the sentence for `note`. It adds what the server cannot know: that its price is stale.
-pub fn tell_note(world: &World<Caching>, note: &Note) -> String {
-    let (Note::Shown(..), Some(stale)) = (note, world.history().stale_read) else {
-        return note.to_string();
-    };
-    if stale.dollars == database(world).price.dollars {
-        return format!("{note} The amount is right, but the copy is older than the last write.");
-    }
-    format!("{note} That price is stale.")
-}

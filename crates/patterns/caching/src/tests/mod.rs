@@ -2,6 +2,7 @@
 
 mod chapters;
 mod experiments;
+mod sentences;
 mod verdicts;
 
 use crate::Caching;

@@ -25,8 +25,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Params, Run,
-    Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, Params,
+    Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::commands::Command;
@@ -97,6 +97,14 @@ impl Lesson for MessageQueue {
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
         checks::measures::metrics(self, run)
+    }
+
+    fn tell(&self, now: &Moment<'_, Self>) -> Option<String> {
+        text::captions::caption(now)
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::notes::sentence(self, world, note)
     }
 
     fn algorithm(&self) -> Algorithm {

@@ -23,6 +23,9 @@ pub struct Counts {
     pub rejected_commits: u32,
     pub peak_lag: u32,
     pub last_parcel: Option<Time>,
+    /// Whether the last two orders were placed at the same moment.
+    pub is_rush: bool,
+    last_order: Option<Time>,
     lag: u32,
 }
 
@@ -47,6 +50,7 @@ impl History {
 impl Counts {
     fn record(&mut self, now: Time, note: &Note) {
         match *note {
+            Note::Ordered(_) => self.is_rush = self.last_order.replace(now) == Some(now),
             Note::Appended(..) => self.lag += 1,
             // The model checker may pair these counts with another run's state.
             Note::Committed { from, to, .. } => self.lag = (self.lag + from).saturating_sub(to),

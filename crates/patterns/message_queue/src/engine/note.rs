@@ -37,25 +37,27 @@ pub fn op(order: Order) -> OpId {
 
 describe! {
     impl Note as NoteKind {
-        Note::Ordered(order) => fact("ordered").begins(op(order)), "It accepts order {order}.";
+        Note::Ordered(order) => fact("ordered").begins(op(order)).sending(SENDS),
+            "The shop sends it to the broker as order {order}.";
         Note::Appended(order, partition) => fact("appended"),
-            "It appends {order} to partition {partition}.";
-        Note::Took(order) => fact("took"), "It takes {order}.";
+            "{order} is now stored at the end of partition {partition}.";
+        Note::Took(order) => fact("took").sending(&["asks"]), "It starts packing {order}.";
         Note::Failed(order, tries) => fact("failed").flag("fails", Tone::Warn),
-            "Try {tries} at packing {order} fails, because the address is bad.";
+            "Try {tries} at packing {order} has failed.";
         Note::Dropped(order) => fact("dropped").completes(op(order)).flag("dropped", Tone::Bad),
-            "It drops {order}. The order already counts as delivered, so it will not come again.";
-        Note::Shipped(order) => fact("shipped").completes(op(order)).flag("ships", Tone::Good),
-            "It ships a parcel for {order}.";
+            "It drops {order}, already counted as delivered.";
+        Note::Shipped(order) =>
+            fact("shipped").completes(op(order)).flag("ships", Tone::Good).sending(SENDS),
+            "It ships a parcel for {order} and sends an ACK.";
         Note::ShippedAgain(order) => fact("shipped-again").flag("ships again", Tone::Bad),
             "It ships another parcel for {order}, which had shipped before.";
         Note::Skipped(order) => fact("repeat").flag("known order", Tone::Good),
             "It has shipped {order} before, so it skips the repeat.";
         Note::Committed { partition, from, to } => fact("committed").flag("commit", Tone::Plain),
-            "It moves the offset of partition {partition} from {from} to {to}.";
+            "Partition {partition}'s flag moves from offset {from} to {to}.";
         Note::Rejected { generation, since, .. } => fact("rejected").flag("rejected", Tone::Warn),
-            "It rejects this commit from generation {generation}, because the partition moved in \
-             generation {since}.";
+            "It rejects this commit from generation {generation}, because the partition changed \
+             owners in generation {since}.";
         Note::DeadLettered(order) =>
             fact("dead-lettered").completes(op(order)).flag("dead letter", Tone::Warn),
             "It adds {order} to the dead letters.";
@@ -67,6 +69,8 @@ describe! {
             "It adds {packer} to the group, and rebalances for generation {generation}.";
     }
 }
+
+const SENDS: &[&str] = &["sends"];
 
 /// The narrator's wording for the flagged notes.
 pub const FACTS: &[Phrase] = &[

@@ -2,6 +2,7 @@
 //! and free play.
 
 mod scene;
+mod sentences;
 
 use crate::MessageQueue;
 use crate::checks::guarantees::{FORWARD, HANDLED, IN_ORDER, ONCE};

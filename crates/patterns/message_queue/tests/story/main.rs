@@ -140,7 +140,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let trace = asked.trace;
     let later = &trace.records[asked.event as usize..];
     let is_same_partition = partition_of(trace, "Ana 1") == partition_of(trace, "Ana 2");
-    let stops_parcel = !later.iter().any(|it| it.text.contains("Ship Ana 1 from Packer 1"));
+    let stops_parcel = !later.iter().any(|it| it.text.contains("order Ana 1 from Packer 1"));
     let stops_commit = count(later, "rejected") > 0;
     match option {
         "It ships a little later" => ships_to_ana(later),
@@ -174,7 +174,7 @@ fn ships_to_ana(records: &[Record]) -> bool {
 
 fn partition_of<'t>(trace: &'t Trace, order: &str) -> Option<&'t str> {
     let mut notes = trace.records.iter().flat_map(|record| &record.notes);
-    notes.find_map(|note| note.text.strip_prefix(&format!("It appends {order} to ")))
+    notes.find_map(|note| note.text.strip_prefix(&format!("{order} is now stored at ")))
 }
 
 fn link(query: &str) -> Link {

@@ -89,6 +89,14 @@ impl Lesson for Isolation {
         story::script::script()
     }
 
+    fn tell(&self, now: &Moment<'_, Self>) -> Option<String> {
+        text::captions::caption(now)
+    }
+
+    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+        text::notes::sentence(world, note)
+    }
+
     fn algorithm(&self) -> Algorithm {
         text::pseudocode::algorithm(&self.0)
     }

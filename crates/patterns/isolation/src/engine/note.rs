@@ -96,20 +96,21 @@ impl Display for Cause {
 
 describe! {
     impl Note as NoteKind {
-        Note(tx, Step::Queued) => fact("queued"), "{tx} first needs the last statement's reply.";
+        Note(tx, Step::Queued) => fact("queued"),
+            "{tx} must first wait for the reply to the previous statement.";
         Note(tx, Step::Skipped) => fact("skipped"),
-            "{tx} skips this command, because its transaction has failed.";
+            "{tx} skips this command, because the transaction has failed.";
         Note(tx, Step::NothingToEnd) => fact("nothing-to-end"), "{tx} has no transaction to end.";
         Note(tx, Step::NextBoat) => fact("next-boat"), "{tx} will restore the starting counts.";
         Note(tx, Step::Begins) => fact("begins").begins(tx.request()),
             "{tx} begins a transaction.";
-        Note(tx, Step::Continues) => fact("continues"), "{tx} is still in the same transaction.";
+        Note(tx, Step::Continues) => fact("continues"), "{tx} continues the transaction.";
         Note(tx, Step::Saw(counts)) => fact("saw"), "{tx} sees {counts}.";
         Note(tx, Step::Sells(party)) => fact("sells"), "{tx} counts enough seats for {party}.";
         Note(tx, Step::SoldOut(party, total)) => fact("sold-out").flag("sold out", Tone::Warn),
-            "{tx} counts {}, and turns {party} away.", pluralize(total, "ticket");
+            "{tx} counts {} and turns {party} away.", pluralize(total, "ticket");
         Note(tx, Step::Saved(row, value)) => fact("saved"),
-            "{tx} has written {row} = {value}, which is not committed yet.";
+            "{tx} has written {row} = {value} (not committed yet).";
         Note(tx, Step::Committed) => fact("committed").completes(tx.request()),
             "{tx}'s transaction is committed.";
         Note(tx, Step::RolledBack) => fact("rolled-back").completes(tx.request()),
@@ -126,10 +127,11 @@ describe! {
         Note(tx, Step::Opened(Level::Snapshot | Level::Serializable)) => fact("opens"),
             "It takes a snapshot for {tx}.";
         Note(tx, Step::Opened(_)) => fact("opens"), "It opens {tx}'s transaction.";
-        Note(tx, Step::Read(reading)) => fact("reads").flag("read", Tone::Plain),
-            "It finds {} for {tx}.", reading.counts();
+        Note(tx, Step::Read(reading)) =>
+            fact("reads").flag("read", Tone::Plain).sending(&["returns"]),
+            "It returns {} to {tx}.", reading.counts();
         Note(tx, Step::Wrote(write)) => fact("writes").flag("write", Tone::Plain),
-            "It adds {tx}'s version {} = {}.", write.row, write.new.count();
+            "It locks {} for {tx} and writes an uncommitted {}.", write.row, write.new.count();
         Note(_, Step::Clamped(limit)) => fact("clamps").flag("limit", Tone::Warn),
             "The row cannot go {} {limit}.", if limit == 0 { "below" } else { "above" };
         Note(tx, Step::Waits(row, holder)) => fact("waits").flag("waits", Tone::Warn),
@@ -137,7 +139,7 @@ describe! {
         Note(_, Step::Deadlocked) => fact("deadlocked").flag("deadlock", Tone::Bad),
             "That is a deadlock.";
         Note(tx, Step::Doomed) => fact("dooms").flag("doomed", Tone::Warn),
-            "It finds a chain of two missed writes, so {tx} may not commit.";
+            "Two transactions each missed another's write, so {tx} may not commit.";
         Note(tx, Step::Ended(End::Committed)) => fact("db-commit").flag("commit", Tone::Good),
             "It commits {tx}'s transaction.";
         Note(tx, Step::Ended(End::RolledBack)) => fact("db-rollback").flag("rollback", Tone::Plain),

@@ -6,6 +6,7 @@ mod experiments;
 mod postgres;
 mod random_schedules;
 mod scene;
+mod sentences;
 mod verdicts;
 
 use crate::Isolation;

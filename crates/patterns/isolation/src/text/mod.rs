@@ -1,7 +1,10 @@
-//! The cards, the pseudocode, About, and the failures for the shared narrator's ending.
+//! The captions, the cards, the pseudocode, About, and the failures for the narrator's ending.
 
 pub(crate) mod about;
+pub(crate) mod captions;
 pub(crate) mod cards;
 pub(crate) mod failures;
+mod network;
+pub(crate) mod notes;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

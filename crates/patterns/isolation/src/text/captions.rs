@@ -1,0 +1,87 @@
+//! The caption of each event, in the names that the scene uses. The event's notes continue it.
+
+use super::network;
+use crate::Isolation;
+use crate::engine::commands::Command;
+use crate::engine::message::{Message, Reply, Statement, Timer, TxId};
+use crate::engine::protocol::{DATABASE, name};
+use crate::lesson::Moment;
+use crate::lesson::text::capitalize;
+use crate::sim::{Event, Fault, Outcome};
+
+type Now<'m> = Moment<'m, Isolation>;
+
+/// Returns the caption of an event, or `None` if the shared one fits. The captions of commands and
+/// faults do not depend on the settings, because they identify a script when runs are compared.
+pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
+    let clause = match (&now.step.event, now.step.applied.outcome) {
+        (None, Outcome::Done) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => {
+            return network::caption(now);
+        }
+        (Some(Event::Command { node, command }), Outcome::Lost(_)) => {
+            format!("{} cannot {command}, because the computer is not running", name(*node))
+        }
+        (Some(event), Outcome::Done) => clause(now, event)?,
+        _ => return None,
+    };
+    Some(capitalize(&clause) + ".")
+}
+
+fn clause(now: &Now<'_>, event: &Event<Isolation>) -> Option<String> {
+    Some(match *event {
+        Event::Start => "the clerks wait for their first customers".into(),
+        Event::Command { node, command: Command::Sell(party) } => {
+            format!("{} tries to sell tickets for {party}", name(node))
+        }
+        Event::Command { node, command } => format!("{} decides to {command}", name(node)),
+        Event::Deliver { message: Message::Statement(id, statement), .. } => {
+            statement_arrives(now, id.tx, statement)
+        }
+        Event::Deliver { message: Message::Reply(id, reply), .. } => {
+            reply_arrives(now, id.tx, reply)
+        }
+        Event::Timer { node, timer: Timer::Unanswered } => {
+            [name(node), " has waited too long for the database"].concat()
+        }
+        Event::Timer { timer: Timer::Idle(tx), .. } => {
+            let effect = unless_noted(now, ", but the idle timeout is switched off");
+            format!("the database has waited too long for {tx}{effect}")
+        }
+        Event::Fault(Fault::Restart(DATABASE)) => "the database restarts".into(),
+        _ => return None,
+    })
+}
+
+/// Returns the keyword that the scene shows. For a row that starts out absent, that is INSERT or
+/// UPDATE depending on earlier events, so such a statement is called a write.
+pub(super) fn statement_name(statement: Statement) -> &'static str {
+    match statement {
+        Statement::Read(_) => "SELECT",
+        Statement::Write(row, _) if row.first_value().is_some() => "UPDATE",
+        Statement::Write(..) => "write",
+        Statement::Commit => "COMMIT",
+        Statement::Rollback => "ROLLBACK",
+    }
+}
+
+/// Returns `effect` if the event has no note to tell what it did.
+fn unless_noted(now: &Now<'_>, effect: &'static str) -> &'static str {
+    if now.notes().next().is_none() { effect } else { "" }
+}
+
+fn statement_arrives(now: &Now<'_>, tx: TxId, statement: Statement) -> String {
+    let effect = unless_noted(now, ", but has already aborted that transaction");
+    format!("the database receives {tx}'s {}{effect}", statement_name(statement))
+}
+
+fn reply_arrives(now: &Now<'_>, tx: TxId, reply: Reply) -> String {
+    let title = match reply {
+        Reply::Rows(_) => "the rows",
+        Reply::Saved(_, value) => &format!("the reply “Wrote {value}”"),
+        Reply::Committed => "the reply “Committed”",
+        Reply::RolledBack => "the reply “Rolled back”",
+        Reply::Aborted => "the reply “Aborted”",
+    };
+    let effect = unless_noted(now, ", but is no longer waiting for that, so nothing changes");
+    format!("{tx} receives {title}{effect}")
+}

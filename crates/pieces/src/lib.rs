@@ -20,6 +20,7 @@ mod experiment;
 mod forward;
 pub mod free_play;
 mod guarantee;
+mod mishap;
 pub mod scene;
 mod tables;
 pub mod trade_offs;
@@ -27,6 +28,8 @@ pub mod trade_offs;
 pub use describe::{MessageKind, NoteKind, answer, fact, question, request};
 pub use experiment::{Experiment, Experiments};
 pub use guarantee::{Guarantee, Guarantees, rule};
+#[doc(hidden)]
+pub use mishap::mishap;
 pub use tables::{ModelChecks, Tables};
 
 /// The path by which the macros reach `lesson` from any crate.

@@ -3,20 +3,10 @@
 use super::captions::name;
 use crate::Caching;
 use crate::lesson::Moment;
-use crate::sim::{DeliveryStatus, Loss, MessageFault};
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
 pub(super) fn caption(now: &Moment<'_, Caching>) -> Option<String> {
-    let envelope = &now.flights[now.step.flight? as usize];
-    let fate = match (now.step.fate.map(|(_, fault)| fault), envelope.journey) {
-        (None, DeliveryStatus::Lost(_, Loss::Down)) => "is lost, because the receiver is down",
-        (None, DeliveryStatus::Lost(_, Loss::Cut)) => "is lost, because the connection was cut",
-        (None | Some(MessageFault::Drop), _) => "is lost in the network",
-        (Some(MessageFault::Duplicate), _) => "is duplicated by the network",
-        (Some(MessageFault::Hold), _) => "is held up in the network",
-        (Some(MessageFault::Deliver), _) => "is delivered at once",
-        (Some(MessageFault::Delay(span)), _) => &format!("will take another {span}"),
-    };
+    let (envelope, fate) = pieces::mishap(now)?;
     let from = name(envelope.name.from);
     let to = name(envelope.name.to);
     Some(format!("“{}” from {from} to {to} {fate}.", envelope.message))

@@ -7,8 +7,6 @@ use crate::engine::message::{
 };
 use crate::lesson::Moment;
 use crate::lesson::text::capitalize;
-use crate::sim::fault::MessageFault;
-use crate::sim::simulation::{DeliveryStatus, Loss};
 use crate::sim::{Event, NodeId, Outcome};
 use crate::{Detector, FailureDetector};
 
@@ -153,20 +151,8 @@ fn silence(now: &Now, watched: NodeId) -> String {
 
 /// Describes the loss of a message, or a fault of one that has been sent.
 fn mishap(now: &Now) -> Option<String> {
-    let flight = now.flights.get(now.step.flight? as usize)?;
-    let fate = match (now.step.fate.map(|(_, fate)| fate), flight.journey) {
-        (Some(MessageFault::Drop), _) => " is dropped on its way to ",
-        (Some(MessageFault::Duplicate), _) => " is duplicated on its way to ",
-        (Some(MessageFault::Hold), _) => " is held on its way to ",
-        (Some(MessageFault::Deliver), _) => " is delivered at once to ",
-        (Some(MessageFault::Delay(span)), _) => &format!(" takes {span} on its way to "),
-        (None, DeliveryStatus::Lost(_, Loss::Down)) => " is lost, because ",
-        (None, DeliveryStatus::Lost(_, Loss::Cut)) => " is lost at the cut connection to ",
-        (None, _) => " is lost on its way to ",
-    };
-    let is_down = matches!(flight.journey, DeliveryStatus::Lost(_, Loss::Down));
-    let state = if is_down { " is down" } else { "" };
+    let (flight, fate) = pieces::mishap(now)?;
     let from = actor(now, flight.name.from);
     let to = actor(now, flight.name.to);
-    Some([label(&flight.message), " from ", &from, fate, &to, state].concat())
+    Some([label(&flight.message), " from ", &from, " to ", &to, " ", &fate].concat())
 }

@@ -2,7 +2,6 @@
 //! effect that no note in `events.rs` reports.
 
 use super::events::{for_query, price_change};
-use super::mishaps::mishap;
 use super::{capsule, money, short_duration, table_in_scene};
 use crate::Federation;
 use crate::engine::cast::{ENGINE, MANAGER, Node};
@@ -12,6 +11,7 @@ use crate::engine::split::Request;
 use crate::kit::words::capitalize;
 use crate::lesson::{Moment, Switch};
 use crate::sim::{Event, NodeId, Outcome, World};
+use pieces::mishap;
 
 type Now<'m> = Moment<'m, Federation>;
 

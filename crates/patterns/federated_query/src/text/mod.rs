@@ -12,7 +12,6 @@ mod format;
 pub(crate) mod formats;
 mod messages;
 mod metrics;
-mod mishaps;
 pub mod plan;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;

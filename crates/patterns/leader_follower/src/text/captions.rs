@@ -1,7 +1,6 @@
 //! The first sentence of each event, in the scene's names. It says what happens, and gives any
 //! effect that no note in `notes.rs` reports.
 
-use super::mishaps::mishap;
 use crate::LeaderFollower;
 use crate::engine::cast::{letter, name};
 use crate::engine::manager::{Manager, Phase};
@@ -11,6 +10,7 @@ use crate::engine::protocol::Node;
 use crate::kit::words::{capitalize, pluralize};
 use crate::lesson::Moment;
 use crate::sim::{Event, NodeId, Outcome, World};
+use pieces::mishap;
 
 type Now<'m> = Moment<'m, LeaderFollower>;
 

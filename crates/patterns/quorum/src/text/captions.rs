@@ -11,7 +11,7 @@ use crate::engine::record::{Copy, clinic};
 use crate::kit::faults::restarted;
 use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::Moment;
-use crate::sim::{DeliveryStatus, Event, Loss, MessageFault, NodeId, OpId, Outcome};
+use crate::sim::{DeliveryStatus, Event, NodeId, OpId, Outcome};
 
 type Now<'m> = Moment<'m, Quorum>;
 
@@ -211,24 +211,10 @@ fn message_name(now: &Now, from: NodeId, message: &Message) -> String {
 
 /// Describes the loss of a message, or a fault that hits one in flight.
 fn mishap(now: &Now) -> Option<String> {
-    let envelope = &now.flights[now.step.flight? as usize];
-    let fault = now.step.fate.map(|(_, fault)| fault);
-    let fate = match (fault, envelope.journey) {
-        (Some(_), _) if now.step.applied.outcome != Outcome::Done => return None,
-        (Some(MessageFault::Delay(span)), _) => &format!("slow: it takes {span}"),
-        (Some(MessageFault::Drop), _) => "dropped",
-        (Some(MessageFault::Duplicate), _) => "duplicated",
-        (Some(MessageFault::Hold), _) => "held in the network",
-        (Some(MessageFault::Deliver), _) => "delivered at once",
-        (_, DeliveryStatus::Lost(_, Loss::Cut)) => "lost, because the connection was cut",
-        (_, DeliveryStatus::Lost(_, Loss::Down)) => {
-            &format!("lost, because {} is down", clinic(envelope.name.to))
-        }
-        _ => "lost in the network",
-    };
+    let (envelope, fate) = pieces::mishap(now)?;
     let to = match envelope.message {
         Message::Ack { op, .. } | Message::Has { op, .. } => coordinator(now.world, op),
         _ => clinic(envelope.name.to),
     };
-    Some(format!("{} to {to} is {fate}", message_name(now, envelope.name.from, &envelope.message)))
+    Some(format!("{} to {to} {fate}", message_name(now, envelope.name.from, &envelope.message)))
 }

@@ -1,7 +1,6 @@
 //! The first sentence of each event, in the scene's names. It says what happens, and gives any
 //! effect that no note in `events.rs` reports.
 
-use super::mishaps::mishap;
 use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Command, Message, Note, Request, Timer};
@@ -11,6 +10,7 @@ use crate::engine::shard::Shard;
 use crate::kit::words::{capitalize, pluralize};
 use crate::lesson::Moment;
 use crate::sim::{Event, NodeId, Outcome};
+use pieces::mishap;
 
 type Now<'m> = Moment<'m, Sharding>;
 

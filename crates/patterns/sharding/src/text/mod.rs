@@ -5,7 +5,6 @@ pub(crate) mod about;
 mod captions;
 pub(crate) mod cards;
 mod events;
-mod mishaps;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;

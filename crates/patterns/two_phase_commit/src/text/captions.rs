@@ -11,8 +11,6 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, Tx};
 use crate::lesson::Moment;
 use crate::lesson::text::{capitalize, in_sentence};
-use crate::sim::fault::MessageFault;
-use crate::sim::simulation::{DeliveryStatus, Loss};
 use crate::sim::{Event, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
@@ -128,20 +126,7 @@ fn fsync(now: &Now, who: NodeId, token: u64) -> Option<String> {
 
 /// Describes the loss of a message, or a fault of one that has been sent.
 fn mishap(now: &Now) -> Option<String> {
-    let flight = now.flights.get(now.step.flight? as usize)?;
-    let to = node(flight.name.to);
-    let fate = match (now.step.fate.map(|(_, fate)| fate), flight.journey) {
-        (Some(MessageFault::Drop), _) => "is dropped on its way to ",
-        (Some(MessageFault::Duplicate), _) => "is duplicated on its way to ",
-        (Some(MessageFault::Hold), _) => "is held on its way to ",
-        (Some(MessageFault::Deliver), _) => "is delivered at once to ",
-        (Some(MessageFault::Delay(span)), _) => &format!("takes {span} on its way to "),
-        (None, DeliveryStatus::Lost(_, Loss::Down)) => "is lost, because ",
-        (None, DeliveryStatus::Lost(_, Loss::Cut)) => "is lost at the cut connection to ",
-        (None, _) => "is lost on its way to ",
-    };
-    let is_down = matches!(flight.journey, DeliveryStatus::Lost(_, Loss::Down));
-    let state = if is_down { " is down" } else { "" };
+    let (flight, fate) = pieces::mishap(now)?;
     let message = full_label(now, &flight.message);
-    Some(format!("{message} from {} {fate}{to}{state}", node(flight.name.from)))
+    Some(format!("{message} from {} to {} {fate}", node(flight.name.from), node(flight.name.to)))
 }

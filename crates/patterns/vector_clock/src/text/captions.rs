@@ -7,7 +7,7 @@ use crate::engine::feed::Feed;
 use crate::engine::message::{Body, Command};
 use crate::engine::slot::server;
 use crate::lesson::Moment;
-use crate::sim::{DeliveryStatus, Event, Loss, MessageFault, NodeId, Outcome};
+use crate::sim::{Event, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, VectorClocks>;
 
@@ -88,24 +88,10 @@ fn message_name(now: &Now, body: &Body) -> &'static str {
 
 /// Describes the loss of a message, or a fault that hits one in flight.
 fn mishap(now: &Now) -> Option<String> {
-    let envelope = &now.flights[now.step.flight? as usize];
-    let fault = now.step.fate.map(|(_, fault)| fault);
-    let fate = match (fault, envelope.journey) {
-        (Some(_), _) if now.step.applied.outcome != Outcome::Done => return None,
-        (Some(MessageFault::Delay(span)), _) => &format!("slow: it takes {span}"),
-        (Some(MessageFault::Drop), _) => "dropped",
-        (Some(MessageFault::Duplicate), _) => "duplicated",
-        (Some(MessageFault::Hold), _) => "held in the network",
-        (Some(MessageFault::Deliver), _) => "delivered at once",
-        (_, DeliveryStatus::Lost(_, Loss::Cut)) => "lost, because the connection was cut",
-        (_, DeliveryStatus::Lost(_, Loss::Down)) => {
-            &format!("lost, because {} is down", server(envelope.name.to))
-        }
-        _ => "lost in the network",
-    };
+    let (envelope, fate) = pieces::mishap(now)?;
     let name = message_name(now, &envelope.message.body);
     Some(format!(
-        "The {name} from {} to {} is {fate}",
+        "The {name} from {} to {} {fate}",
         server(envelope.name.from),
         server(envelope.name.to)
     ))

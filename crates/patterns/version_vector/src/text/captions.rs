@@ -1,6 +1,5 @@
 //! The first sentence of each event, which says what happens. `notes.rs` adds the effect.
 
-use super::mishaps::mishap;
 use super::names::{describe_movement, items};
 use crate::VersionVectors;
 use crate::engine::message::{Command, Message, Note};
@@ -8,6 +7,7 @@ use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
 use crate::lesson::Moment;
 use crate::sim::{Event, NodeId, Outcome};
+use pieces::mishap;
 
 type Now<'m> = Moment<'m, VersionVectors>;
 

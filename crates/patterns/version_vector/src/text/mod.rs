@@ -13,7 +13,6 @@ pub(crate) mod cards;
 mod commands;
 mod events;
 mod metrics;
-mod mishaps;
 pub(crate) mod names;
 mod notes;
 pub(crate) mod pseudocode;

@@ -3,36 +3,11 @@
 use super::Now;
 use super::nouns::{name, noun};
 use crate::kit::words::capitalize;
-use crate::sim::{DeliveryStatus, Loss, MessageFault, Outcome};
 
 pub(super) fn caption(now: &Now<'_>) -> Option<String> {
-    let envelope = now.flights.get(now.step.flight? as usize)?;
-    let fate = match (now.step.fate, now.step.applied.outcome, envelope.journey) {
-        (Some((_, fault)), Outcome::Done, _) => message_fault(fault),
-        (None, Outcome::Lost(_), DeliveryStatus::Lost(_, why)) => loss(why).to_string(),
-        _ => return None,
-    };
+    let (envelope, fate) = pieces::mishap(now)?;
     let message = capitalize(&noun(&envelope.message));
     let from = name(now.protocol, envelope.name.from);
     let to = name(now.protocol, envelope.name.to);
-    Some(format!("{message} from {from} to {to} is {fate}."))
-}
-
-fn loss(why: Loss) -> &'static str {
-    match why {
-        Loss::Down => "lost, because the receiver is down",
-        Loss::Cut => "lost, because the connection was cut",
-        Loss::Weather | Loss::Dropped => "lost on the way",
-    }
-}
-
-fn message_fault(fault: MessageFault) -> String {
-    let fate = match fault {
-        MessageFault::Delay(span) => return format!("delayed: it takes {span}"),
-        MessageFault::Drop => "dropped by the network",
-        MessageFault::Duplicate => "sent twice",
-        MessageFault::Hold => "held back by the network",
-        MessageFault::Deliver => "delivered at once",
-    };
-    fate.to_string()
+    Some(format!("{message} from {from} to {to} {fate}."))
 }

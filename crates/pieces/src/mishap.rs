@@ -1,0 +1,36 @@
+//! Says what the network does to a message, such as a loss, a delay or a duplicate. The pattern
+//! names the message and its nodes.
+
+use crate::lesson::Moment;
+use crate::sim::{DeliveryStatus, Envelope, Loss, MessageFault, Outcome, Protocol};
+
+/// Returns the message that this step loses or disturbs, with a predicate such as "is duplicated".
+/// A fault for a message that has yet to be sent has none.
+pub fn mishap<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<(&'m Envelope<P>, String)> {
+    let envelope = now.flights.get(now.step.flight? as usize)?;
+    let predicate = match (now.step.applied.outcome, now.step.fate) {
+        (Outcome::Lost(_), _) => loss(envelope.journey).to_string(),
+        (Outcome::Done, Some((_, fault))) => message_fault(fault),
+        _ => return None,
+    };
+    Some((envelope, predicate))
+}
+
+fn loss(status: DeliveryStatus) -> &'static str {
+    match status {
+        DeliveryStatus::Lost(_, Loss::Cut) => "is lost, because the connection was cut",
+        DeliveryStatus::Lost(_, Loss::Down) => "is lost, because the receiver is down",
+        _ => "is lost in the network",
+    }
+}
+
+fn message_fault(fault: MessageFault) -> String {
+    let predicate = match fault {
+        MessageFault::Delay(span) => return format!("is slow: it takes {span}"),
+        MessageFault::Drop => "is dropped",
+        MessageFault::Duplicate => "is duplicated",
+        MessageFault::Hold => "is held in the network",
+        MessageFault::Deliver => "is delivered at once",
+    };
+    predicate.to_string()
+}

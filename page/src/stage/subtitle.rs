@@ -70,9 +70,13 @@ fn violation(session: &Session) -> Option<String> {
 /// Returns the current event's description with the nodes' reports.
 fn described_event(session: &Session) -> String {
     let mut all = session.trace.record(session.cursor).text.clone();
-    for note in session.reports() {
+    let (reports, omitted) = session.reports();
+    for note in reports {
         all.push(' ');
         all.push_str(&sentence(&note.text));
+    }
+    if omitted > 0 {
+        all.push_str(&format!(" (And {omitted} more like this.)"));
     }
     all
 }

@@ -6,6 +6,9 @@ use crate::run::trace::Announcement;
 use crate::tour::Page;
 use crate::{Action, Session};
 
+/// Beyond this many words, a subtitle has only one report of each kind.
+const REPEATS_MAX_WORDS: usize = 30;
+
 /// The text that goes with the picture.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Narrator {
@@ -73,11 +76,26 @@ impl Session {
         }
     }
 
-    /// Returns the nodes' reports during this event. They give away its outcome, so if several
-    /// parts share the event, they are hidden until the last one, as in the scene.
+    /// Returns the nodes' reports during this event, and the number of those that a subtitle has no
+    /// room for. They give away the event's outcome, so if several parts share it, they are hidden
+    /// until the last one, as in the scene.
     #[doc(hidden)]
-    pub fn reports(&self) -> &[Announcement] {
-        if self.has_another_part_here() { &[] } else { &self.trace.record(self.cursor).notes }
+    pub fn reports(&self) -> (Vec<&Announcement>, usize) {
+        let mut shown: Vec<&Announcement> = Vec::new();
+        if self.has_another_part_here() {
+            return (shown, 0);
+        }
+        let record = self.trace.record(self.cursor);
+        let mut words = record.text.split(' ').count();
+        for note in &record.notes {
+            let with_note = words + note.text.split(' ').count();
+            if with_note <= REPEATS_MAX_WORDS || shown.iter().all(|it| it.fact != note.fact) {
+                shown.push(note);
+                words = with_note;
+            }
+        }
+        let omitted = record.notes.len() - shown.len();
+        (shown, omitted)
     }
 
     /// Returns the label to show while playback fast-forwards.

@@ -3,6 +3,7 @@
 use super::demonstration::has_same_script;
 use super::same_results::have_same_results;
 use super::{Demonstration, Outcome, Side, TradeOffs};
+use crate::NodeId;
 use crate::Session;
 use crate::lesson::text::capitalize;
 use crate::link::Link;
@@ -225,10 +226,16 @@ impl Session {
 }
 
 /// Returns the requests and faults up to `stop`. Those of Traffic and Chaos depend on the run.
-fn given(trace: &Trace, stop: Time) -> impl Iterator<Item = (Time, &str)> {
+fn given(trace: &Trace, stop: Time) -> impl Iterator<Item = (Time, Option<NodeId>, &str)> {
     let past = trace.records.iter().take_while(move |record| record.time <= stop);
     let given = past.filter(|it| matches!(it.kind, RecordKind::Command | RecordKind::Fault));
-    given.map(|record| (record.time, record.text.as_str()))
+    given.map(|record| {
+        // A request's caption may tell its effect, which depends on the settings.
+        let act =
+            record.act.filter(|_| record.kind == RecordKind::Command && trace.live().is_none());
+        let text = act.map_or(&record.text, |act| &trace.acts[act as usize].text);
+        (record.time, record.node, text.as_str())
+    })
 }
 
 /// Returns the skips that give the script lines of `before` the times that they have in `now`. A

@@ -33,6 +33,7 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
     let leaves = to.capsules.iter().any(|capsule| is_new(capsule) && !has_ended(capsule));
     let change_starts = if to.capsules.iter().any(arrives) { 0.35 } else { 0.0 };
     let change_ends = if leaves { change_starts + 0.4 } else { 1.0 };
+    let changed = phase(time, change_starts, change_ends);
 
     let present = to.capsules.iter().map(|new| {
         let progress = match counterpart(from, new) {
@@ -40,7 +41,13 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
             Some(_) => phase(time, 0.0, 1.0),
             None => phase(time, change_ends - 0.1, 1.0),
         };
-        interpolate_capsule(counterpart(from, new), new, progress)
+        let old = counterpart(from, new);
+        let mut capsule = interpolate_capsule(old, new, progress);
+        // A message keeps its track for as long as the layout is the old one.
+        if let Some(old) = old.filter(|old| changed < 0.5 && old.track != new.track) {
+            capsule.track = old.track.clone();
+        }
+        capsule
     });
     let present: Vec<Capsule> = present.filter(|capsule| !capsule.is_hidden()).collect();
     let is_replaced = |old: &Capsule| present.iter().any(|new| new.body().overlaps(old.body()));
@@ -50,7 +57,7 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
     let mut capsules: Vec<Capsule> = gone.filter(|capsule| !capsule.is_hidden()).collect();
     capsules.extend(present);
 
-    let items = interpolate_items(&from.items, &to.items, phase(time, change_starts, change_ends));
+    let items = interpolate_items(&from.items, &to.items, changed);
     with_legible_texts(from, to, items, capsules)
 }
 

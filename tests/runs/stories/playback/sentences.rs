@@ -53,3 +53,15 @@ fn a_step_names_only_nodes_that_its_scene_shows() {
         all.filter(|it| it.narrator() == Narrator::Step).flat_map(|it| absent_names(&it)).collect()
     });
 }
+
+#[test]
+fn a_burst_of_reports_is_cut_short_but_keeps_each_kind() {
+    let start = at("failure-detector?workload=empty&do=5200ms.freeze.M.5000");
+    let events = 0..=start.trace.last();
+    let burst = events.max_by_key(|event| start.trace.record(*event).notes.len()).unwrap();
+    let session = press(&start, Action::Go(burst));
+    let all = &session.trace.record(burst).notes;
+    let (shown, omitted) = session.reports();
+    assert!(omitted > shown.len() && shown.len() + omitted == all.len());
+    assert!(all.iter().all(|note| shown.iter().any(|it| it.fact == note.fact)));
+}

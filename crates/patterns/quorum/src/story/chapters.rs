@@ -23,6 +23,8 @@ pub(crate) static STORY: Story<Quorum> =
         .words(&[
             Word::new("Doctor 1", Color::Id(0)),
             Word::new("Doctor 2", Color::Id(1)),
+            Word::new("write coordinator", Color::Id(0)),
+            Word::new("read coordinator", Color::Id(1)),
             Word::new("write quorum", Color::Id(0)),
             Word::new("read quorum", Color::Id(1)),
             Word::new("both", Color::Answer),

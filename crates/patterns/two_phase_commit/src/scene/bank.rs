@@ -155,7 +155,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         things::chip("state", center, label, color, Some(sign))
     });
     let taken = chip.as_ref().map_or(0.0, |chip| chip.bounds.width + 4.0);
-    item.shapes([title.fill(Color::Soft), balance.fill(balance_color(bank)).counting()])
+    item.shapes([title.fill(Color::Soft), balance.fill(balance_color(bank))])
         .children(change)
         .children(bank.lock.map(|_| things::padlock("lock", hall.at(hall.width - 24.0, 28.0), 1.7)))
         .children(banknotes(ctx, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
@@ -204,14 +204,14 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let title = text::first_fitting(&titles, MIN_SIZE, max_width - 40.0);
     let title = Shape::text(line(0.27), title, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
     let balance = fit_amount(bank.balance, max_width);
-    let balance = Shape::label(line(0.51), balance, size).fit(max_width).counting();
+    let balance = Shape::label(line(0.51), balance, size).fit(max_width);
     let change = open_change(ctx, bank, max_width).map(|label| {
         Item::of_text("change", Shape::label(line(0.84), label, MIN_SIZE).fill(Color::Warn))
     });
     let state = state(ctx, id).map(|(wordings, color, _)| {
         let label = text::first_fitting(&wordings, MIN_SIZE, base.width - 6.0);
         let center = base.at(base.width / 2.0, (base.height + 29.0) / 2.0 - 1.0);
-        Item::of_text("state", Shape::label(center, label, MIN_SIZE).fill(color).counting())
+        Item::of_text("state", Shape::label(center, label, MIN_SIZE).fill(color))
     });
     let margin = if base.width < 100.0 { 0.5 } else { 4.0 };
     item.shapes([title, balance.fill(balance_color(bank))])

@@ -78,7 +78,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
     let label = Shape::text(frame.at(36.0, baseline), label, size).bold().fit(frame.width - 42.0);
     let item = things::inset("total", frame, title, border)
-        .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), label.fill(ink).counting()]);
+        .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), label.fill(ink)]);
     if ctx.layout.room == Room::Narrow {
         return item;
     }

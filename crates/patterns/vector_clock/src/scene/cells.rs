@@ -91,7 +91,7 @@ impl Columns {
             let value = Shape::label(frame.center(), value.to_string(), size);
             Item::new(format!("{key}-{slot}"), frame).shapes([
                 Shape::rect(frame, 6.0).fill(fill).stroke(color, 1.3),
-                value.fit(frame.width - 4.0).fill(ink).counting(),
+                value.fit(frame.width - 4.0).fill(ink),
             ])
         };
         self.cells(top, height).map(draw).chain(self.overflow_label(key, top, height)).collect()

@@ -60,7 +60,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     ] {
         let x = share * frame.width;
         let label = Shape::text(frame.at(x, label_y + 5.0), label, layout.pick(14.0, MIN_SIZE));
-        let value = Shape::label(frame.at(x, value_y), value, size).fill(ink).counting();
+        let value = Shape::label(frame.at(x, value_y), value, size).fill(ink);
         item = item
             .child(Item::of_text(
                 format!("{key}-label"),

@@ -89,7 +89,7 @@ impl<'s> ComparisonPanel<'_, 's> {
         let (margin, max_width, size) = self.ctx.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
         let start = Point::new(self.frame.right() - margin - max_width, y);
         let text = caption(start, fit_likes(count, max_width), size).fit(max_width);
-        Item::of_text("result", text.fill(color).counting())
+        Item::of_text("result", text.fill(color))
     }
 
     fn arrow(&self, y: f64) -> Item {

@@ -67,7 +67,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     item.child(Item::new("count", row).shapes([
         back,
         symbol(ctx, row.at(19.0, 18.0), 1.4),
-        label.fill(ctx.count_color(id)).counting(),
+        label.fill(ctx.count_color(id)),
     ]))
 }
 
@@ -93,7 +93,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let value = Shape::label(value, fit_number(ctx.shown_count(id), max_width), size);
     item.child(
         Item::new("count", frame)
-            .shapes([symbol(ctx, heart, size / 17.3), value.fit(max_width).fill(ink).counting()]),
+            .shapes([symbol(ctx, heart, size / 17.3), value.fit(max_width).fill(ink)]),
     )
 }
 

@@ -91,7 +91,7 @@ fn cell(
     let number = Shape::label(center, value.to_string(), size).fit(number_width - 4.0);
     let cell = Item::new(format!("seen-{}-{slot}", id.0), frame).backdrop().shapes([
         Shape::rect(frame, (frame.height / 5.0).min(10.0)).tinted(color).stroke(color, 1.3),
-        number.fill(color).counting(),
+        number.fill(color),
     ]);
     std::iter::once(cell).chain(hearts).collect()
 }

@@ -58,7 +58,7 @@ fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
         caption(frame.at(37.0, 20.0), fit_number(ctx.count(id), max_width), 30.0).fit(max_width);
     Item::new("count", frame).shapes([
         Sign::Heart.shape(frame.at(16.0, 19.0), HEART, 1.6),
-        value.fill(ctx.count_color(id)).counting(),
+        value.fill(ctx.count_color(id)),
     ])
 }
 
@@ -69,7 +69,7 @@ fn timestamp_label(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> 
     let time = Shape::text(end.offset(0.0, 16.0), written.to_string(), 18.0);
     vec![
         Item::of_text("written", label.anchor(Anchor::End)),
-        Item::of_text("time", time.bold().anchor(Anchor::End).counting()),
+        Item::of_text("time", time.bold().anchor(Anchor::End)),
     ]
 }
 

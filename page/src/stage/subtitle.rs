@@ -21,7 +21,8 @@ pub fn subtitle(run: &Run) -> Html {
     let cuts = cuts.unwrap_or_default().join("; ");
     let violation = violation(session);
     let is_silent = !is_told && cuts.is_empty() && violation.is_none();
-    let event = described_event(session);
+    let boundary = session.boundary(run.player.viewing());
+    let event = boundary.map_or_else(|| described_event(session), str::to_string);
     let passage = |passage: Passage| match passage.color {
         Some(color) => colored(&panel, passage, color),
         None => text::prose(passage.text),

@@ -79,7 +79,7 @@ impl Way<'_> {
             if wait_ms > 0.0 {
                 clips.push(Clip { wait_ms, ..Clip::new(Kind::Wait, event - 1, event) });
             }
-            if self.change(event).is_step || event == self.end {
+            if self.change(event).is_step() || event == self.end {
                 if total_ms(&clips[first_wait..]) < WAIT_MIN_MS {
                     clips.truncate(first_wait);
                 }

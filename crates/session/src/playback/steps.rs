@@ -3,8 +3,9 @@
 //! event is a step.
 
 use super::clip::Clip;
-use super::paced::Drive;
+use super::paced::{Drive, Viewing};
 use super::way::{CLASSIFIED_MAX, Way};
+use crate::draw::Capsule;
 use crate::run::trace::Source;
 use crate::{Action, Session};
 use course::catalog::Catalog;
@@ -29,13 +30,14 @@ impl Session {
     }
 
     fn stepped_forward(self, catalog: &Catalog) -> Session {
+        let is_at_end = self.cursor == self.trace.last();
+        let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event();
+        if leaves_run && self.has_next_part_elsewhere() {
+            return self.update(catalog, Action::Onward).at_rest();
+        }
         if self.has_another_part_here() {
             let next = self.update(catalog, Action::Beat(1));
             return next.driven_by(Drive::Step).with_move_in_place();
-        }
-        let is_at_end = self.cursor == self.trace.last();
-        if self.has_next_part_elsewhere() && (is_at_end || !self.steps_by_event()) {
-            return self.update(catalog, Action::Onward).at_rest();
         }
         if is_at_end {
             return self;
@@ -66,6 +68,24 @@ impl Session {
             || leaves_run && self.part_elsewhere(&Action::Beat(-1)).is_some()
     }
 
+    /// Returns the subtitle of a step that only reaches the start or the end of a run. The event
+    /// there is not what the picture shows.
+    #[doc(hidden)]
+    pub fn boundary(&self, viewing: Viewing) -> Option<&'static str> {
+        let is_entrance = self.place.further_run().is_some_and(|run| run.start == self.cursor);
+        let is_at_end = self.cursor == self.trace.last() && self.cursor > 0;
+        if viewing.shows_events || !self.is_between_parts() {
+            None
+        } else if is_entrance {
+            Some("A new run starts here, with its own settings.")
+        } else if is_at_end && !self.seen_as(viewing).way_from(self.cursor - 1).is_step(self.cursor)
+        {
+            Some("The run ends here.")
+        } else {
+            None
+        }
+    }
+
     /// Whether `event` is a step even if the scene does not show it.
     fn is_landmark(&self, event: u32) -> bool {
         let record = self.trace.record(event);
@@ -74,6 +94,7 @@ impl Session {
         let has_script = self.place.is_in_chapter() || self.experiment().is_some();
         let opening = self.place.further_run().map_or(self.trace.opening, |run| run.start);
         event == opening
+            || !self.declared_stops().is_empty() && event == self.intro()
             || self.has_text_at(event)
             || self.notes.iter().any(|note| note.at == event)
             || !record.breaks.is_empty() && !self.tells_violations()
@@ -90,6 +111,18 @@ impl Way<'_> {
         session.steps_by_event()
             || is_milestone
             || session.is_landmark(event)
-            || self.change(event).is_step
+            || self.is_visible(event)
+    }
+
+    fn is_visible(&self, event: u32) -> bool {
+        let change = self.change(event);
+        // A crowded scene, or a part's cue, may leave a message out.
+        let labels = |event: u32| {
+            let session = self.session.clone().at_rest().with_cursor(event).paced();
+            let mut scene = session.scene(session.pacing.viewing.room?)?;
+            scene.capsules.retain(|capsule| !capsule.is_hidden());
+            Some(scene.capsules.iter().map(Capsule::item).collect::<Vec<_>>())
+        };
+        change.changes_items || change.moves_label && labels(event - 1) != labels(event)
     }
 }

@@ -3,9 +3,9 @@
 //! page computes them while it is idle.
 
 use super::paced::Viewing;
-use crate::Session;
 use crate::draw::{Room, Scene};
 use crate::lesson::Direction;
+use crate::{Session, Span};
 use std::ops::Range;
 use view::stage::{Camera, Change};
 
@@ -15,8 +15,11 @@ pub(super) const CLASSIFIED_MAX: u32 = 300;
 const MARGIN: u32 = 60;
 /// Number of events that are planned at a time where no part is ahead.
 const STRETCH: u32 = 60;
+/// Screen time from which a wait with a single change would look frozen.
+const LONG_GAP_MS: u64 = 500;
 /// The change of every event in a run without a scene.
-const WITHOUT_SCENE: Change = Change { is_step: true, follows_time: false };
+const WITHOUT_SCENE: Change =
+    Change { changes_items: true, moves_label: false, follows_time: false };
 
 /// The classified events of one run, for each room and direction.
 #[derive(Default)]
@@ -31,7 +34,7 @@ struct Classified {
 }
 
 impl Changes {
-    fn of(&mut self, camera: Camera, event: u32) -> Option<Change> {
+    fn of(&mut self, camera: Camera, event: u32, long: Span) -> Option<Change> {
         let Camera { room, direction, trace } = camera;
         let found = self.0.iter().position(|it| it.room == room && it.direction == *direction);
         let index = found.unwrap_or(self.0.len());
@@ -47,7 +50,7 @@ impl Changes {
                 _ => camera.after(event.checked_sub(1)?)?,
             };
             let after = camera.after(event)?;
-            *change = Some(camera.change(event, &previous, &after));
+            *change = Some(camera.change(event, [&previous, &after], long));
             known.latest = Some((event, after));
         }
         *change
@@ -70,7 +73,8 @@ impl Way<'_> {
         let Session { trace, pacing, .. } = self.session;
         let Some(room) = pacing.viewing.room else { return WITHOUT_SCENE };
         let camera = Camera { trace, room, direction: &self.direction };
-        pacing.changes.borrow_mut().of(camera, event).unwrap_or(WITHOUT_SCENE)
+        let long = self.session.lesson.map_or(Span(0), |it| it.play_setup().screen_ms(LONG_GAP_MS));
+        pacing.changes.borrow_mut().of(camera, event, long).unwrap_or(WITHOUT_SCENE)
     }
 
     /// Returns the events in the middle of a very long way, which playback does not look at.

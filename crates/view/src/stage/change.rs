@@ -8,15 +8,24 @@ use crate::draw::{Capsule, Form, Item, Progress, Room, Scene, Shape};
 use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
-use crate::sim::time::Time;
+use crate::sim::time::{Span, Time};
 
 /// The visible effect of an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// Whether a text or a shape's paint changes, or a labeled message leaves, arrives or is lost.
-    pub is_step: bool,
+    /// Whether a text or a shape's paint changes.
+    pub changes_items: bool,
+    /// Whether a labeled message leaves, arrives or is lost.
+    pub moves_label: bool,
     /// Whether a dot or an item moves with the time since the previous event.
     pub follows_time: bool,
+}
+
+impl Change {
+    /// Whether the event is more than routine.
+    pub fn is_step(self) -> bool {
+        self.changes_items || self.moves_label
+    }
 }
 
 /// Draws a run in one room and under one direction, without placing its messages.
@@ -43,15 +52,23 @@ impl Camera<'_> {
     }
 
     /// Classifies `event`. The scenes are those [after](Self::after) its predecessor and itself.
-    pub fn change(self, event: u32, previous: &Scene, after: &Scene) -> Change {
+    /// A time between the two that exceeds `long` counts only if something moves all through it.
+    pub fn change(self, event: u32, [previous, after]: [&Scene; 2], long: Span) -> Change {
         let record = self.trace.record(event);
-        let is_later = record.time > self.trace.record(event - 1).time;
-        let aged = is_later.then(|| self.before(event)).flatten();
+        let start = self.trace.record(event - 1).time;
+        let gap = record.time.since(start);
+        let aged = (gap.0 > 0).then(|| self.before(event)).flatten();
         let before = aged.as_ref().unwrap_or(previous);
-        let has_dot = previous.capsules.iter().any(is_moving_dot);
+        let differs_at = |quarters: u64, other: &Scene| {
+            let scene = self.at(event - 1, Time(start.0 + gap.0 * quarters / 4));
+            scene.is_some_and(|scene| scene.items != other.items)
+        };
+        let is_steady = || gap <= long || differs_at(1, previous) && differs_at(3, before);
+        let has_dot = gap.0 > 0 && previous.capsules.iter().any(is_moving_dot);
         Change {
-            is_step: moves_label(record, before, after) || !look_alike(&before.items, &after.items),
-            follows_time: is_later && (has_dot || previous.items != before.items),
+            changes_items: !look_alike(&before.items, &after.items),
+            moves_label: moves_label(record, before, after),
+            follows_time: has_dot || previous.items != before.items && is_steady(),
         }
     }
 
@@ -60,7 +77,11 @@ impl Camera<'_> {
     pub(super) fn changed_item(self, event: u32, after: &Scene) -> Option<String> {
         let before = self.before(event)?;
         let has_changed = |item: &&Item| {
-            !item.is_backdrop && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
+            let is_label =
+                item.children.is_empty() && item.subject.is_none() && item.shapes.len() <= 2;
+            !item.is_backdrop
+                && !is_label
+                && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
         };
         let actor = self.trace.record(event).node.and_then(|node| after.node(node));
         let changed = actor.into_iter().chain(&after.items).find(has_changed);

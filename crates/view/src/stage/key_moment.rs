@@ -6,7 +6,7 @@
 
 use super::change::looks_like;
 use super::motion::{
-    counterpart, has_ended, interpolate_capsule, interpolate_items, phase, with_legible_texts,
+    counterpart, interpolate_capsule, interpolate_items, phase, with_legible_texts,
 };
 use super::signs::ARRIVED;
 use crate::draw::{Capsule, Item, Progress, Scene};
@@ -125,6 +125,7 @@ impl Sequence {
                 (_, None) if pair.turn == UNLISTED => self.lighting(0, ms),
                 // A new parent has to be there for its children.
                 (None, _) => self.progress(pair.lit, ms),
+                _ if pair.turn == UNLISTED => self.progress(pair.lit, ms),
                 _ => self.progress(pair.turn, ms),
             };
             let old = pair.old.map(without_children);
@@ -148,9 +149,10 @@ impl Sequence {
             all.push(Capsule { opacity: old.opacity * (1.0 - opening), ..old.clone() });
         }
         for new in &to.capsules {
-            let progress = if has_ended(new) { opening } else { self.progress(UNLISTED, ms) };
+            let is_moving = matches!(new.flight.progress, Progress::Moving(_));
+            let progress = if is_moving { self.progress(UNLISTED, ms) } else { opening };
             let mut capsule = interpolate_capsule(counterpart(from, new), new, progress);
-            if new.flight.progress != Progress::Arrived {
+            if is_moving {
                 capsule.opacity *= self.brightness(UNLISTED, ms);
             }
             all.push(capsule);

@@ -118,7 +118,7 @@ fn lerp(from: f64, to: f64, fraction: f64) -> f64 {
     from + (to - from) * fraction
 }
 
-pub(super) fn has_ended(capsule: &Capsule) -> bool {
+fn has_ended(capsule: &Capsule) -> bool {
     !capsule.flight.is_in_transit()
 }
 

@@ -152,7 +152,7 @@ fn disk_speed_can_be_set_in_a_pattern_that_uses_fsync() {
 fn an_intervention_is_changed_in_the_past() {
     let page = open("#/quorum?do=2ms.pause.B~9ms.resume.B&at=20");
     panels::unfold(&page, "interventions");
-    let time = page.text(".caption .time");
+    let time = page.text(".transport > .time");
     page.click(".act.own [data-test=edit-act]");
     page.wait_for("[data-test=act-editor]");
     page.exec("document.querySelector('.act-editor, [data-test=act-editor] .what').value = ''");
@@ -162,10 +162,10 @@ fn an_intervention_is_changed_in_the_past() {
     page.wait_text("[data-test=differs]", "differs from the one before");
     panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .differs");
-    let now = milliseconds(&page.text(".caption .time"));
+    let now = milliseconds(&page.text(".transport > .time"));
     assert!(now <= milliseconds(&time), "the moment is kept");
     page.click("[data-test=forward]");
-    assert!(milliseconds(&page.text(".caption .time")) > milliseconds(&time));
+    assert!(milliseconds(&page.text(".transport > .time")) > milliseconds(&time));
     page.click("[data-test=diagram-options]");
     page.click("[data-test=ghost]");
     page.wait_for("[data-test=diagram] .ghost");

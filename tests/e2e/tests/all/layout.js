@@ -34,7 +34,7 @@ const uncut = (parts) => {
 };
 
 // On small screens the columns have no boxes, and their panes are laid out directly in the window.
-const ROOMS = ".left, .column, .steps, .key-settings, .verdict-banner, .stage, .caption, .drawer";
+const ROOMS = ".left, .column, .steps, .key-settings, .verdict-banner, .stage, .caption, .subtitle, .drawer";
 const parts = all(`.top, ${ROOMS}, .transport`);
 const outer = parts.filter((one) => !parts.some((other) => other !== one && other.contains(one)));
 apart(outer);

@@ -52,6 +52,7 @@ mod settings;
 mod share;
 mod show_me;
 mod steady_scene;
+mod stepping;
 mod story;
 mod sweeps;
 mod text_lesson;

@@ -53,7 +53,7 @@ fn every_region_follows_while_the_run_plays() {
     page.wait_for("[data-test=diagram] .event");
     play_freely(&page);
     page.exec(
-        "window.regions = ['[data-test=diagram]', '.listing', '.stage', '.caption'];
+        "window.regions = ['[data-test=diagram]', '.listing', '.stage', '.subtitle'];
          window.first = regions.map((css) => document.querySelector(css).innerHTML);
          window.changed = new Set();",
     );

@@ -73,7 +73,7 @@ fn the_next_thing_to_press_is_in_view_and_the_scene_fills_every_window() {
     for (link, selectors) in [
         (QUESTION, &[".predict h3", ".option", NEXT][..]),
         ("#/raft?at=106", &[".predict h3", ".option", NEXT]),
-        (EXERCISE, &["[data-test=task]", "[data-test=play]", ".caption .time", ".scrub input"]),
+        (EXERCISE, &["[data-test=task]", "[data-test=play]", ".subtitle .time", ".scrub input"]),
         (&format!("{EXERCISE}&do=40ms.read.B"), &["[data-test=next-exercise]"]),
         (FREE_PLAY, &[".live-action", "[data-test=play]"]),
     ] {

@@ -87,7 +87,7 @@ fn a_violation_leaves_an_embedded_scene_in_place() {
     at_every_size("#/quorum?r=1&w=1&seed=2&at=17&embed=1", |page| {
         assert_scene_stays(page, |page| {
             page.click("[data-test=forward]");
-            page.wait_for(".caption .breaks");
+            page.wait_for(".subtitle .breaks");
         });
     });
 }

@@ -59,7 +59,9 @@ fn the_four_main_ones_play_under_changed_settings() {
             assert!(changed.is_changed(), "{name}");
             for viewing in [LAPTOP, PHONE] {
                 let all = played(viewing, changed.clone());
-                if !all.iter().any(|it| it.0 == part && it.1.len() == groups) {
+                // With many nodes, a phone has no room for some of the items.
+                let least = if viewing == PHONE { 1 } else { groups };
+                if !all.iter().any(|it| it.0 == part && it.1.len() >= least) {
                     missing.push(format!("{} in {:?}: {all:?}", changed.link, viewing.room));
                 }
             }

@@ -8,7 +8,8 @@ pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // The bar meets the line at φ = 8 and turns red. Then the orders leave.
     KeyMoment::new(
         "sure-enough",
-        &["monitor/bell-*/silence, monitor/bell-*/reach, monitor/bell-*/failover, */headline"],
+        &["monitor/bell-*/silence, monitor/bell-*/reach, monitor/bell-*/failover, \
+           monitor/headline, +monitor/row-*, monitor/failover, inset"],
     )
     .in_any_run(),
     // One service has crashed; one is paused; the monitor sees the same silence from both.

@@ -3,8 +3,6 @@
 use crate::lesson::telling::KeyMoment;
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
-    // The first attempt; the retry; two charges on the card.
-    KeyMoment::new("charged-twice", &["lane-0*", "lane-1*", "card, inset"]),
     // The retry's key; the same key in the database; the card, unchanged. Then the stored reply
     // leaves.
     KeyMoment::new("same-answer", &["lane-1*", "service/Keys*", "card"]),

@@ -7,5 +7,8 @@ pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     KeyMoment::new("cart-is-empty", &["node-A", "node-D", "shopper, ana"]),
     // Node D's points land on the ring; they take three arcs; three carts change owner. Then the
     // maps leave.
-    KeyMoment::new("three-arcs", &["node-D, inset/point-*", "inset/arc-*", "inset/cart-*"]),
+    KeyMoment::new(
+        "three-arcs",
+        &["node-D, inset/point-*", "inset/arc-*", "inset/cart-*, inset/tag-*"],
+    ),
 ];

@@ -4,12 +4,12 @@ use crate::lesson::telling::KeyMoment;
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // B shipped 40; every record says 130; only 90 items exist.
-    KeyMoment::new("last-write", &["truck-B-*", "warehouse-*", "inset"]),
+    KeyMoment::new("last-write", &["truck-B-*, inset/change-2", "warehouse-*", "inset"]),
     // The two branches; they join, with the sum; Warehouse B shows 90.
     KeyMoment::new(
         "join",
         &["inset/version-*, inset/edge-*, inset/change-*", "inset", "warehouse-B"],
     ),
-    // Both sales are counted; the stock is −1; one customer gets nothing.
-    KeyMoment::new("too-late", &["inset", "warehouse-B", "truck-B-*, person-B, says-B"]),
+    // Both sales are counted; the stock is −1, so one customer gets nothing.
+    KeyMoment::new("too-late", &["inset", "warehouse-B, truck-B-*, person-B, says-B"]),
 ];

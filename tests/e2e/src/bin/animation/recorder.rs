@@ -50,7 +50,7 @@ impl Recorder {
         for _ in 0..MAX_FRAMES {
             let is_moving = self.page.exec(&format!("return recorder.advance({STEP_MS})")) == true;
             let png = self.page.png();
-            // Leave out the pauses that the page makes for reading its captions.
+            // Leave out the frames in which nothing changes.
             if self.frames.last().is_none_or(|last| last.png != png) {
                 self.frames.push(Frame { png, ms: FRAME_MS });
             }

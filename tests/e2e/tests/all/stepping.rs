@@ -1,0 +1,86 @@
+//! Tests **Step**, its subtitle, **Replay** and **Play**, and that only one text speaks at a time.
+
+use crate::frame::is_in_view;
+use e2e::{Key, Page};
+
+const SCENE: &str = "[data-test=stage] .scene";
+const CAPTION: &str = "[data-test=caption]";
+const TEXT: &str = "[data-test=beat-text]";
+const COUNT: &str = "[data-test=beat-count]";
+const STEP: &str = "[data-test=forward]";
+const NEXT: &str = "[data-test=beat-next]";
+
+#[test]
+fn a_subtitle_is_whole_and_large_and_leaves_the_scene_in_place() {
+    let page = Page::open("#/");
+    for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
+        page.set_viewport(width, height);
+        for (link, words) in [
+            ("#/two-phase-commit?at=8", "Node 2 receives COMMIT"),
+            ("#/quorum?at=12", "Clinic A receives the read"),
+        ] {
+            page.visit(link);
+            page.wait_for(TEXT);
+            assert_eq!(page.text(CAPTION), "");
+            let scene = page.rect(SCENE);
+            page.click(STEP);
+            page.wait_text(CAPTION, words);
+            assert_eq!((page.rect(SCENE), page.count(TEXT)), (scene, 0), "{link} at {width}");
+            assert!(is_in_view(&page, CAPTION) && page.rect(CAPTION).1 + 1.0 >= scene.1 + scene.3);
+            let style = format!("getComputedStyle(document.querySelector('{CAPTION}'))");
+            assert_eq!(page.exec(&format!("return parseFloat({style}.fontSize) >= 16")), true);
+        }
+    }
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn only_a_tab_with_single_events_makes_every_event_a_step() {
+    let page = Page::open("#/");
+    for (tab, event) in [("diagram", 3), ("algorithm", 3), ("state", 3), ("settings", 4)] {
+        page.visit(&format!("#/quorum?at=2&tab={tab}"));
+        page.wait_for(".drawer");
+        page.click(STEP);
+        page.wait_event(event);
+    }
+}
+
+#[test]
+fn a_text_waits_for_its_picture_also_after_replay() {
+    let page = Page::open_animated("#/vector-clock?at=4.1");
+    page.wait_loaded();
+    let is_dimmed = format!(
+        "document.querySelector('[data-key=phone-2][opacity]')?.textContent.includes('1 like') \
+         && !document.querySelector('{TEXT}')"
+    );
+    for button in [NEXT, "[data-test=replay-part]"] {
+        page.wait_during("the merge without its text", &is_dimmed, || page.click(button));
+        page.wait_text(COUNT, "Part 6 of");
+        assert_eq!((page.count(TEXT), page.count("[data-moving]")), (1, 0));
+    }
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn play_goes_past_parts_and_stops_at_a_question() {
+    let page = Page::open("#/two-phase-commit");
+    page.type_keys("[data-test=speed]", "16");
+    page.click("[data-test=play]");
+    page.wait_for("[data-test=option]");
+    page.wait_event(7);
+    page.wait_text("[data-test=play]", "Play");
+}
+
+#[test]
+fn in_a_presentation_the_arrows_go_by_parts_and_with_shift_by_steps() {
+    let page = Page::open("#/quorum?at=2");
+    page.press('f');
+    page.click(&format!(".lecture {STEP}"));
+    page.press_with(Key::Shift, Key::Right);
+    page.wait_text(CAPTION, "Clinic B stores v2");
+    page.press(Key::Right);
+    page.wait_text(COUNT, "Part 3 of");
+    page.press(Key::Left);
+    page.wait_text(COUNT, "Part 2 of");
+    page.assert_no_console_errors();
+}

@@ -70,25 +70,26 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
 fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> {
     let request = ctx.requests.latest(side);
     let reads_first = request.is_some_and(Request::reads_first);
+    let write_back = request.and_then(|it| it.write_back_acks(ctx.lesson));
     let ([one, several], needs) = match if reads_first { OpKind::Read } else { ctx.kind(side) } {
+        OpKind::Read if write_back.is_some() => (["ACK", "ACKs"], ctx.lesson.w),
         OpKind::Write => (["ACK", "ACKs"], ctx.lesson.acks_needed()),
         OpKind::Read => (["reply", "replies"], ctx.lesson.replies_needed()),
     };
     let counted = request.map_or(&[][..], |request| &request.counted);
+    let counted = write_back.as_deref().unwrap_or(counted);
     let received = format!("{} {}", counted.len(), if counted.len() == 1 { one } else { several });
     let takes_first = ctx.shot.has_cue(NO_QUORUMS);
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
     let chosen = chosen.filter(|_| needs > 1 && ctx.lesson.is_enabled(Line::NewestCopy));
     let hints: usize =
         request.map_or(0, |it| ctx.nodes().map(|id| it.replaced_by(id).count()).sum());
-    let tally = match (chosen, request) {
+    let tally = match chosen {
         _ if takes_first && side == OpKind::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),
         _ if reads_first => format!("Reads first: has {} of {needs}", counted.len()),
-        (Some(copy), _) => format!("Newest of {needs} replies: {}", version(copy)),
-        (_, Some(request)) if request.state == State::WritingBack => {
-            "Writes the newest back".to_string()
-        }
+        Some(copy) => format!("Newest of {needs} replies: {}", version(copy)),
+        _ if write_back.is_some() => format!("Writes back: has {} of {needs}", counted.len()),
         _ if counted.len() >= usize::from(needs) && hints > 0 => {
             format!("{received}, {hints} for {}", if hints == 1 { "a hint" } else { "hints" })
         }

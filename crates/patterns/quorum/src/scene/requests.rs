@@ -267,6 +267,17 @@ impl Request {
         self.written_back = clinics;
     }
 
+    /// Returns the ACKs that count for a write-back in progress, in the form of `counted`.
+    pub(super) fn write_back_acks(&self, lesson: &Quorum) -> Option<Vec<(NodeId, Option<Copy>)>> {
+        let mut acks: Vec<(NodeId, Option<Copy>)> = Vec::new();
+        for from in &self.written_back {
+            if !lesson.is_enabled(Line::CountOnce) || acks.iter().all(|(it, _)| it != from) {
+                acks.push((*from, None));
+            }
+        }
+        (self.state == State::WritingBack).then_some(acks)
+    }
+
     /// Whether this is an add that has not got beyond reading the chart.
     pub(super) fn reads_first(&self) -> bool {
         is_chart(&self.value) && self.version.is_none()

@@ -61,6 +61,9 @@ fn an_event_claims_only_what_happened() {
             "(ACK) to Clinic A's coordinator",
             "keeps",
         ),
+        ("w=2", "1ms.write.A.soy~2ms.write.B.egg", "Another doctor records “egg”", "Doctor 1 is"),
+        ("w=2", "1ms.write.A.soy~2ms.write.B.egg", "overwrites its chart", "stores “egg”"),
+        ("w=2", "1ms.write.A.soy~20ms.write.B.egg", "Doctor 1 records “egg”", "Another doctor"),
         ("off=save-first", "1ms.write.A.soy~20ms.crash.B~21ms.restart.B", "and stores", "disk"),
     ] {
         let trace =

@@ -1,5 +1,5 @@
 //! Names the doctor and the coordinator of a request as the scene does. The scene draws only the
-//! latest write and the latest read, or two adds, so other requests are named by their clinic.
+//! latest write and the latest read, or two writes, so other requests are named by their clinic.
 
 use crate::Quorum;
 use crate::engine::chart::is_chart;
@@ -34,8 +34,21 @@ pub(super) fn is_earlier(world: &World<Quorum>, op: OpId) -> bool {
     })
 }
 
+/// Whether `op` is a write that began right after another clinic's write, before that had ended.
+/// The scene may give such a write to either doctor.
+pub(super) fn is_second_write(world: &World<Quorum>, op: OpId) -> bool {
+    let entries = &world.history().entries;
+    let Some(own) = entries.get(&op).filter(|it| it.ask == OpKind::Write) else { return false };
+    world.nodes().filter(|(at, _)| *at != op.at).any(|(at, node)| {
+        let all = (1..=node.numbered).rev().filter_map(|number| entries.get(&OpId { at, number }));
+        let mut recent = all.take_while(|it| it.began + 1 >= own.began);
+        recent.any(|it| it.began < own.began && it.ask == OpKind::Write)
+    })
+}
+
 /// Returns the side of the scene that is sure to show `op`.
 fn side(world: &World<Quorum>, op: OpId) -> Option<OpKind> {
     let entry = &world.history().entries[&op];
-    (!is_chart(&entry.value) && !is_earlier(world, op)).then_some(entry.ask)
+    let is_unsure = is_chart(&entry.value) || is_earlier(world, op) || is_second_write(world, op);
+    (!is_unsure).then_some(entry.ask)
 }

@@ -1,6 +1,6 @@
 //! The caption of each event, in the scene's names. The sentences of `notes.rs` follow it.
 
-use super::actors::{coordinator, is_earlier};
+use super::actors::{coordinator, is_earlier, is_second_write};
 use super::names::{brief_contents, change_text, copy_label, reply_count};
 use crate::Quorum;
 use crate::engine::algorithm::Line;
@@ -34,6 +34,8 @@ fn request(now: &Now, node: NodeId, command: &Command) -> String {
             let quoted = format!("“{}”", change_text(value));
             if is_chart(value) {
                 ("a doctor", "add", quoted)
+            } else if starts_second_write(now, node) {
+                ("another doctor", "record", quoted)
             } else {
                 ("Doctor 1", "record", quoted)
             }
@@ -45,6 +47,11 @@ fn request(now: &Now, node: NodeId, command: &Command) -> String {
     } else {
         format!("{doctor} cannot {verb} {object}, because {place} is not running")
     }
+}
+
+fn starts_second_write(now: &Now, at: NodeId) -> bool {
+    let latest = OpId { at, number: now.world.node(at).numbered };
+    now.step.applied.outcome == Outcome::Done && is_second_write(now.world, latest)
 }
 
 fn restart(now: &Now) -> Option<String> {
@@ -115,6 +122,8 @@ fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
     let has_changed = now.step.applied.lines.meets(Line::SaveFirst.into());
     let verb = if local.items().len() > 1 {
         if has_changed { " and now holds " } else { " and still holds " }
+    } else if has_changed && delivers_second_write(now) {
+        " and overwrites its chart with "
     } else if has_changed {
         " and stores "
     } else if local == copy {
@@ -125,6 +134,11 @@ fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
         ", but keeps its newer "
     };
     verb.to_string() + &brief_contents(local)
+}
+
+fn delivers_second_write(now: &Now) -> bool {
+    let Some((_, _, Message::Write { op, .. })) = now.arrived() else { return false };
+    is_second_write(now.world, *op)
 }
 
 fn ack(now: &Now, op: OpId, from: NodeId) -> String {
@@ -144,7 +158,9 @@ fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> String {
         Some((_, Note::Stale { .. })) if now.notes().count() > 1 => {
             return clinic(from) + "'s late reply brings " + &version;
         }
-        Some((_, Note::Stale { .. })) => ". This late reply reveals a stale chart".to_string(),
+        Some((_, Note::Stale { .. })) => {
+            ". Each stale chart it finds needs the newest version".to_string()
+        }
         Some((_, Note::Answered { .. })) if now.notes().count() <= 2 => {
             let owner = coordinator(now.world, op);
             return format!(

@@ -79,7 +79,8 @@ fn asking(opening: &str, wanted: &str, needs: u16) -> String {
 
 fn writing(value: &str, version: Version, to: u16, needs: u16) -> String {
     let content = if is_chart(value) { "a new chart" } else { &format!("“{value}”") };
-    let wait = if needs == 0 { "" } else { &format!(" and waits for {}", pluralize(needs, "ACK")) };
+    let acks = pluralize(needs, "acknowledgment");
+    let wait = if needs == 0 { "" } else { &format!(" and waits for {acks}") };
     let to = pluralize(to, "clinic");
     format!("The write coordinator sends {content} ({}) to {to}{wait}.", version_label(version))
 }

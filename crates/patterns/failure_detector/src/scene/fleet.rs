@@ -143,7 +143,8 @@ impl<'s> Fleet<'s> {
         let suspects_all =
             detector.model == Model::Timeout && detector.timeout <= detector.heartbeat;
         // So does a part that follows no node, or one that the close-up would hide.
-        let is_cued = shot.has_cue(cue::SPARED) || shot.has_cue(cue::LONG_TIMEOUT);
+        let follows_clients = shot.has_cue(cue::SERVICE_2) && shot.has_cue(cue::TRAFFIC);
+        let is_cued = shot.has_cue(cue::SPARED) || follows_clients;
         let follows_node = shot.named().next().is_some() || is_cued;
         let is_close = shot.has_cue(cue::CLOSE_UP) && follows_node && !suspects_all;
         let stopped = latest_outage(shot, FIRST).filter(|(at, _)| *at == shot.event);

@@ -121,7 +121,7 @@ fn timeout(now: &Now, who: NodeId, timer: Timer) -> Option<String> {
     let rest: &[&str] = match timer {
         _ if is_collecting(now, who) => &[" is paused, so it does not notice that a timer expires"],
         Timer::Beat if beats.is_empty() => &[" is due to send a heartbeat"],
-        Timer::Beat => &[" sends a heartbeat to the monitor"],
+        Timer::Beat => &[" sends a heartbeat to the monitor, to show that it is alive"],
         Timer::Started => &[" has finished starting", beats],
         Timer::Awake => &[" ends its pause", beats],
         Timer::Fail => &[" crashes"],

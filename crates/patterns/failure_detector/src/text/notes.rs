@@ -45,7 +45,7 @@ fn heartbeat(
         GapHandling::Learns if gap.0 == 0 => return None,
         _ if is_replacing => &["That is too late, because it has already ordered a restart."],
         _ if detector.model == Model::Timeout => &["The timeout of ", &limit(), " starts again."],
-        GapHandling::Invents => &["With no gap measured yet, it starts from two guesses."],
+        GapHandling::Invents => &["With no gap measured yet, it allows ", &limit(), " of silence."],
         GapHandling::Outage => &["The gap, ", &seconds(*gap), ", counts as an outage."],
         GapHandling::Learns => {
             &[it, "learns the gap, ", &seconds(*gap), ", and now allows ", &limit(), " of silence."]
@@ -61,7 +61,9 @@ impl fmt::Display for Note {
                 &["The orchestrator keeps ", &pluralize(*services, "service"), " running."]
             }
             Note::Started { life } => &["It now runs as instance ", &life.to_string(), "."],
-            Note::Starting { .. } => &["A new instance, a fresh copy of the service, is starting."],
+            Note::Starting { .. } => {
+                &["A fresh copy (a new instance) is starting and cannot answer clients yet."]
+            }
             Note::Stopped => &["It sends no heartbeats and answers no requests."],
             Note::Collecting { span } => &["It does nothing else for ", &span.to_string(), "."],
             Note::Awake => &["It is running again."],
@@ -72,7 +74,9 @@ impl fmt::Display for Note {
             }
             Note::Idle => &["That changes nothing."],
             Note::Heard { service, .. } => &[&name(*service), "'s silence ends."],
-            Note::Alerted { service, .. } => &[&name(*service), " triggers an alert."],
+            Note::Alerted { service, .. } => {
+                &[&name(*service), "'s silence triggers the monitor's alert."]
+            }
             Note::Suspected { service, .. } => &[&name(*service), " counts as dead."],
             Note::Slept { span } => &[
                 "A timer is late, so the monitor was paused. It discounts ",

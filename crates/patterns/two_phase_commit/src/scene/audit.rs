@@ -45,7 +45,7 @@ impl Audit {
         let has_read_all = read.len() == usize::from(ctx.lesson.participants);
         (ctx.shot.status(COORDINATOR) != Status::Down).then(|| match waiting.len() {
             1.. => Audit::Waits,
-            0 if has_read_all => Audit::Sees(read.values().sum()),
+            0 if has_read_all && ctx.missing_money() == 0 => Audit::Sees(read.values().sum()),
             0 => Audit::Runs,
         })
     }

@@ -74,10 +74,14 @@ pub(super) fn draw(
     let successor = ctx.successor();
     for (flight, sent) in flights {
         // After a takeover, the messages that the crashed coordinator misses no longer matter, and
-        // the other backups only repeat the decision.
+        // the other backups only repeat the decision. Both show only at their own events.
         let is_decision = matches!(sent.message, Message::Commit { .. } | Message::Abort { .. });
         let is_repeat = |successor| is_decision && sent.from != successor;
-        if successor.is_some_and(|it| flight.progress == Progress::Lost || is_repeat(it)) {
+        let is_minor =
+            successor.is_some_and(|it| flight.progress == Progress::Lost || is_repeat(it));
+        let is_current =
+            sent.sent_by == shot.event || shot.trace.record(shot.event).message == Some(flight.id);
+        if is_minor && !is_current {
             continue;
         }
         scene.send(

@@ -63,7 +63,7 @@ fn for_transaction(now: &Now, tx: Tx) -> String {
 pub(super) fn label(now: &Now, message: &Message) -> String {
     let (_, title, detail) = names(now).message_label(message);
     match (message, detail) {
-        (Message::Ack { .. }, _) => "an ACK".to_string(),
+        (Message::Ack { .. }, _) => "an acknowledgment (ACK)".to_string(),
         (Message::Moved { .. }, _) if title.contains('$') => ["the balance ", &title].concat(),
         (Message::Accept { .. }, Some(decision)) => ["the proposal ACCEPT ", &decision].concat(),
         _ => in_sentence(&title),

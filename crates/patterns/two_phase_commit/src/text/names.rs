@@ -135,7 +135,7 @@ impl Names<'_> {
     /// full label.
     pub fn short_message(self, message: &Message) -> String {
         match message {
-            Message::Ask { .. } => "Decision?".to_string(),
+            Message::Ask { .. } => "Commit?".to_string(),
             Message::Uncertain { .. } => "In doubt".to_string(),
             _ => self.message_label(message).1,
         }

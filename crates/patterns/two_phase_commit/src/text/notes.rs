@@ -144,7 +144,7 @@ fn first_act_of_successor(names: Names<'_>) -> &'static str {
     match names {
         Names::Words(lesson, _) if !lesson.is_replicated() => " and asks its peers what they know",
         Names::Words(lesson, _) if lesson.is_enabled(Line::AskMajority) => {
-            " and asks the other coordinators what they have accepted (BALLOT)"
+            " and asks the other coordinators to follow its lead (BALLOT)"
         }
         _ => " from the coordinator",
     }

@@ -79,7 +79,7 @@ fn reason_to_write(state: &Node, tx: Tx, message: &Message) -> Option<&'static s
         Message::Ask { .. } => "It has not prepared",
         Message::Ready { .. } => "Every node is ready",
         Message::Moved { .. } => "Every step is done",
-        Message::Ballot { .. } => "It will reject older proposals",
+        Message::Ballot { .. } => "It agrees to follow this leader",
         _ => return None,
     })
 }

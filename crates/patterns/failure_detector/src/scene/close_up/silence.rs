@@ -4,7 +4,7 @@
 
 use super::board::{Board, Canvas, arrow};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
-use crate::engine::message::{MONITOR, ORCHESTRATOR, name};
+use crate::engine::message::{MONITOR, Note, ORCHESTRATOR, Site, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::labels::seconds;
@@ -116,6 +116,12 @@ fn is_only_dead(crashed: &Row<'_>, other: &Row<'_>) -> bool {
     crashed.outage.is_some() && crashed.alarm() == Some(Color::Bad) && is_fine
 }
 
+/// Returns whether the monitor orders a failover at this event.
+fn orders_failover(fleet: &Fleet<'_>) -> bool {
+    matches!(fleet.shot.notes().last(), Some((event, _, Note::Orders { to: Site::Standby, .. }))
+        if *event == fleet.shot.event)
+}
+
 /// Returns the headline above the timelines of two services.
 fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
     let dead = fleet.rows.iter().filter(|row| row.alarm() == Some(Color::Bad)).count();
@@ -130,6 +136,8 @@ fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
         ("The same silence, so both count as dead", Color::Bad)
     } else if dead == 1 && matches!(rows, [crashed, paused] if is_only_dead(crashed, paused)) {
         ("Only the crashed service counts as dead", Color::Ink)
+    } else if orders_failover(fleet) {
+        ("The monitor orders failover and restart", Color::Bad)
     } else if has_outage(Status::Down) && has_outage(Status::Paused) {
         ("One crashed, one paused: both fall silent", Color::Ink)
     } else {
@@ -167,7 +175,9 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
         }
         (None, alarm) => {
             let text = format!("silent {}", seconds(view.silence));
-            (view.silence, alarm.unwrap_or(Color::Answer), vec![text, seconds(view.silence)])
+            let alert = alarm.map(|_| [&text, ": alert"].concat());
+            let wordings = alert.into_iter().chain([text, seconds(view.silence)]).collect();
+            (view.silence, alarm.unwrap_or(Color::Answer), wordings)
         }
     };
     let width = (at(length.0 as f64).x - start.x).max(2.0);

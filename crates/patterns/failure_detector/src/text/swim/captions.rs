@@ -39,8 +39,8 @@ pub(crate) fn label(message: &Message) -> &'static str {
 
 fn timeout(now: &Now, timer: Timer) -> &'static str {
     match timer {
-        Timer::Period if now.sent().next().is_none() => "'s period ends",
-        Timer::Period => " begins a new period",
+        Timer::Period if now.sent().next().is_none() => "'s regular check is due",
+        Timer::Period => " starts its regular check",
         Timer::Answer => " has no ack for its ping yet",
         Timer::Suspicion(_) => "'s countdown ends",
         Timer::Join => " has had no answer to its Join",

@@ -144,6 +144,9 @@ fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
         (Timer::Begin, None) => " is due to send a query",
         (Timer::Copy, Some(_)) => " requests tables to copy",
         (Timer::Copy, None) => " is due for a new copy",
+        (Timer::Tick, Some(_)) if now.sent().all(|it| !now.world.reaches(node, it.name.to)) => {
+            " cannot get its update past the cut"
+        }
         (Timer::Tick, Some(_)) if lesson.replicas == 2 => {
             " sends its regular update to its replica"
         }

@@ -3,10 +3,10 @@
 //! others report a removed entry, a missing leader, or the time left on a lease. `table.rs` draws
 //! them.
 
-use super::SceneContext;
 use super::cue::{APPENDING, ODD_SIZE, OVERWRITTEN};
 use super::factory_state::Condition;
 use super::node::has_successor;
+use super::{SceneContext, observers};
 use crate::draw::{Color, Sign};
 use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::Action;
@@ -253,7 +253,11 @@ fn copies(ctx: &SceneContext<'_>, count: &ReplicaCount, leader_count: usize) -> 
     Some(line(&key, figure, [&wording, &short, state], style))
 }
 
+/// Returns the confirmations for a pending read, unless the operator who sent it is hidden.
 fn read(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<StatusLine> {
+    if !observers::is_shown(ctx, ctx.raft.operators()) {
+        return None;
+    }
     let (lead, voters) = (server.lead()?, ctx.raft.voters(server));
     let round = lead.reads.first()?.round;
     let confirms = |it: &NodeId| lead.peers.get(it).map_or(*it == id, |peer| peer.round >= round);

@@ -374,9 +374,9 @@ impl Note {
                 write!(f, "It skips entry {index}, a repeat.")
             }
             Note::Machine { status, .. } => f.write_str(match status {
-                Status::Running => "Its machine runs normally.",
-                Status::Slowed => "Its machine is slowed.",
-                Status::ShutDown => "Its machine shuts down.",
+                Status::Running => "It says “running”.",
+                Status::Slowed => "It says “slowed”.",
+                Status::ShutDown => "It says “shut down”.",
             }),
             Note::Snapshot { last } => {
                 write!(f, "A snapshot replaces {}.", range(1, last.index as usize))

@@ -27,10 +27,10 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
             Some(format!("{} receives {}.", name(*to), arrival(now, *from, *to, message)))
         }
         (Event::Timer { node, .. }, Outcome::Done) => {
-            Some(format!("{}'s sync timer fires.", name(*node)))
+            Some(format!("{}'s sync timer fires{}.", name(*node), obstacle(now)))
         }
         (Event::Command { node, command }, Outcome::Done) if is_carried_out(now, command) => {
-            Some(action(name(*node), command))
+            Some(action(now, name(*node), command))
         }
         (Event::Command { node, command }, Outcome::Done) => {
             Some(format!("{} is asked to {command}.", name(*node)))
@@ -39,6 +39,18 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
             Some(format!("{} is asked to {command}. It has no effect: {why}.", name(*node)))
         }
         _ => None,
+    }
+}
+
+/// Returns a clause about the cuts that stop this event's messages, if there are any.
+fn obstacle(now: &Now<'_>) -> &'static str {
+    let blocked = now.sent().filter(|it| !now.world.reaches(it.name.from, it.name.to)).count();
+    if blocked == 0 {
+        ""
+    } else if blocked == now.sent().count() {
+        ", but the partition blocks the way"
+    } else {
+        ", but the way is partly cut"
     }
 }
 
@@ -98,14 +110,14 @@ fn is_carried_out(now: &Now<'_>, command: &Command) -> bool {
 }
 
 /// Describes `who` carrying out `command`.
-fn action(who: Writer, command: &Command) -> String {
+fn action(now: &Now<'_>, who: Writer, command: &Command) -> String {
     match command {
         Command::Receive(delta) | Command::Book(_, delta) => {
             format!("{who} {}.", describe_movement(*delta))
         }
         Command::Ship(items) => format!("{who} {}.", describe_movement(-items)),
         Command::Read => format!("A person reads the record at {who}."),
-        Command::Sync => format!("{who} starts a sync."),
+        Command::Sync => format!("{who} starts a sync{}.", obstacle(now)),
         Command::Pick(version) => format!("A person at {who} keeps version {}.", dotted(*version)),
         Command::Merge => format!("A person at {who} merges the versions."),
         Command::Count(stock) => format!("A person at {who} counts {}.", items(*stock)),

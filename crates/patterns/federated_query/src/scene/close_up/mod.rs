@@ -125,15 +125,21 @@ impl CloseUp<'_, '_> {
         }
     }
 
-    /// Adds the manager's messages, and those of the followed sources.
+    /// Adds the manager's messages, and those of the followed sources. A sub-query on its way to
+    /// another source is a dot.
     fn add_messages(&self, scene: &mut Scene) {
         let SceneContext { lesson, shot, deliveries, .. } = self.ctx;
         for (flight, sent) in deliveries {
             let last = sent.from.max(sent.to);
             let is_update = matches!(sent.message, Message::Replicate { .. });
-            if (last != ENGINE && !self.follows(lesson.source_of(last)))
-                || (is_update && shot.is_cut(sent.from, sent.to))
-            {
+            if is_update && shot.is_cut(sent.from, sent.to) {
+                continue;
+            }
+            if last != ENGINE && !self.follows(lesson.source_of(last)) {
+                if sent.from == ENGINE && flight.is_in_transit() {
+                    let track = self.seats.track(lesson, ENGINE, sent.to);
+                    scene.deliver(*flight, track, CapsuleContent::default());
+                }
                 continue;
             }
             let (label, short) = text::capsule(lesson, sent.message);

@@ -25,7 +25,12 @@ pub(crate) fn note(config: &LeaderFollower, world: &World<LeaderFollower>, note:
             return plain.replace(&name(*node), &title(world, *node));
         }
         Note::Appended { position, .. } => {
-            format!("{}, sends out copies, and {}", place(config, *position), confirmation(config))
+            let detail = match config.reads {
+                // The first chapter has not yet said what a log is.
+                Reads::Any => " of all changes".to_string(),
+                _ => place(config, *position),
+            };
+            format!("{detail}, sends out copies, and {}", confirmation(config))
         }
         Note::Applied { position, .. } => place(config, *position),
         Note::Shown { .. } if is_stale() => ", from a log that lacks a saved change".to_string(),

@@ -48,7 +48,7 @@ describe! {
             "It drops {order}, already counted as delivered.";
         Note::Shipped(order) =>
             fact("shipped").completes(op(order)).flag("ships", Tone::Good).sending(SENDS),
-            "It ships a parcel for {order} and sends an ACK.";
+            "It ships a parcel for {order} and sends an acknowledgment (ACK).";
         Note::ShippedAgain(order) => fact("shipped-again").flag("ships again", Tone::Bad),
             "It ships another parcel for {order}, which had shipped before.";
         Note::Skipped(order) => fact("repeat").flag("known order", Tone::Good),

@@ -142,6 +142,9 @@ fn effect_at_packer(now: &Now<'_>, node: NodeId, message: Message) -> String {
         (_, Some(job)) if job.stage == Stage::Packing => {
             format!(" and starts packing {}", job.order)
         }
+        (Message::Result { is_accepted: false, .. }, None) => {
+            [", so it gives up its order", &and_sends(now)].concat()
+        }
         _ if !now.protocol.queue => " and is free for another order".into(),
         _ => and_sends(now),
     }

@@ -25,7 +25,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
             (to, format!("receives {}{}", describe(*from, message), effect(now, *to, message)))
         }
         (Event::Timer { timer: Timer::Traffic, .. }, Outcome::Done) => return visit(now),
-        (Event::Timer { node, timer }, Outcome::Done) => (node, timeout(now, *timer)),
+        (Event::Timer { node, timer }, Outcome::Done) => (node, timeout(now, *node, *timer)),
         (Event::Command { node: APP, command }, Outcome::Done) => {
             // The Traffic of free play also gives commands, which are not Ana's.
             let shopper = if now.step.act.is_some() { "Ana" } else { "A shopper" };
@@ -61,7 +61,7 @@ fn visit(now: &Now<'_>) -> Option<String> {
     Some(format!("{opens} {key}."))
 }
 
-fn timeout(now: &Now<'_>, timer: Timer) -> String {
+fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
     let first = now.sent().next();
     let receivers = match (first, now.sent().count()) {
         (Some(only), 1) => actor(only.name.to),
@@ -69,7 +69,13 @@ fn timeout(now: &Now<'_>, timer: Timer) -> String {
     };
     match (timer, first.map(|sent| &sent.message)) {
         (Timer::Serve, Some(Message::Cart { request, .. })) => {
-            format!("finishes {} and sends its reply", describe_request(request))
+            let next = match now.world.node(node) {
+                Node::Shard(shard) if !shard.queue.is_empty() && !now.is_interrupted() => {
+                    ". It starts on the next request, so its queue shrinks"
+                }
+                _ => "",
+            };
+            format!("finishes {} and sends its reply{next}", describe_request(request))
         }
         (Timer::Serve, _) => "takes the next request from its queue".to_string(),
         (Timer::Resend, Some(Message::NewMap(_))) => {

@@ -208,8 +208,8 @@ pub fn Stage(props: &Props) -> Html {
     }
 }
 
-/// Returns the CSS class `no-mechanism` if the current chapter hides the diagram's labels. A chapter
-/// hides them if they would reveal a mechanism before the story introduces it.
+/// Returns the CSS class `no-mechanism` if the current chapter hides the diagram's labels. A
+/// chapter hides them if they would reveal a mechanism before the story introduces it.
 pub fn mechanism_class(session: &Session) -> Option<&'static str> {
     let chapter = session.part().and(session.chapter());
     chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")

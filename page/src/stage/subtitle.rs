@@ -22,7 +22,7 @@ pub fn subtitle(run: &Run) -> Html {
     let violation = violation(session);
     let is_silent = !is_told && cuts.is_empty() && violation.is_none();
     let boundary = session.boundary(run.player.viewing());
-    let event = boundary.map_or_else(|| described_event(session), str::to_string);
+    let event = boundary.unwrap_or_else(|| described_event(session));
     let passage = |passage: Passage| match passage.color {
         Some(color) => colored(&panel, passage, color),
         None => text::prose(passage.text),
@@ -36,7 +36,7 @@ pub fn subtitle(run: &Run) -> Html {
                     <strong class="cuts" data-test="cuts">{ format!("Cut: {cuts}") }</strong>
                 }
                 if is_told {
-                    <span class="event" key={event.as_str()}>
+                    <span key={event.as_str()}>
                         { for session.passages(&event).into_iter().map(passage) }</span>
                 } else {
                     <span class="untold">{ &event }</span>

@@ -82,8 +82,9 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
         _ => Action::Onward,
     };
     let class = classes!("button", "next", question.is_none().then_some("primary"));
+    let reading = session.is_reading().then(|| format!("--reading:{}ms", session.clip_ms() as u32));
     html! {
-        <button {class} data-test={test} onclick={panel.on(action)}>
+        <button {class} style={reading} data-test={test} onclick={panel.on(action)}>
             { label }{ if question.is_none() { icon("right") } else { html! {} } }</button>
     }
 }

@@ -112,9 +112,10 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
 /// Returns the price of each update that took no effect, and the trader of each unanswered read.
 fn failures(trace: &Trace) -> Vec<String> {
     let mut open: Vec<String> = Vec::new();
-    for (_, note) in notes(trace, 0) {
+    for (at, note) in notes(trace, 0) {
         let request = || match note.fact {
             "asks-for-price" | "trades" => trace.name(note.node).to_string(),
+            "starts-update" | "starts-unchecked" => word(&trace.record(at).text, '$').to_string(),
             _ => word(&note.text, '$').to_string(),
         };
         match note.fact {

@@ -200,7 +200,7 @@ fn a_retold_figure_is_that_of_the_run() {
         let (part, trace) =
             (part_of(&link, "sure-enough").unwrap(), open(Link::parse(&link)).trace);
         let silence = part.text.split_whitespace().nth(1).unwrap();
-        assert!(trace.record(part.event).notes[0].text.contains(silence), "{}", part.text);
+        assert!(trace.record(part.event).text.contains(silence), "{}", part.text);
         assert!(part.text.contains(&format!("[[{phi}]]")), "{}", part.text);
     }
 }

@@ -76,9 +76,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "appends" => {
             let index = last_number(asked.question);
             let appended = facts(trace, "takes-request").into_iter().find(|it| it.0 == event);
-            let request = appended.and_then(|(_, it)| it.text.split(['“', '”']).nth(1)).unwrap();
-            let entry = format!("entry {index}, “{request}”");
-            let applied = next("applies", &|note| note.node == who && note.text.contains(&entry));
+            let text = appended.and_then(|(_, it)| it.text.strip_prefix("It appends ")).unwrap();
+            let applies = format!("It applies {}.", text.split(" as entry").next().unwrap());
+            let commit = next("commits", &|it| it.node == who && last_number(&it.text) >= index);
+            let applied = commit
+                .filter(|(at, _)| trace.record(*at).notes.iter().any(|it| it.text == applies));
             applied.map_or("Not in this run", |(at, _)| acknowledgments(trace, who, index, at))
         }
         "alert" => applied_count(trace, event, next("alert-answered", &|it| it.node == who)),
@@ -108,7 +110,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
             if stops { "It shuts the machine down" } else { "It keeps the machine running" }
         }
         "unheard" => match next("read-answered", &|_| true) {
-            Some((at, _)) if trace.record(at).text.contains("shut down") => "It is shut down",
+            Some((_, note)) if note.text.contains("shut down") => "It is shut down",
             _ => "It is running",
         },
         part => panic!("unknown question in {part}"),
@@ -144,7 +146,7 @@ fn applied_count(trace: &Trace, sent: u32, answer: Option<(u32, &Announcement)>)
     let applies = facts(trace, "applies");
     let has_applied = |id: &&NodeId| {
         applies.iter().any(|(event, note)| {
-            (sent..=at).contains(event) && note.node == **id && note.text.contains("alert")
+            (sent..=at).contains(event) && note.node == **id && note.text.contains("ALERT")
         })
     };
     match running.iter().filter(has_applied).count() {

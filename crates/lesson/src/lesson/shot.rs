@@ -112,7 +112,8 @@ impl<'s, P: Protocol> Shot<'s, P> {
         // still down. Otherwise a restarted node would seem to keep losing messages.
         let visible = visible.filter(|flight| {
             let message = &self.trace.letters[flight.id as usize];
-            !matches!(message.ending, Ending::Lost(_, Loss::Down))
+            flight.is_in_transit()
+                || !matches!(message.ending, Ending::Lost(_, Loss::Down))
                 || self.status(message.name.to) == Status::Down
         });
         let with_content = visible.map(|mut flight| {

@@ -2,8 +2,9 @@
 //! repetitions that its story declares. After a change, and between an experiment's stops, the
 //! middle of a long way is fast-forwarded. The captions share the time that is left.
 
-use crate::Session;
 use crate::lesson::telling::ADDED_FAULTS;
+use crate::split::Chunk;
+use crate::{Session, chunk};
 use std::ops::Range;
 
 /// Screen time of a fast-forwarded event at 1×, within the bounds for the whole fast-forward.
@@ -18,6 +19,11 @@ const WAY_MAX_MS: f64 = 15_000.0;
 const AFTER_FAULT_MAX_MS: f64 = 10_000.0;
 /// Motion at each end of a long way through a changed run that keeps its usual pace.
 const MARGIN_MS: f64 = 3_000.0;
+
+type FindWay = fn(&Session) -> Option<Way>;
+
+/// The page has its own pace, so this code stays out of its first download.
+const WAY: Chunk<FindWay> = chunk!("later__released_way", FindWay, Session::way);
 
 /// Events that are played quickly, without their messages and captions.
 pub(crate) struct FastForward {
@@ -68,7 +74,7 @@ impl Session {
     }
 
     pub(crate) fn fast_forward(&self) -> Option<FastForward> {
-        self.way()?.fast.into_iter().find(|fast| fast.events.contains(&self.cursor))
+        WAY.get()?(self)?.fast.into_iter().find(|fast| fast.events.contains(&self.cursor))
     }
 
     /// Returns the share of their reading time that the captions get on the way to the next part.

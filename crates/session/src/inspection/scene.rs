@@ -25,7 +25,8 @@ impl Session {
 
     fn recorded_scene(&self, room: Room) -> Option<Scene> {
         let direction = &self.direction();
-        let mut scene = if self.pacing.is_on && self.narrator() == Narrator::Step {
+        let is_step = self.narrator() == Narrator::Step && !self.is_at_entrance();
+        let mut scene = if self.pacing.is_on && is_step {
             stage::Camera { trace: &self.trace, room, direction }.step(self.cursor)?
         } else {
             stage::scene(&self.trace, self.cursor, room, direction)?

@@ -1,5 +1,6 @@
 //! The page's reducer, in which playback follows the picture. It plays a way clip by clip, puts a
-//! key moment in place of its last move, and lets **Play** go on from part to part until a question.
+//! key moment in place of its last move, and lets **Play** go on from part to part until a
+//! question.
 //!
 //! The page sends [`Session::action_after_clip`] whenever a clip has ended. `Session::update` alone
 //! keeps its released behavior, with one event for each step and tick.
@@ -229,7 +230,8 @@ impl Session {
         self.with_arrival_clip()
     }
 
-    /// Turns a last move into its part's key moment. With reduced motion, any other is over at once.
+    /// Turns a last move into its part's key moment. With reduced motion, any other is over at
+    /// once.
     fn with_arrival_clip(mut self) -> Session {
         if self.playing {
             return self;

@@ -68,19 +68,26 @@ impl Session {
             || leaves_run && self.part_elsewhere(&Action::Beat(-1)).is_some()
     }
 
+    /// Whether this is the picture with which a further run begins to play.
+    pub(crate) fn is_at_entrance(&self) -> bool {
+        self.place.further_run().is_some_and(|run| run.start == self.cursor)
+    }
+
     /// Returns the subtitle of a step that only reaches the start or the end of a run. The event
     /// there is not what the picture shows.
     #[doc(hidden)]
-    pub fn boundary(&self, viewing: Viewing) -> Option<&'static str> {
-        let is_entrance = self.place.further_run().is_some_and(|run| run.start == self.cursor);
+    pub fn boundary(&self, viewing: Viewing) -> Option<String> {
         let is_at_end = self.cursor == self.trace.last() && self.cursor > 0;
         if viewing.shows_events || !self.is_between_parts() {
             None
-        } else if is_entrance {
-            Some("A new run starts here, with its own settings.")
+        } else if self.is_at_entrance() {
+            let (invitation, _) = self.part()?.runs.first()?;
+            let progress =
+                if self.cursor > self.trace.opening { ", already under way" } else { "" };
+            Some(format!("This is a new run{progress}. {invitation}."))
         } else if is_at_end && !self.seen_as(viewing).way_from(self.cursor - 1).is_step(self.cursor)
         {
-            Some("The run ends here.")
+            Some("The run ends here.".to_string())
         } else {
             None
         }
@@ -94,7 +101,7 @@ impl Session {
         let has_script = self.place.is_in_chapter() || self.experiment().is_some();
         let opening = self.place.further_run().map_or(self.trace.opening, |run| run.start);
         event == opening
-            || !self.declared_stops().is_empty() && event == self.intro()
+            || self.experiment().is_some() && [self.intro(), self.setup()].contains(&event)
             || self.has_text_at(event)
             || self.notes.iter().any(|note| note.at == event)
             || !record.breaks.is_empty() && !self.tells_violations()

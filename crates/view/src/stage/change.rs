@@ -4,11 +4,14 @@
 //! Two consecutive scenes differ even if only time has passed. So the state before the event is
 //! drawn again at the event's time, and then compared with the state after it.
 
-use crate::draw::{Capsule, Form, Item, Progress, Room, Scene, Shape};
+use crate::draw::{Capsule, Form, Item, Progress, Rect, Room, Scene, Shape};
 use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
 use crate::sim::time::{Span, Time};
+
+/// The size of the area around the end of a track in which its receiver is looked for.
+const REACH: f64 = 16.0;
 
 /// The visible effect of an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -44,7 +47,7 @@ impl Camera<'_> {
 
     /// Returns the scene right after `event`.
     pub fn after(self, event: u32) -> Option<Scene> {
-        self.at(event, self.trace.record(event).time)
+        self.trace.stage().scene(self.trace, event, self.room, self.direction)
     }
 
     fn before(self, event: u32) -> Option<Scene> {
@@ -57,7 +60,7 @@ impl Camera<'_> {
         let record = self.trace.record(event);
         let start = self.trace.record(event - 1).time;
         let gap = record.time.since(start);
-        let aged = (gap.0 > 0).then(|| self.before(event)).flatten();
+        let aged = self.before(event);
         let before = aged.as_ref().unwrap_or(previous);
         let differs_at = |quarters: u64, other: &Scene| {
             let scene = self.at(event - 1, Time(start.0 + gap.0 * quarters / 4));
@@ -72,21 +75,34 @@ impl Camera<'_> {
         }
     }
 
-    /// Returns the key of the item that gets the halo of a step. That is the event's node, unless
-    /// only other items change: a scene may draw a node's role apart from the node.
+    /// Returns the key of the item that gets the halo of a step. That is the event's node if it
+    /// changes. A scene may draw a node's role apart from the node, so the item that a message
+    /// reaches comes next, and then any item that changes.
     pub(super) fn changed_item(self, event: u32, after: &Scene) -> Option<String> {
         let before = self.before(event)?;
+        let record = self.trace.record(event);
         let has_changed = |item: &&Item| {
-            let is_label =
-                item.children.is_empty() && item.subject.is_none() && item.shapes.len() <= 2;
-            !item.is_backdrop
-                && !is_label
-                && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
+            can_act(item) && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
         };
-        let actor = self.trace.record(event).node.and_then(|node| after.node(node));
-        let changed = actor.into_iter().chain(&after.items).find(has_changed);
-        Some(changed.or(actor)?.key.clone())
+        let actor = record.node.and_then(|node| after.node(node));
+        let item = actor.filter(has_changed).or_else(|| receiver(record, &before, after));
+        let item = item.or_else(|| after.items.iter().find(has_changed)).or(actor)?;
+        Some(item.key.clone())
     }
+}
+
+/// Whether an item is more than a backdrop or a label.
+fn can_act(item: &Item) -> bool {
+    let is_label = item.children.is_empty() && item.subject.is_none() && item.shapes.len() <= 2;
+    !item.is_backdrop && !is_label
+}
+
+/// Returns the item at the end of the track on which the event's message arrives.
+fn receiver<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s Item> {
+    let id = record.message.filter(|_| record.kind == RecordKind::Deliver)?;
+    let capsule = after.capsules.iter().chain(&before.capsules).find(|it| it.flight.id == id)?;
+    let end = Rect::around(capsule.track.at(1.0), REACH, REACH);
+    after.items.iter().find(|item| can_act(item) && item.bounds.overlaps(end))
 }
 
 pub(super) fn is_moving_dot(capsule: &Capsule) -> bool {

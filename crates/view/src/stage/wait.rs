@@ -9,8 +9,8 @@ use crate::run::trace::Ending;
 use crate::sim::time::Time;
 
 impl Camera<'_> {
-    /// Returns the picture at `now`, a time between `event` and the next one. `start` is the picture
-    /// with which the wait began.
+    /// Returns the picture at `now`, a time between `event` and the next one. `start` is the
+    /// picture with which the wait began.
     pub fn waiting(self, start: &Scene, event: u32, now: Time) -> Option<Scene> {
         let mut scene = self.at(event, now)?;
         for capsule in std::mem::take(&mut scene.capsules) {

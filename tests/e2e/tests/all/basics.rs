@@ -175,7 +175,7 @@ fn a_manual_crash_is_listed_linked_and_undone() {
     page.click("[data-test=faults] [data-test=crash]");
     panels::unfold(&page, "interventions");
     page.wait_text("[data-test=acts]", "Clinic C crashes");
-    page.wait_text("[data-test=caption]", "Clinic C crashes");
+    page.wait_text(".telling", "Clinic C");
     page.wait_until("the address", "location.hash.includes('crash.C')");
     page.wait_for("[data-test=stage] .node.down");
     page.click("[data-test=act]:nth-child(2) [data-test=remove-act]");

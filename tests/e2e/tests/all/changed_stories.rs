@@ -91,10 +91,10 @@ fn back_works_on_a_later_part_at_the_first_event_and_from_the_next_chapter() {
 fn moving_phi_while_a_part_plays_keeps_that_part() {
     let page = Page::open_animated("#/failure-detector");
     page.click("[data-test=beat-next]");
-    page.wait_text("[data-test=beat-count]", "Part 2 of");
+    page.wait_text("[data-test=beat-count]", "On the way to part 2 of");
     page.type_keys("[data-setting=phi] .slider", "\u{e012}");
     page.wait_text("#key-phi", "7.9");
-    page.wait_text("[data-test=beat-count]", "Part 2 of");
+    page.wait_text("[data-test=beat-count]", "On the way to part 2 of");
     page.wait_text("[data-test=beat-next]", "Skip the wait");
     page.click("[data-test=beat-next]");
     page.wait_text("[data-test=beat-next]", "Next part");

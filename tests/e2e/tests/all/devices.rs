@@ -19,7 +19,8 @@ const COVERED: &str = "
     });
     const name = (one) => one.dataset.test || one.className || one.tagName;
     const box = (one) => one.getBoundingClientRect();
-    const regions = seen('.top, .key-settings, .stage, .caption, .subtitle, .column, .drawer, .steps');
+    const regions = seen(
+        '.top, .key-settings, .stage, .caption, .subtitle, .column, .drawer, .steps');
     const wrong = [];
     regions.forEach((one, at) => regions.slice(at + 1).forEach((other) => {
         const [a, b] = [box(one), box(other)];

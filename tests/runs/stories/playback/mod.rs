@@ -1,5 +1,5 @@
-//! Checks the page's playback, which follows the picture, in every chapter and in samples of changed
-//! runs, faults and experiments.
+//! Checks the page's playback, which follows the picture, in every chapter and in samples of
+//! changed runs, faults and experiments.
 
 mod controls;
 mod key_moments;

@@ -2,10 +2,10 @@
 
 /// The order in which the items of a part's scene light up and change.
 ///
-/// A group is a list of keys, separated by commas. A key is a path through an item's children, as in
-/// `inset/result`, and `*` stands for any text within one step of that path. A key that starts with
-/// `+` matches only the items that change. An item belongs to the first group that matches it or its
-/// parent, and a group that matches nothing is skipped.
+/// A group is a list of keys, separated by commas. A key is a path through an item's children, as
+/// in `inset/result`, and `*` stands for any text within one step of that path. A key that starts
+/// with `+` matches only the items that change. An item belongs to the first group that matches it
+/// or its parent, and a group that matches nothing is skipped.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct KeyMoment {

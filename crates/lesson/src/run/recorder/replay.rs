@@ -176,6 +176,10 @@ impl<L: Lesson> Replay<L> {
         draw(&Shot { event: at, now, world, before, trace, direction, notes, payloads })
     }
 
+    fn draw(&self, shot: &Shot<'_, L>, room: Room) -> Option<Scene> {
+        if has_scene::<L>() { self.lesson.scene(shot, room) } else { None }
+    }
+
     fn with_badge(&self, world: &World<L>, id: NodeId, card: Card) -> Card {
         let (badge, badge_tone) = self.lesson.badge(world, id);
         Card { badge, badge_tone, ..card }
@@ -322,7 +326,7 @@ impl<L: Lesson> Stage for Replay<L> {
     }
 
     fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &Direction) -> Option<Scene> {
-        self.scene_at(trace, (at, trace.record(at).time), room, direction)
+        self.with_shot(trace, at, direction, |shot| self.draw(shot, room))
     }
 
     fn scene_at(
@@ -332,10 +336,9 @@ impl<L: Lesson> Stage for Replay<L> {
         room: Room,
         direction: &Direction,
     ) -> Option<Scene> {
-        if !has_scene::<L>() {
-            return None;
-        }
-        self.with_shot_at(trace, moment, direction, |shot| self.lesson.scene(shot, room))
+        // The event is over, and so are the highlights of what it has changed.
+        let draw = |shot: &Shot<'_, L>| self.draw(&Shot { before: shot.world, ..*shot }, room);
+        self.with_shot_at(trace, moment, direction, draw)
     }
 
     fn setting_lines(

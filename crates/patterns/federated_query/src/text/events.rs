@@ -5,12 +5,12 @@
 use super::captions::{actor, sentence, sub_query, table_of};
 use super::{are, bytes, money, short_duration};
 use crate::engine::algorithm::Line;
-use crate::engine::answer::Answer;
+use crate::engine::answer::{Answer, Consistency};
 use crate::engine::formats::Formats;
 use crate::engine::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Switch;
-use crate::sim::World;
+use crate::sim::{Span, World};
 use crate::{Execution, Federation};
 use std::fmt;
 
@@ -271,6 +271,20 @@ pub fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> Stri
 fn returned(lesson: &Federation, answer: &Answer) -> String {
     // The notes about a cache or a copy leave room for only a few words.
     let has_room = lesson.centralised == Switch::Off && lesson.cache.is_none();
+    if let (Consistency::Skewed(span), Some(total)) = (answer.consistency, answer.total)
+        && has_room
+        && answer.missing.is_empty()
+        && answer.stale.is_empty()
+    {
+        let skew = short_duration(span.max(Span::ms(1)));
+        return sentence(&[
+            "It returns ",
+            &money(total),
+            ", with prices ",
+            &skew,
+            " apart at most",
+        ]);
+    }
     let opening = match (answer.missing.len(), answer.stale.len()) {
         (0, 0) if has_room && answer.reads.len() > 1 => "It combines the rows and returns ",
         (0, 0) => "It returns ",

@@ -36,7 +36,7 @@ pub fn command_caption(who: &str, command: &Command) -> String {
             format!("{who} measures {article} {word} of {value} {unit}")
         }
         Command::Ask(Action::Alert) => format!("{who} measures a dangerous temperature"),
-        Command::Ask(Action::Reset) => format!("{who} asks for a reset of the machine"),
+        Command::Ask(Action::Reset) => format!("{who} orders a reset of the machine"),
         Command::Ask(Action::Read) => format!("{who} checks the machine's state"),
         Command::Subscribe => format!("{who} subscribes to the event stream"),
         Command::Unsubscribe => format!("{who} unsubscribes from the event stream"),

@@ -10,7 +10,7 @@ use crate::{Disk, Merge, VectorClocks};
 use std::fmt;
 
 /// A sentence leaves a clock with more entries than this to the picture.
-const ENTRIES_MAX: usize = 3;
+const ENTRIES_MAX: usize = 5;
 
 /// Returns the sentence of a note, without clocks if the scene hides them.
 pub(crate) fn note_sentence(
@@ -52,7 +52,7 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&match self {
             Note::Liked(click) => counting("raises", click),
-            Note::Unliked(click) => counting("counts that in", click),
+            Note::Unliked(click) => counting("notes that in", click),
             Note::NotLiked { user } => {
                 format!("The server has no like from User {user}, so there is nothing to undo.")
             }

@@ -5,6 +5,8 @@
 mod input;
 mod render;
 
+use crate::Viewing;
+use crate::draw::Room;
 use crate::link::Link;
 use crate::live::Dice;
 use crate::patterns::catalog;
@@ -27,6 +29,8 @@ struct Walk {
     dice: Dice,
     /// The chunks of the links so far. The session may return to one of those links.
     chunks: Vec<String>,
+    /// The view of a walk that has the pace of the page.
+    viewing: Option<Viewing>,
     /// The actions so far, for the message of a failure.
     log: Vec<String>,
 }
@@ -70,7 +74,12 @@ impl Walk {
         let next = with_only(chunks.clone(), || {
             // The page asks this first, to compute a long run in slices.
             self.session.leads_to(&action);
-            let next = self.session.update(&self.catalog, action.clone());
+            let next = match self.viewing {
+                Some(it) => {
+                    self.session.update_paced(&self.catalog, action.clone(), it, Session::update)
+                }
+                None => self.session.update(&self.catalog, action.clone()),
+            };
             self.undo.follow((&self.session, &next), &action, 0.0);
             next
         });
@@ -88,14 +97,14 @@ fn chunks_to_open(catalog: &Catalog, link: &Link) -> Vec<String> {
 }
 
 /// Walks from `start`, and returns the actions up to the first panic, if there is one.
-fn failure(start: Session, seed: u64) -> Option<String> {
+fn failure(start: Session, seed: u64, viewing: Option<Viewing>) -> Option<String> {
     let (catalog, mut dice) = (catalog(), Dice::new(seed, 0, 0));
     let other = dice.pick(catalog.listed()).expect("a pattern").about.name;
     let (earlier, log) = (vec![super::open(other)], vec![start.link.to_string()]);
     let mut undo = Undo::default();
     undo.visit(None, &start, None);
     let chunks = chunks_to_open(&catalog, &start.link);
-    let mut walk = Walk { catalog, session: start, earlier, undo, dice, chunks, log };
+    let mut walk = Walk { catalog, session: start, earlier, undo, dice, chunks, viewing, log };
     catch_unwind(AssertUnwindSafe(|| walk.run())).err()?;
     Some(format!("seed {seed}, at {}: {}", walk.session.link, walk.log.join("; ")))
 }
@@ -104,7 +113,10 @@ fn failure(start: Session, seed: u64) -> Option<String> {
 fn check(starts: &[Session]) {
     let rounds = effort::by_level(1, 1, 20);
     let all = (0..).zip(starts.iter().cycle().take(rounds * starts.len()));
-    let failures: Vec<String> = all.filter_map(|(seed, it)| failure(it.clone(), seed)).collect();
+    let viewings = [None, Some(Viewing { room: Some(Room::Wide), ..Viewing::default() })];
+    let walks =
+        all.flat_map(|(seed, it)| viewings.map(|viewing| failure(it.clone(), seed, viewing)));
+    let failures: Vec<String> = walks.flatten().collect();
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 

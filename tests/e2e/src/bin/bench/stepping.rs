@@ -1,5 +1,5 @@
-//! Measures how soon the scene moves after a click on **Step** or **Next part**, in chapter 2. As in
-//! `settings.rs`, a sample lasts from the event's time stamp until the frame is painted.
+//! Measures how soon the scene moves after a click on **Step** or **Next part**, in chapter 2. As
+//! in `settings.rs`, a sample lasts from the event's time stamp until the frame is painted.
 
 use std::thread::sleep;
 use std::time::Duration;

@@ -292,7 +292,7 @@ pub fn describe_event(trace: &Trace, at: u32) -> String {
 mod tests {
     use super::*;
     use patternscope::link::Link;
-    use patternscope::run::trace::NarratedPart;
+    use patternscope::run::trace::{Ending, NarratedPart};
     use patternscope::session::Action;
     use test_catalog::catalog;
 

@@ -149,7 +149,7 @@ fn a_drag_is_one_undo_step_and_updates_the_url_on_release() {
 
 #[test]
 fn playing_and_stepping_rarely_write_the_address() {
-    let page = Page::open("#/failure-detector");
+    let page = Page::open("#/failure-detector?tab=state");
     page.wait_for("[data-test=stage] .node");
     page.exec(COUNT_HISTORY_WRITES);
     let written = "return written.pushState + written.replaceState";

@@ -41,7 +41,9 @@ pub fn out_of_view(page: &Page, selectors: &[&str]) -> Value {
                  one.contains(document.elementFromPoint((left + right) / 2, y)));
          }};
          return {selectors:?}.filter((css) => {{
-             const all = [...document.querySelectorAll(css)];
+             // The window's width decides which of its two places shows the time.
+             const isUsed = (one) => !one.matches('.time') || one.checkVisibility();
+             const all = [...document.querySelectorAll(css)].filter(isUsed);
              return all.length == 0 || !all.every(isInView);
          }})"
     ))
@@ -73,7 +75,7 @@ fn the_next_thing_to_press_is_in_view_and_the_scene_fills_every_window() {
     for (link, selectors) in [
         (QUESTION, &[".predict h3", ".option", NEXT][..]),
         ("#/raft?at=106", &[".predict h3", ".option", NEXT]),
-        (EXERCISE, &["[data-test=task]", "[data-test=play]", ".subtitle .time", ".scrub input"]),
+        (EXERCISE, &["[data-test=task]", "[data-test=play]", ".lab .time", ".scrub input"]),
         (&format!("{EXERCISE}&do=40ms.read.B"), &["[data-test=next-exercise]"]),
         (FREE_PLAY, &[".live-action", "[data-test=play]"]),
     ] {

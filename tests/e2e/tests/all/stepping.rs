@@ -77,7 +77,7 @@ fn in_a_presentation_the_arrows_go_by_parts_and_with_shift_by_steps() {
     page.press('f');
     page.click(&format!(".lecture {STEP}"));
     page.press_with(Key::Shift, Key::Right);
-    page.wait_text(CAPTION, "Clinic B stores v2");
+    page.wait_text(CAPTION, "Clinic B receives the write");
     page.press(Key::Right);
     page.wait_text(COUNT, "Part 3 of");
     page.press(Key::Left);

@@ -58,6 +58,7 @@ fn next_skips_no_part_and_shows_each() {
 #[test]
 fn a_phone_returns_from_the_drawer_to_the_current_part() {
     let page = Page::open_sized("#/state-machine-replication?seed=1&at=250", 390, 844);
+    page.click("[data-test=beat-back]");
     page.wait_for("[data-test=beat-text]");
     panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .event");

@@ -187,7 +187,8 @@ impl Player {
                 return;
             }
             let advance = Some(session.action_after_clip());
-            state.start(time_us(clip.from), time_us(clip.to), session.clip_ms(), advance);
+            let from_us = session.clip_time(clip, 0.0).0 as f64;
+            state.start(from_us, time_us(clip.to), session.clip_ms(), advance);
         } else if session.playing && session.live.is_none() {
             // A link has opened playing, and its way is not planned yet.
             state.start(here_us, here_us, 0.0, Some(Action::Tick));

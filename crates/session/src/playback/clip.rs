@@ -39,7 +39,7 @@ pub struct Clip {
     pub move_ms: f64,
     /// The scene's display options during the wait.
     pub(super) direction: Direction,
-    /// Whether it continues a wait.
+    /// Whether it follows a wait.
     pub(super) is_continuation: bool,
 }
 
@@ -90,7 +90,9 @@ impl Session {
     /// Returns the simulated time when `clip` has come this `share` of its way.
     #[doc(hidden)]
     pub fn clip_time(&self, clip: &Clip, share: f64) -> Time {
-        let start = self.trace.record(clip.from).time;
+        // The wait before a move has already reached the time of its first event.
+        let has_waited = clip.is_continuation && clip.kind != Kind::Wait;
+        let start = self.trace.record(clip.from + u32::from(has_waited)).time;
         let span = self.trace.record(clip.to).time.since(start);
         Time(start.0 + (span.0 as f64 * share) as u64)
     }

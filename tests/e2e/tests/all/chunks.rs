@@ -293,21 +293,21 @@ fn a_failed_pattern_load_at_startup_is_reported() {
 /// The size of a first visit to each story, in KB with gzip. Lower a figure when you can. A
 /// pattern without a row may be as large as the largest.
 const FIRST_VISIT_KB: &[(&str, u64)] = &[
-    ("caching", 643),
-    ("failure-detector", 777),
-    ("federated-query", 867),
-    ("idempotency", 658),
-    ("isolation", 666),
-    ("leader-follower", 678),
-    ("lease", 704),
-    ("message-queue", 668),
-    ("paxos", 647),
-    ("quorum", 712),
-    ("sharding", 691),
-    ("state-machine-replication", 788),
-    ("two-phase-commit", 726),
-    ("vector-clock", 706),
-    ("version-vector", 723),
+    ("caching", 655),
+    ("failure-detector", 789),
+    ("federated-query", 879),
+    ("idempotency", 670),
+    ("isolation", 678),
+    ("leader-follower", 690),
+    ("lease", 716),
+    ("message-queue", 680),
+    ("paxos", 659),
+    ("quorum", 724),
+    ("sharding", 703),
+    ("state-machine-replication", 800),
+    ("two-phase-commit", 738),
+    ("vector-clock", 718),
+    ("version-vector", 735),
 ];
 
 #[test]

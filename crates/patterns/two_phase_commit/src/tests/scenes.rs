@@ -43,8 +43,9 @@ fn an_audit_without_a_result_gives_way_to_the_total() {
 fn only_an_overdrawn_balance_is_red() {
     let trace = run("protocol=saga&off=pending&participants=3&latency=constant\
         &do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3");
+    let is_amount = |text: &str| text.contains('$');
     let red_amount = |shape: &Shape| match &shape.geometry {
-        Geometry::Text(text) if text.counts && shape.fill == Some(Color::Bad) => {
+        Geometry::Text(text) if is_amount(&text.content) && shape.fill == Some(Color::Bad) => {
             Some(text.content.clone())
         }
         _ => None,

@@ -162,10 +162,7 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
     outages.any(|outage| {
         (outage.from..outage.to.unwrap_or(trace.last())).any(|at| {
             let text = &trace.record(at).text;
-            text.contains("Commit or abort?")
-                && text
-                    .split_once("is lost")
-                    .is_some_and(|(_, how)| how.contains("the coordinator"))
+            text.contains("Commit or abort?") && text.contains("to the coordinator is lost")
         })
     })
 }

@@ -397,6 +397,20 @@ mod tests {
         assert!((15_000..28_000).contains(&film.ms()), "{}", film.ms());
     }
 
+    #[test]
+    fn a_film_has_the_key_moment_and_a_still_has_its_result() {
+        let session = open("vector-clock?at=4");
+        let is_dimmed = |film: &Plan, frame: &Frame| {
+            film.scene(frame, Room::Presenting).unwrap().item("server-1").unwrap().opacity < 0.5
+        };
+        let film = plan(&session, 3, 4);
+        let dimmed = film.frames.iter().filter(|frame| is_dimmed(&film, frame));
+        let dimmed_ms: u32 = dimmed.map(|frame| frame.ms).sum();
+        assert!((2_000..2_900).contains(&dimmed_ms), "{dimmed_ms}");
+        let still = Plan::still(&session, Caption::default());
+        assert!(!is_dimmed(&still, &still.frames[0]));
+    }
+
     /// A film shows the text of each story part, but not the question that the page asks there.
     #[test]
     fn a_film_asks_nothing() {

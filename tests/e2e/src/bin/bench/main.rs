@@ -54,7 +54,7 @@ const FLAGS: [&str; 5] = ["--baseline", "--command", "--engine", "--engine-page"
 /// The name of a group of rows, and the function that adds them to the table.
 type Group = (&'static str, fn(&Table, &mut Inputs));
 
-const GROUPS: [Group; 18] = [
+const GROUPS: [Group; 19] = [
     ("click", |table, inputs| settings::measure_clicks(table, inputs.path("--baseline").ok())),
     ("drag", |table, inputs| settings::measure_drag(table, inputs.path("--baseline").ok())),
     ("step", |table, _| stepping::measure(table)),
@@ -66,6 +66,10 @@ const GROUPS: [Group; 18] = [
     ("from-home", |table, _| table.measure("home page to a lesson", first_visit::from_home)),
     ("weight", |table, _| table.measure("sizes", || download_size::measure(&e2e::dist_folder()))),
     ("page", |table, _| page::measure(table)),
+    ("slow-cpu", |table, _| {
+        let row = || Ok(vec![page::measure_slow_cpu(&page::start_playing()?)]);
+        table.measure("frames on a slow CPU", row);
+    }),
     ("free-play", |table, _| free_play::measure(table)),
     ("break-it", |table, _| break_it::measure(table)),
     ("challenges", |table, _| challenges::measure(table)),

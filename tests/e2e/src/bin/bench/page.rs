@@ -41,7 +41,6 @@ pub fn measure(table: &Table) {
     }
     table.measure("jump in a 10,000-event run", || Ok(vec![measure_seek(page)]));
     table.measure("zoom and pan in 10,000 events", || Ok(measure_zoom_and_pan(page)));
-    table.measure("frames on a slow CPU", || Ok(vec![measure_slow_cpu(page)]));
     table.measure("frames while measuring", || Ok(measure_under_load(page).into()));
 }
 
@@ -137,7 +136,7 @@ fn measure_zoom_and_pan(page: &Page) -> Vec<Row> {
 }
 
 /// Frames missed while chapter 2 plays with the CPU slowed 4 times, one sample per pattern.
-fn measure_slow_cpu(page: &Page) -> Row {
+pub fn measure_slow_cpu(page: &Page) -> Row {
     eprintln!("the page, playing on a slow CPU");
     let throttle = |rate: u8| page.cdp("Emulation.setCPUThrottlingRate", json!({ "rate": rate }));
     page.visit("");

@@ -62,7 +62,7 @@ impl Session {
         if self.follows() { self.stops_at(event) } else { self.has_stopping_note(event) }
     }
 
-    pub(super) fn is_between_parts(&self) -> bool {
+    pub(crate) fn is_between_parts(&self) -> bool {
         if !self.follows() || self.has_text_at(self.cursor) {
             return false;
         }

@@ -90,6 +90,8 @@ fn back_works_on_a_later_part_at_the_first_event_and_from_the_next_chapter() {
 #[test]
 fn moving_phi_while_a_part_plays_keeps_that_part() {
     let page = Page::open_animated("#/failure-detector");
+    // The way must outlast the checks below.
+    page.click("[data-test=speed] [value='25']");
     page.click("[data-test=beat-next]");
     page.wait_text("[data-test=beat-count]", "On the way to part 2 of");
     page.type_keys("[data-setting=phi] .slider", "\u{e012}");

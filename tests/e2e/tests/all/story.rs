@@ -6,8 +6,8 @@
 
 use e2e::{Key, Page};
 
+use crate::panels;
 use crate::screens::out_of_view;
-use crate::{PLAYING, panels};
 
 /// A script that returns the number of part titles and whether the current part is visible.
 const PART_VISIBILITY: &str = "
@@ -65,7 +65,8 @@ fn a_phone_returns_from_the_drawer_to_the_current_part() {
     panels::close(&page);
     page.wait_until("the part that is told", &format!("(() => {{ {PART_VISIBILITY} }})()[1]"));
     panels::open(&page, "diagram");
-    page.wait_during("playing", PLAYING, || page.click("[data-test=beat-next]"));
+    page.click("[data-test=beat-next]");
+    page.wait_text("[data-test=beat-count]", "Part 18 of");
     page.wait_gone(".drawer");
     page.assert_no_console_errors();
 }

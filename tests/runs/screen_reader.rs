@@ -42,7 +42,7 @@ fn every_picture_names_partitions_and_stopped_nodes() {
         if is_complete(pattern) {
             sessions.push(open(&format!("{pattern}?live=on&{faults}&at=2ms")));
         }
-        let [first, last] = [first.machine(), last.machine()];
+        let [first, last] = [0, cast.len() as u16 - 1].map(|id| recorded.trace.machine(NodeId(id)));
         for session in sessions {
             for text in [summary(&session), ring(&session)] {
                 assert_says(&text, &format!("The network is split: {first} cannot reach"));

@@ -1,6 +1,6 @@
 //! The simulation kernel: a deterministic cluster simulator and two model checkers. The kernel does
-//! not access the DOM, and has no fallible operations. Except in tests, it depends on no other
-//! module of this crate.
+//! not access the DOM, and has no fallible operations. Every pattern builds on this crate, which
+//! knows nothing of lessons, links or any pattern.
 //!
 //! A `Protocol` defines one node's step: a pure function from the node and an input to effects. A
 //! protocol is written once, for both simulation and checking. A `World` applies one event to a

@@ -47,6 +47,12 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Returns the nodes of the cluster, in id order.
     fn cast(&self) -> Vec<Role>;
 
+    /// Returns the [kinds](Role::kind) of node that stand for people, each with their device. With
+    /// `("user", "phone")`, a fault reads "Ana's phone crashes".
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[]
+    }
+
     /// Returns the state in which node `me` boots. `before` is its state when it crashed, or `None`
     /// at the first boot. Keep only the durable part of `before`.
     fn boot(&self, me: NodeId, before: Option<&Self::Node>) -> Self::Node;

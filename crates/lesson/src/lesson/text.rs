@@ -8,6 +8,7 @@
 use super::cuts::describe_cut;
 use crate::link::actor::Actor;
 use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
+use crate::sim::machines::Devices;
 use crate::sim::protocol::Protocol;
 use crate::sim::time::{NodeId, Span};
 use std::fmt::Display;
@@ -160,7 +161,7 @@ pub fn describe_intervention<P: Protocol>(
 ) -> String {
     match intervention {
         Intervention::Command(node, command) => describe_command(*node, command, cast),
-        Intervention::Fault(fault) => describe_fault(fault, cast),
+        Intervention::Fault(fault) => describe_fault_on(P::devices(), fault, cast),
         Intervention::Fate(message, fate) => describe_message_fault(*message, *fate, cast),
     }
 }
@@ -202,8 +203,14 @@ fn message_fault(
 
 /// Describes a node or network fault.
 pub fn describe_fault(fault: &Fault, cast: &[Actor]) -> String {
+    let actor = fault.node().map(|node| &cast[node.index()]);
+    describe_fault_on(actor.map_or(&[], crate::compat::devices::guess), fault, cast)
+}
+
+/// Describes a fault in a pattern whose people have these `devices`.
+pub(crate) fn describe_fault_on(devices: Devices, fault: &Fault, cast: &[Actor]) -> String {
     let name = |id: &NodeId| cast[id.index()].name.as_str();
-    let machine = |id: &NodeId| cast[id.index()].machine();
+    let machine = |id: &NodeId| cast[id.index()].machine(devices);
     match fault {
         Fault::Crash(node) => format!("{} crashes", machine(node)),
         Fault::CrashAfter(node, 0) => {

@@ -1,7 +1,7 @@
 //! Defines `Actor`, which holds a node's kind and its two names: a short code for links, and a full
 //! name for captions.
 
-use crate::sim::machines::machine_name;
+use crate::sim::machines::{Devices, machine_name};
 
 /// A node of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,8 +16,7 @@ pub struct Actor {
 
 impl Actor {
     /// Returns the name for a sentence about a fault. For a person, it names their device.
-    #[doc(hidden)]
-    pub fn machine(&self) -> String {
-        machine_name(&self.name, self.kind)
+    pub(crate) fn machine(&self, devices: Devices) -> String {
+        machine_name(&self.name, self.kind, devices)
     }
 }

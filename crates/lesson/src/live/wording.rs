@@ -7,6 +7,7 @@ use crate::kit::words::listed;
 use crate::lesson::Lesson;
 use crate::run::trace::Actor;
 use crate::sim::fault::{Fault, Intervention, MessageFault};
+use crate::sim::machines::Devices;
 use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM};
 
 /// Formats a duration for prose, with at most three digits: "57 ms", "1.05 s", "12.4 s".
@@ -35,7 +36,7 @@ pub(crate) fn title<L: Lesson, P: Play<L>>(
         Intervention::Command(node, command) => {
             (P::style(command), format!("gave {} a command: {command}", name(*node)))
         }
-        Intervention::Fault(fault) => fault_title(fault, cast),
+        Intervention::Fault(fault) => fault_title(fault, cast, L::devices()),
         Intervention::Fate(message, fate) => {
             let verb = match fate {
                 MessageFault::Drop => "dropped",
@@ -55,8 +56,8 @@ pub(crate) fn repair_title(lasting: &[String]) -> &'static str {
     if lasting.is_empty() { "repaired everything" } else { "repaired what can be repaired" }
 }
 
-fn fault_title(fault: &Fault, cast: &[Actor]) -> (Style, String) {
-    let name = fault.node().map(|node| cast[node.index()].machine()).unwrap_or_default();
+fn fault_title(fault: &Fault, cast: &[Actor], devices: Devices) -> (Style, String) {
+    let name = fault.node().map(|node| cast[node.index()].machine(devices)).unwrap_or_default();
     match fault {
         Fault::Crash(_) => (Style::Crash, format!("crashed {name}")),
         Fault::CrashAfter(..) => (Style::Crash, format!("set {name} to crash while it sends")),

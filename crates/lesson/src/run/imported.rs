@@ -105,6 +105,7 @@ impl ImportedRun {
             metrics: Vec::new(),
             end: End::Quiet,
             opening: 0,
+            devices: &[],
             statements: Statements::default(),
             story: Default::default(),
             entrances: vec![0; nodes],

@@ -22,6 +22,7 @@ use crate::link::complaint::Complaint;
 use crate::live::LiveRun;
 use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
+use crate::sim::machines::Devices;
 use crate::sim::simulation::{End, Loss};
 use crate::sim::time::{NodeId, Time};
 use crate::sim::vector::VectorClock;
@@ -309,6 +310,7 @@ pub struct Trace {
     pub(crate) stage: Rc<dyn Stage>,
     pub(crate) cache: Cache,
     pub(crate) countdowns: CountdownHistory,
+    pub(crate) devices: Devices,
     pub(crate) statements: Statements,
     pub(crate) story: super::story_details::StoryDetails,
     /// Extra data for a run that was imported from a log.
@@ -341,7 +343,7 @@ impl Trace {
     /// Returns the name of `node` for a sentence about a fault. For a person, it names the device.
     #[doc(hidden)]
     pub fn machine(&self, node: NodeId) -> String {
-        self.cast[node.index()].machine()
+        self.cast[node.index()].machine(self.devices)
     }
 
     /// Whether the story needs `node` at event `at`. The main view hides a node until it is needed.

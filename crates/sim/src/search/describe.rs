@@ -61,7 +61,7 @@ impl<P: Protocol> Move<P> {
     pub fn describe(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let name = |id: &NodeId| cast[id.index()].name.clone();
-        let machine = |id: &NodeId| machine_name(&name(id), cast[id.index()].kind);
+        let machine = |id: &NodeId| machine_name(&name(id), cast[id.index()].kind, P::devices());
         let between = |predicate: &str, from, to, message: &dyn Display| {
             format!("{} → {}: {message} {predicate}", name(from), name(to))
         };

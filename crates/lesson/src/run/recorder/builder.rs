@@ -29,6 +29,7 @@ use crate::run::trace::{
     Source, Stage, Stretch, Trace, Verdict,
 };
 use crate::sim::fault::Fault;
+use crate::sim::machines::Devices;
 use crate::sim::simulation::End;
 use crate::sim::sorted::SortedSet;
 use crate::sim::time::{NodeId, Time};
@@ -101,6 +102,7 @@ pub(super) struct FinalDetails {
     pub(super) joins_later: Vec<bool>,
     /// Whether the page opens at the first part of the story instead of at event 0.
     pub(super) opens_with_story: bool,
+    pub(super) devices: Devices,
     pub(super) statements: Statements,
     pub(super) story: Story,
 }
@@ -313,6 +315,7 @@ impl TraceBuilder {
             stage,
             cache: Cache::new(details.vector_clock_nodes),
             countdowns: self.countdowns,
+            devices: details.devices,
             statements: details.statements,
             story,
             imported: None,

@@ -41,12 +41,13 @@ impl<L: Lesson> Recorder<'_, L> {
         };
         let cast = &self.builder.cast;
         let cuts = world.cuts().as_slice();
-        let caption =
-            lesson.tell(moment).unwrap_or_else(|| step.default_caption(cast, cuts, title()));
+        let caption = lesson
+            .tell(moment)
+            .unwrap_or_else(|| step.default_caption(cast, L::devices(), cuts, title()));
         let crash = step.crashed.map(|id| {
             let name = |id: NodeId| cast[id.index()].name.as_str();
             let recipients: Vec<&str> = moment.sent().map(|it| name(it.name.to)).collect();
-            text::crashes_mid_step(&cast[id.index()].machine(), &recipients)
+            text::crashes_mid_step(&cast[id.index()].machine(L::devices()), &recipients)
         });
         for symbol in moment.notes().flat_map(|(_, note)| lesson.symbols(note)) {
             if !self.builder.symbols.contains(symbol) {

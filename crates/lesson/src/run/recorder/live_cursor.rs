@@ -237,7 +237,10 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                     Intervention::Command(node, _)
                         if world.slot(*node).status == Status::Paused =>
                     {
-                        Some(format!("{} is paused. Waiting", cast[node.index()].machine()))
+                        Some(format!(
+                            "{} is paused. Waiting",
+                            cast[node.index()].machine(L::devices())
+                        ))
                     }
                     _ => None,
                 };

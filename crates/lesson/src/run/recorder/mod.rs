@@ -316,6 +316,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             vector_clock_nodes,
             joins_later,
             opens_with_story: self.lesson.opens_with_story(),
+            devices: L::devices(),
             statements: L::statements(),
             story: story.unwrap_or_default(),
         };

@@ -11,6 +11,7 @@ use crate::run::digest::EventFacts;
 use crate::run::trace::{Actor, RecordKind, StretchKind};
 use crate::sim::fault::{Fault, MessageFault, MessageName};
 use crate::sim::lines::Lines;
+use crate::sim::machines::Devices;
 use crate::sim::protocol::Protocol;
 use crate::sim::simulation::Step;
 use crate::sim::time::{NodeId, TRUE_RATE_PPM, Time};
@@ -118,6 +119,7 @@ impl<'m> StepSummary<'m> {
     pub(super) fn default_caption(
         &self,
         cast: &[Actor],
+        devices: Devices,
         cuts: &[(NodeId, NodeId)],
         title: Option<String>,
     ) -> String {
@@ -142,7 +144,9 @@ impl<'m> StepSummary<'m> {
             StepKind::Fault(Fault::Cut(pairs)) => {
                 text::with_effect(describe_cut(pairs, cuts, cast), why)
             }
-            StepKind::Fault(fault) => text::with_effect(text::describe_fault(fault, cast), why),
+            StepKind::Fault(fault) => {
+                text::with_effect(text::describe_fault_on(devices, fault, cast), why)
+            }
             StepKind::MessageFault(message, fate) if self.message.is_none() => {
                 text::with_effect(text::describe_future_message_fault(message, fate, cast), why)
             }

@@ -12,7 +12,7 @@ use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{self, NarratedPart, PropertyStatus, Verdict};
-use crate::sim::machines::machine_name;
+use crate::sim::machines::{Devices, machine_name};
 use crate::sim::protocol::Role;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
@@ -154,7 +154,9 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
         if let Some(ending) = self.narration.ending {
             let title = if run.is_complete { "How it ended" } else { "Where the run stops" };
             let mut epilogue = ending(&run);
-            epilogue.failures.extend(self.story.missed_requests(&run.protocol.cast()));
+            epilogue
+                .failures
+                .extend(self.story.missed_requests(&run.protocol.cast(), L::devices()));
             self.story.end((title, last), epilogue, verdicts, L::statements());
         }
         self.story
@@ -209,10 +211,10 @@ impl Story {
         }
     }
 
-    fn missed_requests(&self, cast: &[Role]) -> Option<String> {
+    fn missed_requests(&self, cast: &[Role], devices: Devices) -> Option<String> {
         let nodes = (0..).map(NodeId).zip(cast).filter(|(node, _)| self.missed.contains(node));
         let names: Vec<String> =
-            nodes.map(|(_, role)| machine_name(&role.name, role.kind)).collect();
+            nodes.map(|(_, role)| machine_name(&role.name, role.kind, devices)).collect();
         let requests = pluralize(self.missed.len() as u64, "request");
         (!names.is_empty()).then(|| format!("{} missed {requests} while down.", listed(&names)))
     }

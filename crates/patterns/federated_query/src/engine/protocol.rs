@@ -42,6 +42,10 @@ impl Protocol for Federation {
         cast
     }
 
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[("manager", "laptop")]
+    }
+
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
             Some(Node::Manager(it)) => Node::Manager(it.after_crash()),

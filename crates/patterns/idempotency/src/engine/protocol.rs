@@ -90,6 +90,10 @@ impl Protocol for Idempotency {
         all.into_iter().take(if self.has_crowd() { 4 } else { 3 }).map(role).collect()
     }
 
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[("crowd", "app")]
+    }
+
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match (before, me) {
             (Some(Node::Service(service)), _) => Node::Service(service.restarted(self)),

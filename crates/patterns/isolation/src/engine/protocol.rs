@@ -63,6 +63,10 @@ impl Protocol for Isolation {
         (0..=self.0.clerks).map(NodeId).map(role).collect()
     }
 
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[("clerk", "computer")]
+    }
+
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
             Some(Node::Clerk(clerk)) => Node::Clerk(clerk.restarted()),

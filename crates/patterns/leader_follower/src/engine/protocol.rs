@@ -66,6 +66,10 @@ impl Protocol for LeaderFollower {
         self.roles()
     }
 
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[("user", "phone")]
+    }
+
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
             Some(Node::User(user)) => Node::User(user.restarted()),

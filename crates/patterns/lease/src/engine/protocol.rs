@@ -51,6 +51,10 @@ impl Protocol for Lease {
         clients.chain(coordinators).chain([store]).chain(traders).collect()
     }
 
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[("trader", "computer")]
+    }
+
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
             Some(Node::Client(client)) => Node::Client(Client {

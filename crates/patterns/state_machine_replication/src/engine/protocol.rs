@@ -64,6 +64,10 @@ impl Protocol for Raft {
         self.roles()
     }
 
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[("operators", "computer")]
+    }
+
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
             Some(Node::Server(server)) => Node::Server(Box::new(self.reboot(server))),

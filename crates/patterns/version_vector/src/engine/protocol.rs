@@ -36,6 +36,10 @@ impl Protocol for VersionVectors {
         warehouses.chain(clerks).collect()
     }
 
+    fn devices() -> &'static [(&'static str, &'static str)] {
+        &[("clerk", "computer")]
+    }
+
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match before {
             None if me.0 >= self.warehouses => Node::Clerk(Clerk { asked: 0, read: None }),

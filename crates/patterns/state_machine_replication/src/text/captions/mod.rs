@@ -42,7 +42,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         return Some(forgets_in_step(&step, &forgotten));
     }
     let role = &now.protocol.cast()[who.index()];
-    Some(crashes_and_forgets(&machine_name(&role.name, role.kind), &forgotten))
+    Some(crashes_and_forgets(&machine_name(&role.name, role.kind, Raft::devices()), &forgotten))
 }
 
 fn clauses(now: &Now<'_>) -> Option<Clauses> {

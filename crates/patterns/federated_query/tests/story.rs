@@ -108,6 +108,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem: |_, id| panic!("no oracle for {id}"),
+    forecasts: &[],
 };
 
 testing::story_tests!(SUBJECT);

@@ -100,6 +100,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem: |_, further_run| panic!("no oracle for {further_run}"),
+    forecasts: &[],
 };
 
 testing::story_tests!(SUBJECT);

@@ -114,6 +114,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem: |trace, _| has_hot_key(trace),
+    forecasts: &[],
 };
 
 testing::story_tests!(SUBJECT);

@@ -81,6 +81,7 @@ const SUBJECT: Subject = Subject {
     ],
     is_true,
     has_problem,
+    forecasts: &[],
 };
 
 testing::story_tests!(SUBJECT);

@@ -95,6 +95,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
+    forecasts: &[],
 };
 
 testing::story_tests!(SUBJECT);

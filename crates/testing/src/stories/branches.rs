@@ -79,7 +79,7 @@ impl Branches {
         // The card only repeats the outcomes.
         let printed = printed.split("\nWhat if: ").next().unwrap_or_default();
         let (link, parts) = printed.split_once('\n').expect("a link and its parts");
-        let outcomes = subject.lesson().story().expect("a story").outcomes(&session.trace);
+        let outcomes = subject.outcomes(session);
         let outcomes = outcomes.iter().map(printed_outcome);
         let mut new = String::new();
         for block in parts.split('\0').map(String::from).chain(outcomes) {

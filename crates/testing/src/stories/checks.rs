@@ -4,7 +4,7 @@ use super::branches::{GRID_POINTS, QUICK_COMBINATIONS, is_exhaustive, labels_of}
 use super::cases::grid;
 use super::{Asked, Subject, assert_none};
 use crate::draw::Room;
-use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart};
+use crate::lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
 use crate::run::trace::{PropertyStatus, Verdict};
 use session::{Session, first_difference};
 use view::stage;
@@ -23,6 +23,14 @@ pub(super) fn shown_parts(session: &Session) -> Vec<(u32, &ToldPart)> {
     let all = shown.map(|(event, place)| (event, &parts[place as usize]));
     let is_own_run = session.is_prepared() && !session.is_further_run();
     all.filter(|(_, part)| !is_own_run || part.further_run("").is_none()).collect()
+}
+
+fn are_alike(now: &[Outcome], usual: &[Outcome]) -> bool {
+    let is_alike = |(now, usual): (&Outcome, &Outcome)| match (&now.row, &usual.row) {
+        (Some(row), Some(other)) => !row.differs_from(other),
+        _ => now.result == usual.result,
+    };
+    now.len() == usual.len() && now.iter().zip(usual).all(is_alike)
 }
 
 fn chapter(session: &Session) -> &Telling {
@@ -64,10 +72,6 @@ impl Subject {
 
     pub fn assert_true_when_disturbed(&self) {
         let story = self.lesson().story().expect("a story");
-        let results = |session: &Session| -> Vec<String> {
-            let outcomes = story.outcomes(&session.trace).into_iter();
-            outcomes.map(|outcome| outcome.row.map_or(outcome.result, |row| row.value)).collect()
-        };
         let (mut faults, mut harmless, mut left) = (Vec::new(), 0, Vec::new());
         for start in self.prepared_runs() {
             for session in self.with_each_other_setting(&start) {
@@ -75,12 +79,12 @@ impl Subject {
                 let check = if is_same_run { Subject::branch_faults } else { Subject::faults };
                 faults.extend(check(self, &session));
             }
-            let usual = results(&start);
+            let usual = story.outcomes(&start.trace);
             assert!(!usual.is_empty(), "{} has no outcomes", start.link);
             for session in self.with_each_fault(&start, 150) {
                 faults.extend(self.faults(&session));
                 faults.extend(self.card_faults(&start, &session));
-                if results(&session) != usual {
+                if !are_alike(&story.outcomes(&session.trace), &usual) {
                     continue;
                 }
                 if broken_only_in(&session, &start).is_empty() && !start.is_further_run() {

@@ -8,15 +8,20 @@
 //! | Reached | `tests/branches.txt` has each distinct wording, and every sentence of the source |
 //! | True | An oracle confirms each answer and each remedy, also under faults |
 //! | What if | A fault at any part keeps the chapter, and its card has every row with a cause |
+//! | Causes | Under random faults, each blamed obstacle exists, and each forecast comes true |
 //! | Drawn | The scenes of the links in `tests/branches.txt` are laid out, and have their focus |
 //!
 //! `UPDATE=1` rewrites `tests/branches.txt`. No test proves prose, so read its diff.
 
+mod blame;
 mod branches;
 mod cases;
+mod causes;
 mod checks;
+mod forecasts;
 mod literals;
 mod pinned;
+mod random_faults;
 mod what_if;
 
 use crate::lesson::AnyLesson;
@@ -27,6 +32,7 @@ use session::Session;
 use std::path::PathBuf;
 
 pub use course::catalog::CatalogEntry;
+pub use forecasts::{Forecast, Sequel};
 
 /// A question of a chapter.
 pub struct Asked<'t> {
@@ -52,6 +58,8 @@ pub struct Subject {
     pub is_true: fn(&Asked, &str) -> bool,
     /// Whether the run has the problem that the further run with this id is about.
     pub has_problem: fn(&Trace, &str) -> bool,
+    /// The tests of the rows about later requests.
+    pub forecasts: &'static [Forecast],
 }
 
 impl Subject {
@@ -73,6 +81,12 @@ impl Subject {
 
     fn open_query(&self, query: &str) -> Session {
         self.open(Link::parse(&format!("{}?{query}", self.name())))
+    }
+
+    /// Returns the **What if** card of a query that changes a chapter.
+    #[track_caller]
+    pub fn card(&self, query: &str) -> session::what_if::WhatIf {
+        self.open_query(query).what_if().unwrap_or_else(|| panic!("{query} has no card"))
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -116,6 +130,11 @@ macro_rules! story_tests {
         #[test]
         fn a_fault_at_any_part_keeps_the_chapter_and_gets_an_answer() {
             $subject.assert_faults_answered();
+        }
+
+        #[test]
+        fn causes_and_forecasts_agree_with_the_runs() {
+            $subject.assert_causes_true();
         }
 
         #[test]

@@ -20,15 +20,19 @@ impl Subject {
     pub fn assert_faults_answered(&self) {
         let catalog = self.catalog();
         let mut faults = Vec::new();
+        let mut drawn = 0;
+        let mut checked = 0;
         for start in self.prepared_runs() {
             let quick = if start.is_further_run() { 2 } else { 8 };
             for (event, fault) in effort::thin(quick, faults_at_parts(&start)) {
+                drawn += 1;
                 let before = start.update(&catalog, Action::Go(event));
                 let link = before.link_with_fault(&catalog, &Action::AddAct(fault));
                 let changed = self.open(link.expect("a link in the chapter"));
                 if has_void_addition(&before, &changed) {
                     continue;
                 }
+                checked += 1;
                 faults.extend(self.faults(&changed));
                 faults.extend(self.card_faults(&before, &changed));
                 faults.extend(about(&changed, self.losses(&before, &changed)));
@@ -36,6 +40,7 @@ impl Subject {
             }
         }
         assert_none(faults);
+        assert!(checked * 4 > drawn * 3, "only {checked} of {drawn} faults take effect");
     }
 
     pub fn assert_rules_answered(&self) {
@@ -150,8 +155,7 @@ impl Subject {
     }
 
     fn rows(&self, session: &Session) -> Vec<Row> {
-        let outcomes = self.lesson().story().expect("a story").outcomes(&session.trace);
-        outcomes.into_iter().filter_map(|outcome| outcome.row).collect()
+        self.outcomes(session).into_iter().filter_map(|outcome| outcome.row).collect()
     }
 
     fn keys(&self, session: &Session) -> Vec<String> {
@@ -182,7 +186,7 @@ fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
 }
 
 /// Whether the added fault has no effect, as when its node is down already.
-fn has_void_addition(before: &Session, changed: &Session) -> bool {
+pub(super) fn has_void_addition(before: &Session, changed: &Session) -> bool {
     let added = Source::Link(before.link.acts.len() as u32);
     changed
         .trace

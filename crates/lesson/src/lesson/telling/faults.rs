@@ -34,7 +34,8 @@ pub struct RuleOff {
     pub text: &'static str,
 }
 
-/// The reason why a message is not received. A connection is given as (sender, receiver).
+/// The reason why a message is not received, or not yet sent. A connection is given as (sender,
+/// receiver).
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Obstacle {
     Down(NodeId),
@@ -44,6 +45,8 @@ pub enum Obstacle {
     Lost(NodeId, NodeId),
     /// The message is still on its way, or held back.
     Late(NodeId, NodeId),
+    /// The node waits for a write to its disk, whose speed a fault has changed.
+    SlowDisk(NodeId),
 }
 
 #[doc(hidden)]
@@ -77,6 +80,22 @@ impl<L: Lesson> Run<'_, L> {
             }),
             _ => self.stoppage(to, event).or(Some(Obstacle::Late(from, to))),
         }
+    }
+
+    /// Returns the slow disk for which `node` is waiting right after `event`.
+    pub fn slow_disk(&self, node: NodeId, event: u32) -> Option<Obstacle> {
+        let is_waiting = self.has_fault(event, &|kind| *kind == StretchKind::Slow(node))
+            && self.at(event, |shot| !shot.world.slot(node).forcing.is_empty());
+        is_waiting.then_some(Obstacle::SlowDisk(node))
+    }
+
+    /// Whether a fault of the link or the script has delayed or held `message` by `event`.
+    pub fn is_slowed(&self, message: &Message, event: u32) -> bool {
+        let Some(replay) = self.trace.replay::<L>() else { return false };
+        replay.disturbances.iter().any(|(at, it)| {
+            let slows = matches!(it.fault, MessageFault::Delay(_) | MessageFault::Hold);
+            slows && *at <= event && it.name == message.name
+        })
     }
 
     fn has_fault(&self, event: u32, is_wanted: &dyn Fn(&StretchKind) -> bool) -> bool {

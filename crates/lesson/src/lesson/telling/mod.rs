@@ -19,6 +19,7 @@ mod faults;
 mod further;
 mod key_moment;
 mod label;
+mod order;
 mod outcome;
 mod part;
 mod run;
@@ -33,9 +34,11 @@ pub use further::Further;
 #[doc(hidden)]
 pub use key_moment::KeyMoment;
 pub use label::{label, labels};
+#[doc(hidden)]
+pub use order::Order;
 pub use outcome::Outcome;
 #[doc(hidden)]
-pub use outcome::{Harm, Row};
+pub use outcome::{Harm, Holdup, Measure, Row};
 #[doc(hidden)]
 pub use part::ToldQuiz;
 pub use part::{Question, ToldPart};

@@ -1,5 +1,8 @@
 //! The results that the people in a run get, and their rows in the **What if** card.
 
+use super::Obstacle;
+use crate::sim::Span;
+
 /// The end of one request, or something else that the people in the scene notice. Its texts are
 /// whole sentences in the present tense, without marked words. They are shown as they are written.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +19,27 @@ pub struct Outcome {
     pub row: Option<Row>,
     #[doc(hidden)]
     pub harm: Harm,
+    /// The waits for faults. One is told only if the result is later than in the other run.
+    #[doc(hidden)]
+    pub holdups: Vec<Holdup>,
+}
+
+/// The time that a result has spent waiting for one obstacle.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Holdup {
+    pub obstacle: Obstacle,
+    pub wait: Span,
+    pub sentence: String,
+}
+
+/// A figure of a row, of which less is better.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Measure {
+    pub amount: u64,
+    /// The largest difference between two runs that is no change.
+    pub tolerance: u64,
+    /// Whether it is a wait in microseconds that the cell leaves out.
+    pub is_wait: bool,
 }
 
 /// The distance of an outcome from the ideal one. It ranks the outcomes of one row in two runs.
@@ -35,8 +59,24 @@ pub struct Row {
     pub cell: String,
     /// The value by which runs are compared.
     pub value: String,
+    /// The figure by which runs with the same value are compared.
+    pub measure: Option<Measure>,
     /// Whether it describes the state in which the run ends, and not a request.
     pub is_lasting: bool,
+}
+
+impl Row {
+    /// Whether the result differs from the `usual` one.
+    pub fn differs_from(&self, usual: &Row) -> bool {
+        self.value != usual.value || self.changed_amounts(usual).is_some()
+    }
+
+    /// Returns the `usual` figure and this row's, if they alone tell the two results apart.
+    pub fn changed_amounts(&self, usual: &Row) -> Option<[u64; 2]> {
+        let (before, now) = usual.measure.zip(self.measure)?;
+        let is_beyond = before.amount.abs_diff(now.amount) > before.tolerance;
+        (is_beyond && self.value == usual.value).then_some([before.amount, now.amount])
+    }
 }
 
 impl Outcome {
@@ -48,6 +88,7 @@ impl Outcome {
             cause: String::new(),
             row: None,
             harm: Harm::default(),
+            holdups: Vec::new(),
         }
     }
 
@@ -68,6 +109,7 @@ impl Outcome {
             subject: subject.to_string(),
             cell: cell.to_string(),
             value: cell.to_string(),
+            measure: None,
             is_lasting: false,
         };
         Outcome { row: Some(row), ..self }
@@ -94,6 +136,26 @@ impl Outcome {
 
 #[doc(hidden)]
 impl Outcome {
+    /// Compares the row by the figure that its cell shows, in any unit. Only a difference above
+    /// `tolerance` is a change. [`compared_as`](Self::compared_as) may follow, to tell kinds of
+    /// result apart.
+    pub fn measured(self, amount: u64, tolerance: u64) -> Outcome {
+        self.compared_as("").with_measure(Measure { amount, tolerance, is_wait: false })
+    }
+
+    /// Sets the wait for the row's result, which its texts leave out. If the other run has the
+    /// same result, and the waits differ by more than `tolerance`, the card tells both.
+    pub fn waited(self, wait: Span, tolerance: Span) -> Outcome {
+        self.with_measure(Measure { amount: wait.0, tolerance: tolerance.0, is_wait: true })
+    }
+
+    fn with_measure(mut self, measure: Measure) -> Outcome {
+        if let Some(row) = &mut self.row {
+            row.measure = Some(measure);
+        }
+        self
+    }
+
     /// Marks the result as wrong or missing.
     pub fn failed(self) -> Outcome {
         self.failures(1)

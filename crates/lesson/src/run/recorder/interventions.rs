@@ -79,7 +79,9 @@ pub(super) fn timed_script<L: Lesson>(lesson: &L, link: &Link) -> Vec<Cue<L>> {
 impl<L: Lesson> Recorder<'_, L> {
     fn plan(&mut self, source: Source, intervention: &Intervention<L>, time: Option<Time>) -> u32 {
         let text = describe_intervention(intervention, &self.builder.cast);
-        self.builder.add_intervention(source, text, time)
+        let index = self.builder.add_intervention(source, text, time);
+        self.replay.plan(index, intervention);
+        index
     }
 
     pub(super) fn plan_link(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {

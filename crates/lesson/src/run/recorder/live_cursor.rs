@@ -298,6 +298,9 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
 
     fn post(&mut self, intervention: Intervention<L>, listed: Option<u32>, entry: Option<EntryId>) {
         let number = FIRST_POSTED + self.posted.len() as u32;
+        if let Some(index) = listed {
+            self.recorder.replay.plan(index, &intervention);
+        }
         self.posted.push((listed, entry));
         self.simulation.post((self.now, Priority::Person), intervention, number, None);
     }

@@ -15,7 +15,7 @@ use crate::lesson::story::Moment;
 use crate::lesson::tree::{Detail, Tree};
 use crate::lesson::{Direction, Shot, has_scene};
 use crate::run::trace::{Stage, Trace};
-use crate::sim::fault::Disturbance;
+use crate::sim::fault::{Disturbance, Intervention};
 use crate::sim::random::Random;
 use crate::sim::search::hash;
 use crate::sim::sorted::SortedSet;
@@ -51,7 +51,9 @@ pub(crate) struct Replay<L: Lesson> {
     /// Number of events.
     length: usize,
     /// Every message fault with its event.
-    disturbances: Vec<(u32, Disturbance)>,
+    pub(crate) disturbances: Vec<(u32, Disturbance)>,
+    /// Every planned command, with its index in `Trace::acts` and its node.
+    pub(crate) commands: Vec<(u32, NodeId, L::Command)>,
     /// Every note with its event and node. Recorded only if the pattern draws scenes.
     notes: Vec<(u32, NodeId, L::Note)>,
     /// The content of every message. Recorded only if the pattern draws scenes.
@@ -65,7 +67,23 @@ impl<L: Lesson> Replay<L> {
     pub(super) fn new(lesson: L) -> Replay<L> {
         let (notes, payloads, recent) = (Vec::new(), Vec::new(), RefCell::default());
         let (segments, disturbances) = (Vec::new(), Vec::new());
-        Replay { lesson, segments, length: 0, disturbances, notes, payloads, recent }
+        Replay {
+            lesson,
+            segments,
+            length: 0,
+            disturbances,
+            commands: Vec::new(),
+            notes,
+            payloads,
+            recent,
+        }
+    }
+
+    /// Keeps the intervention with this index in `Trace::acts`, if it is a command.
+    pub(super) fn plan(&mut self, index: u32, intervention: &Intervention<L>) {
+        if let Intervention::Command(node, command) = intervention {
+            self.commands.push((index, *node, command.clone()));
+        }
     }
 
     /// Records a step. `disturbances` holds all message faults up to and including that step.
@@ -187,6 +205,11 @@ impl<L: Lesson> Replay<L> {
 }
 
 impl Trace {
+    /// Returns the typed data, if this is a run of `L`.
+    pub(crate) fn replay<L: Lesson>(&self) -> Option<&Replay<L>> {
+        self.stage().as_any()?.downcast_ref()
+    }
+
     /// Calls `read` with the pattern and the typed state at `event`. Returns `None` if this is not
     /// a run of `L`.
     #[doc(hidden)]
@@ -205,7 +228,7 @@ impl Trace {
         direction: &Direction,
         read: impl FnOnce(&L, &Shot<'_, L>) -> T,
     ) -> Option<T> {
-        let replay = self.stage().as_any()?.downcast_ref::<Replay<L>>()?;
+        let replay = self.replay::<L>()?;
         let event = event.min(self.last());
         Some(replay.with_shot(self, event, direction, |shot| read(&replay.lesson, shot)))
     }

@@ -212,7 +212,9 @@ fn clause(obstacles: &[(NodeId, Obstacle)]) -> Option<String> {
             Obstacle::Paused(_) => format!("{who} {are} paused"),
             Obstacle::Cut(..) => format!("{who} {are} across the cut"),
             Obstacle::Lost(..) => format!("{messages} {way} {who} {are} lost"),
-            Obstacle::Late(..) => format!("{messages} {way} {who} {are} held up"),
+            Obstacle::SlowDisk(_) | Obstacle::Late(..) => {
+                format!("{messages} {way} {who} {are} held up")
+            }
         };
         if !clauses.contains(&clause) {
             clauses.push(clause);

@@ -13,6 +13,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true: oracles::is_true,
     has_problem: oracles::has_problem,
+    forecasts: &[],
 };
 
 testing::story_tests!(SUBJECT);

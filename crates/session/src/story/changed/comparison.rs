@@ -14,15 +14,21 @@ pub(crate) struct Comparison {
 
 impl Comparison {
     pub fn new(story: &dyn AnyStory, trace: &Trace, baseline: Option<&Trace>) -> Comparison {
-        let now = story.outcomes(trace);
-        let usual = baseline.map_or_else(|| now.clone(), |it| story.outcomes(it));
+        let mut now = story.outcomes(trace);
+        let mut usual = baseline.map_or_else(|| now.clone(), |it| story.outcomes(it));
+        for outcome in &mut now {
+            let key = key_of(outcome);
+            if let Some(other) = usual.iter_mut().find(|it| key_of(it) == key) {
+                super::figures::compare(other, outcome);
+            }
+        }
         Comparison { now, usual }
     }
 
     /// Whether `outcome` differs from the usual one. One without a row cannot be compared.
     pub fn is_changed(&self, outcome: &Outcome) -> bool {
         let Some(row) = &outcome.row else { return false };
-        row_in(&self.usual, &row.key).is_none_or(|usual| usual.value != row.value)
+        row_in(&self.usual, &row.key).is_none_or(|usual| row.differs_from(usual))
     }
 
     /// Returns the harm of the usual outcome with this row.
@@ -43,6 +49,10 @@ impl Comparison {
     pub fn have_ended(&self, event: u32) -> bool {
         requests(&self.now).map(|request| request.event).max().is_some_and(|last| last < event)
     }
+}
+
+fn key_of(outcome: &Outcome) -> Option<&str> {
+    Some(&outcome.row.as_ref()?.key)
 }
 
 fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {

@@ -9,6 +9,7 @@ mod change_parts;
 pub(crate) mod comparison;
 pub(crate) mod edits;
 pub(crate) mod fault_texts;
+mod figures;
 pub(crate) mod kept_requests;
 mod outcome_parts;
 

@@ -78,6 +78,7 @@ fn describe(facts: &Facts, order: Order, obstacle: Obstacle) -> String {
         Obstacle::Lost(_, to) => {
             format!("A {what} message to {} is lost, and the monitor never retries.", noun(to))
         }
+        Obstacle::SlowDisk(_) => String::new(),
         Obstacle::Late(_, to) => format!("The network holds up a {what} message to {}.", noun(to)),
     }
 }

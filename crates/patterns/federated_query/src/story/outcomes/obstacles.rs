@@ -36,6 +36,7 @@ pub(super) fn clause(run: &Run, obstacle: Obstacle) -> String {
         Obstacle::Down(id) => format!("{} is down", name(run, id)),
         Obstacle::Paused(id) => format!("{} is paused", name(run, id)),
         Obstacle::Cut(from, to) => format!("{CUT_BLOCKS}with {}", name(run, from.max(to))),
+        Obstacle::SlowDisk(id) => format!("the disk of {} is slow", name(run, id)),
         Obstacle::Lost(from, to) => message(from, to, "lost"),
         Obstacle::Late(from, to) if has_held(from, to) => message(from, to, "held back"),
         Obstacle::Late(from, to) => message(from, to, "delayed"),

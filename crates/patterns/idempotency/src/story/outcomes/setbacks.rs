@@ -105,7 +105,7 @@ impl Setbacks<'_, '_> {
                 format!("another lost {message}")
             }
             Obstacle::Lost(..) => format!("a lost {message}"),
-            Obstacle::Late(..) => format!("a slow {message}"),
+            Obstacle::SlowDisk(_) | Obstacle::Late(..) => format!("a slow {message}"),
         });
     }
 

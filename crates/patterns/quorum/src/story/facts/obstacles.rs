@@ -56,7 +56,7 @@ impl Obstacles {
                 Some(Obstacle::Lost(..)) => all.lost.insert(clinic),
                 Some(Obstacle::Late(..)) if is_delayed && is_held => all.held.insert(clinic),
                 Some(Obstacle::Late(..)) if is_delayed => all.delayed.insert(clinic),
-                Some(Obstacle::Late(..)) => all.late.insert(clinic),
+                Some(Obstacle::SlowDisk(_) | Obstacle::Late(..)) => all.late.insert(clinic),
                 None => all.unhindered.insert(clinic),
             }
         }

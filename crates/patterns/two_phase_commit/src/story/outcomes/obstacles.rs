@@ -74,7 +74,9 @@ impl<'r> Transaction<'r> {
             Obstacle::Late(..) if message.held.is_some() => {
                 format!("{title} is held back on its way to {to}.")
             }
-            Obstacle::Late(..) => format!("{title} does not reach {to} in time."),
+            Obstacle::SlowDisk(_) | Obstacle::Late(..) => {
+                format!("{title} does not reach {to} in time.")
+            }
         })
     }
 

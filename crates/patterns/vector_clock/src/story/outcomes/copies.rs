@@ -59,7 +59,9 @@ fn describe(copy: &Message, obstacle: Obstacle) -> String {
         Obstacle::Paused(_) => format!("The copy from {sender} waits while {receiver} is paused."),
         Obstacle::Cut(..) => format!("The copy from {sender} cannot cross the cut."),
         Obstacle::Lost(..) => format!("The network loses a copy from {sender}."),
-        Obstacle::Late(..) => format!("The network holds up a copy from {sender}."),
+        Obstacle::SlowDisk(_) | Obstacle::Late(..) => {
+            format!("The network holds up a copy from {sender}.")
+        }
     }
 }
 

@@ -176,7 +176,7 @@ fn failed_sync(run: &Run, write: Dot, id: NodeId, event: u32) -> Option<String> 
         Obstacle::Paused(_) => "waits during the pause",
         Obstacle::Cut(..) => "is lost in the cut",
         Obstacle::Lost(..) => "is lost",
-        Obstacle::Late(..) => "is held up",
+        Obstacle::SlowDisk(_) | Obstacle::Late(..) => "is held up",
     };
     Some(format!("A sync from {} to {} {fate}.", letter(message.name.from), letter(id)))
 }

@@ -1,10 +1,15 @@
 //! The requests that a run orders, and the faults that get in their way. A story's outcomes are
 //! written from these.
 
+mod holdups;
+
+pub use holdups::{holdups, timed};
+
 use crate::lesson::Lesson;
 use crate::lesson::telling::{AnyStory, Obstacle, Run};
 use crate::run::Trace;
 use crate::run::trace::{Ending, Message, PlannedIntervention, Source, StretchKind};
+use crate::sim::simulation::Loss;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span, Time};
 
@@ -63,8 +68,46 @@ pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacl
 
 /// Returns the fault that keeps two nodes from exchanging messages right after `event`.
 pub fn barrier<L: Lesson>(run: &Run<L>, a: NodeId, b: NodeId, event: u32) -> Option<Obstacle> {
-    let cut = |from, to| run.is_cut_off(from, to, event).then_some(Obstacle::Cut(from, to));
-    run.stoppage(a, event).or(run.stoppage(b, event)).or(cut(a, b)).or(cut(b, a))
+    one_way_barrier(run, a, b, event).or(one_way_barrier(run, b, a, event))
+}
+
+/// Returns the fault that would keep one message from getting through right after `event`.
+pub fn one_way_barrier<L: Lesson>(
+    run: &Run<L>,
+    from: NodeId,
+    to: NodeId,
+    event: u32,
+) -> Option<Obstacle> {
+    let cut = run.is_cut_off(from, to, event).then_some(Obstacle::Cut(from, to));
+    run.stoppage(from, event).or(run.stoppage(to, event)).or(cut)
+}
+
+/// Returns the wanted messages that are sent by `event`, in order.
+pub fn messages<'r, L: Lesson>(
+    run: &Run<'r, L>,
+    event: u32,
+    is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
+) -> Vec<(&'r Message, &'r L::Message)> {
+    let all = run.trace.letters.iter().zip(run.end.payloads);
+    all.filter(|(message, payload)| message.sent_by <= event && is_wanted(message, payload))
+        .collect()
+}
+
+/// Returns the fault that has lost or held up `message` by `event`, even if it has arrived since.
+/// A message that is only slow by chance has none. One on its way into a cut counts as lost.
+pub fn hindrance<L: Lesson>(run: &Run<L>, message: &Message, event: u32) -> Option<Obstacle> {
+    let (from, to) = (message.name.from, message.name.to);
+    let delay = run.is_slowed(message, event).then_some(Obstacle::Late(from, to));
+    match message.ending {
+        Ending::Arrived(at) if at <= event => {
+            holdups::pause_until(run.trace, at).map(|_| Obstacle::Paused(to)).or(delay)
+        }
+        Ending::Lost(at, _) if at <= event => run.obstacle_of(message, event),
+        Ending::Lost(_, Loss::Cut) if run.is_cut_off(from, to, event) => {
+            Some(Obstacle::Cut(from, to))
+        }
+        _ => run.stoppage(to, event).or(delay),
+    }
 }
 
 /// Returns an obstacle for each wanted message that is lost by `event`, or has by then taken
@@ -76,10 +119,7 @@ pub fn setbacks<L: Lesson>(
     is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
 ) -> Vec<Obstacle> {
     let mut all = Vec::new();
-    for (message, payload) in run.trace.letters.iter().zip(run.end.payloads) {
-        if message.sent_by > event || !is_wanted(message, payload) {
-            continue;
-        }
+    for (message, _) in messages(run, event, is_wanted) {
         let end = match message.ending {
             Ending::Lost(at, _) if at <= event => {
                 all.extend(run.obstacle_of(message, event));
@@ -111,12 +151,18 @@ pub fn clause<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> String
         Obstacle::Down(id) | Obstacle::Paused(id) => run.stoppage(id, event) == Some(obstacle),
         Obstacle::Cut(from, to) => run.is_cut_off(from, to, event),
         Obstacle::Lost(..) | Obstacle::Late(..) => false,
+        Obstacle::SlowDisk(id) => run.trace.stage().disks(event)[id.index()].is_some(),
     };
     let is = if lasts { "is" } else { "was" };
     let message = |from, to| format!("a message from {} to {}", noun(run, from), noun(run, to));
     match obstacle {
         Obstacle::Down(id) => format!("{} {is} down", noun(run, id)),
         Obstacle::Paused(id) => format!("{} {is} paused", noun(run, id)),
+        Obstacle::SlowDisk(id) => format!("the disk of {} {is} slow", noun(run, id)),
+        Obstacle::Cut(from, to) if is_one_way(run.trace, from, to, event) => {
+            let blocks = if lasts { "blocks" } else { "blocked" };
+            format!("a cut {blocks} messages from {} to {}", noun(run, from), noun(run, to))
+        }
         Obstacle::Cut(from, to) => {
             format!("{} {is} cut off from {}", noun(run, from), noun(run, to))
         }
@@ -126,6 +172,16 @@ pub fn clause<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> String
         }
         Obstacle::Late(from, to) => format!("{} was delayed", message(from, to)),
     }
+}
+
+/// Whether the latest cut of this connection by `event` has left the way back open.
+pub fn is_one_way(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
+    let latest = |connection: (NodeId, NodeId)| {
+        let mut begun = trace.stretches.iter().filter(|it| it.from <= event);
+        begun.rfind(|it| matches!(&it.kind, StretchKind::Cut(all) if all.contains(&connection)))
+    };
+    let Some(cut) = latest((from, to)) else { return false };
+    latest((to, from)).is_none_or(|back| back.to != cut.to)
 }
 
 /// Whether a message on this connection has been held back by `event`.

@@ -1,0 +1,64 @@
+//! The commands that a run orders, in their pattern's own type.
+
+use super::Run;
+use crate::lesson::Lesson;
+use crate::run::Trace;
+use crate::run::trace::{PlannedIntervention, Source};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{NodeId, Time};
+
+/// A command of the script or the link, whether or not its node takes it.
+pub struct Order<'t, L: Lesson> {
+    /// Its description and its number among equal ones, which no fault or later addition changes.
+    pub key: String,
+    pub act: &'t PlannedIntervention,
+    pub node: NodeId,
+    pub command: &'t L::Command,
+    /// The time at which it is due, unless it waits for a condition that never holds.
+    pub time: Option<Time>,
+    /// The event at which it reaches its node, unless that stays paused.
+    pub event: Option<u32>,
+    /// Its own event if that is on time, or else the last event by that time.
+    pub due: u32,
+}
+
+impl<'t, L: Lesson> Order<'t, L> {
+    /// Returns the orders by their times. Those that are never due come last.
+    pub fn all(trace: &'t Trace) -> Vec<Self> {
+        let mut all = Self::listed(trace);
+        sort_by_key(&mut all, |order| order.time.unwrap_or(Time(u64::MAX)));
+        all
+    }
+
+    /// Returns the orders of the script, and then those of the link.
+    pub fn listed(trace: &'t Trace) -> Vec<Self> {
+        let Some(replay) = trace.replay::<L>() else { return Vec::new() };
+        let mut all: Vec<Self> = Vec::new();
+        for is_from_link in [false, true] {
+            for &(index, node, ref command) in &replay.commands {
+                let act = &trace.acts[index as usize];
+                if act.skipped || matches!(act.source, Source::Link(_)) != is_from_link {
+                    continue;
+                }
+                let repeats = all.iter().filter(|it| it.act.text == act.text).count();
+                let key = format!("{} {}", act.text, repeats + 1);
+                let due = due_event(trace, act);
+                all.push(Order { key, act, node, command, time: act.time, event: act.event, due });
+            }
+        }
+        all
+    }
+}
+
+fn due_event(trace: &Trace, act: &PlannedIntervention) -> u32 {
+    let on_time = act.event.filter(|event| Some(trace.record(*event).time) == act.time);
+    on_time.or(act.time.map(|time| trace.event_at(time))).unwrap_or(trace.last())
+}
+
+impl<'r, L: Lesson> Run<'r, L> {
+    /// Returns [the orders](Order::all) by their times.
+    #[doc(hidden)]
+    pub fn orders(&self) -> Vec<Order<'r, L>> {
+        Order::all(self.trace)
+    }
+}

@@ -1,0 +1,113 @@
+//! Measures how long a result has waited for each fault, along the chain of events that caused it.
+
+use super::{clause, hindrance};
+use crate::lesson::Lesson;
+use crate::lesson::telling::{Holdup, Obstacle, Outcome, Run};
+use crate::run::Trace;
+use crate::run::trace::{RecordKind, Stretch, StretchKind};
+use crate::sim::{NodeId, Span, Time};
+
+/// Gives the row of `outcome` [its wait](Outcome::waited) from `since` to its event, and the
+/// faults that it has waited for.
+pub fn timed<L: Lesson>(
+    run: &Run<L>,
+    mut outcome: Outcome,
+    since: Time,
+    tolerance: Span,
+) -> Outcome {
+    let wait = run.trace.record(outcome.event).time.since(since);
+    outcome.holdups = holdups(run, since, outcome.event);
+    outcome.waited(wait, tolerance)
+}
+
+/// Returns the faults for which `event` has waited from `since` on, the latest first.
+pub fn holdups<L: Lesson>(run: &Run<L>, since: Time, event: u32) -> Vec<Holdup> {
+    let trace = run.trace;
+    let mut all: Vec<Holdup> = Vec::new();
+    let mut peer = None;
+    let mut next = Some(event);
+    while let Some(step) = next.filter(|step| trace.record(*step).time > since) {
+        let record = trace.record(step);
+        if let Some((obstacle, start)) = wait_before(run, step, since, peer) {
+            let wait = record.time.since(trace.record(start).time.max(since));
+            match all.iter_mut().find(|it| it.obstacle == obstacle) {
+                Some(known) => known.wait.0 += wait.0,
+                None => {
+                    let why = clause(run, obstacle, event);
+                    let sentence = format!("The wait is longer because {why}.");
+                    all.push(Holdup { obstacle, wait, sentence });
+                }
+            }
+        }
+        if record.kind == RecordKind::Deliver {
+            peer = record.node;
+        }
+        next = record.cause.filter(|cause| *cause < step);
+    }
+    all
+}
+
+/// Returns the fault that `step` has waited for, and the event at which that wait began. `peer`
+/// receives the next message on the way to the result.
+fn wait_before<L: Lesson>(
+    run: &Run<L>,
+    step: u32,
+    since: Time,
+    peer: Option<NodeId>,
+) -> Option<(Obstacle, u32)> {
+    let trace = run.trace;
+    let record = trace.record(step);
+    let node = record.node?;
+    let cause = record.cause.unwrap_or(0);
+    if let Some(pause) = pause_until(trace, step) {
+        return Some((Obstacle::Paused(node), pause.from.max(cause)));
+    }
+    let obstacle = match record.kind {
+        RecordKind::Deliver => hindrance(run, &trace.letters[record.message? as usize], step),
+        RecordKind::Forced => {
+            let mut slow = trace.stretches.iter().filter(|it| it.kind == StretchKind::Slow(node));
+            let overlaps = slow.any(|it| it.from < step && it.to.is_none_or(|end| end > cause));
+            overlaps.then_some(Obstacle::SlowDisk(node))
+        }
+        RecordKind::Timer => reason_for_retry(run, step, since, peer),
+        _ => {
+            let is_ended =
+                |it: &&Stretch| it.to == Some(step) && it.kind == StretchKind::Down(node);
+            return Some((Obstacle::Down(node), trace.stretches.iter().find(is_ended)?.from));
+        }
+    };
+    Some((obstacle?, cause))
+}
+
+/// Returns the pause of its node whose end `step` has waited for.
+pub(super) fn pause_until(trace: &Trace, step: u32) -> Option<&Stretch> {
+    let record = trace.record(step);
+    let kind = StretchKind::Paused(record.node?);
+    let is_just_over = |end: u32| end <= step && trace.record(end).time == record.time;
+    trace.stretches.iter().find(|it| it.kind == kind && it.to.is_some_and(is_just_over))
+}
+
+/// Returns the fault that has hit a message of a timer's node while that timer ran. A message to
+/// or from `peer`, whom the node then turns to, outranks the others.
+fn reason_for_retry<L: Lesson>(
+    run: &Run<L>,
+    timer: u32,
+    since: Time,
+    peer: Option<NodeId>,
+) -> Option<Obstacle> {
+    let record = run.trace.record(timer);
+    let running = record.cause?..timer;
+    let mut other = None;
+    for message in run.trace.letters.iter().filter(|it| running.contains(&it.sent_by)) {
+        let ends = [message.name.from, message.name.to].map(Some);
+        if message.sent < since || !ends.contains(&record.node) {
+            continue;
+        }
+        let obstacle = run.obstacle_of(message, timer).and(hindrance(run, message, timer));
+        if obstacle.is_some() && ends.contains(&peer) {
+            return obstacle;
+        }
+        other = other.or(obstacle);
+    }
+    other
+}

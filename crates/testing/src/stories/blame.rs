@@ -1,0 +1,196 @@
+//! Reads from a cause's text which obstacles it blames, and looks them up in the untyped trace.
+//! It shares no code with the patterns' causes.
+
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::{Ending, Message, Stretch, StretchKind};
+use crate::sim::NodeId;
+use crate::sim::simulation::Loss;
+
+/// The kinds of obstacle.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Down,
+    Paused,
+    Cut,
+    /// A cut in both directions.
+    Separation,
+    Lost,
+    Delayed,
+    SlowDisk,
+}
+
+/// The phrases that blame an obstacle. A `*` stands for any words of the same clause.
+const PHRASES: [(Kind, &[&str]); 7] = [
+    (
+        Kind::Down,
+        &[
+            " is down",
+            " are down",
+            " was down",
+            " were down",
+            " stays down",
+            " stay down",
+            " still down",
+            " crashes",
+            " crashed",
+            "'s crash",
+            "’s crash",
+            "the crash",
+            " restart",
+        ],
+    ),
+    (Kind::Paused, &[" paused", " pauses", "'s pause", "’s pause", "the pause", " resume"]),
+    (Kind::Separation, &[" cut off", " cut separates", " cut between", " across the cut"]),
+    (Kind::Cut, &[" cut"]),
+    (Kind::Lost, &["network lose", "network lost", "network has lost", "message* lost", "a lost "]),
+    (Kind::Delayed, &[" delayed", "network delays", " held back", "network holds"]),
+    (Kind::SlowDisk, &["slow disk", "disk* slow"]),
+];
+
+/// The words that end a clause.
+const BREAKS: [&str; 8] =
+    [". ", " because ", ", so ", ", but ", ", and ", " while ", " when ", " until "];
+
+/// An obstacle that a cause blames.
+#[derive(Debug)]
+pub(super) struct Blame {
+    pub kind: Kind,
+    /// The nodes that its clause names. Without any, the obstacle may be anywhere.
+    nodes: Vec<NodeId>,
+}
+
+/// The events between a request and its result, and the nodes that take part in it.
+pub(super) struct Course {
+    pub first: u32,
+    pub last: u32,
+    pub nodes: Vec<NodeId>,
+}
+
+impl Kind {
+    /// Whether the fault of a link, such as `crash.A`, makes an obstacle of this kind.
+    pub fn comes_from(self, fault: &str) -> bool {
+        let verbs: &[&str] = match self {
+            Kind::Down => &["crash"],
+            Kind::Paused => &["pause"],
+            Kind::Cut | Kind::Separation => &["cut", "split"],
+            Kind::Lost => &["drop"],
+            Kind::Delayed => &["delay", "hold"],
+            Kind::SlowDisk => &["disk"],
+        };
+        verbs.iter().any(|verb| fault.starts_with(verb))
+    }
+}
+
+impl Blame {
+    /// Returns the obstacles that `cause` blames. `names` has the names of each node.
+    pub fn read(cause: &str, names: &[Vec<String>]) -> Vec<Blame> {
+        let marked = BREAKS.iter().fold(cause.to_string(), |text, words| text.replace(words, "|"));
+        let mut all = Vec::new();
+        for clause in marked.split('|') {
+            let lower = format!(" {}", clause.to_lowercase());
+            let is_named = |id: &NodeId| names[id.index()].iter().any(|it| has_name(clause, it));
+            let nodes: Vec<NodeId> = (0..).map(NodeId).take(names.len()).filter(is_named).collect();
+            for (kind, phrases) in PHRASES {
+                if phrases.iter().any(|phrase| has_phrase(&lower, phrase)) {
+                    all.push(Blame { kind, nodes: nodes.clone() });
+                }
+            }
+        }
+        all
+    }
+
+    /// Whether the run has such an obstacle by `event`.
+    pub fn exists(&self, trace: &Trace, link: &Link, event: u32) -> bool {
+        let mut sent = trace.letters.iter().filter(|it| it.sent_by <= event);
+        trace.stretches.iter().any(|it| it.from <= event && self.means(trace, it))
+            || sent.any(|it| self.hits(trace, link, it))
+    }
+
+    /// Whether such an obstacle hits a message of the request, or stops one of its nodes from
+    /// going on.
+    pub fn touches(&self, trace: &Trace, link: &Link, course: &Course) -> bool {
+        let mut stretches = trace.stretches.iter().filter(|it| self.means(trace, it));
+        let stops_a_node = stretches.any(|stretch| {
+            let is_during =
+                stretch.from <= course.last && stretch.to.is_none_or(|end| end > course.first);
+            is_during && node_of(stretch).is_some_and(|node| course.nodes.contains(&node))
+        });
+        let mut own = trace.letters.iter().filter(|it| {
+            let ends = [it.name.from, it.name.to];
+            it.sent_by < course.last && ends.iter().any(|node| course.nodes.contains(node))
+        });
+        stops_a_node || own.any(|message| self.hits(trace, link, message))
+    }
+
+    fn allows(&self, node: NodeId) -> bool {
+        self.nodes.is_empty() || self.nodes.contains(&node)
+    }
+
+    fn means(&self, trace: &Trace, stretch: &Stretch) -> bool {
+        match (self.kind, &stretch.kind) {
+            (Kind::Down, StretchKind::Down(node))
+            | (Kind::Paused, StretchKind::Paused(node))
+            | (Kind::SlowDisk, StretchKind::Slow(node)) => self.allows(*node),
+            (_, StretchKind::Cut(pairs)) => pairs.iter().any(|pair| self.means_cut(trace, *pair)),
+            _ => false,
+        }
+    }
+
+    fn means_cut(&self, trace: &Trace, (from, to): (NodeId, NodeId)) -> bool {
+        let is_way_back = |it: &Stretch| matches!(&it.kind, StretchKind::Cut(pairs) if pairs.contains(&(to, from)));
+        let fits = match self.kind {
+            Kind::Separation => trace.stretches.iter().any(is_way_back),
+            kind => kind == Kind::Cut,
+        };
+        fits && (self.allows(from) || self.allows(to))
+    }
+
+    fn hits(&self, trace: &Trace, link: &Link, message: &Message) -> bool {
+        let (from, to) = (message.name.from, message.name.to);
+        let is_named = self.allows(from) || self.allows(to);
+        match (self.kind, message.ending) {
+            (Kind::Lost, Ending::Lost(..)) => is_named,
+            (Kind::Down, Ending::Lost(_, Loss::Down)) => self.allows(to),
+            (Kind::Delayed, _) => is_named && is_delayed(trace, link, message),
+            (_, Ending::Lost(_, Loss::Cut)) => self.means_cut(trace, (from, to)),
+            _ => false,
+        }
+    }
+}
+
+fn node_of(stretch: &Stretch) -> Option<NodeId> {
+    match stretch.kind {
+        StretchKind::Down(node) | StretchKind::Paused(node) | StretchKind::Slow(node) => Some(node),
+        _ => None,
+    }
+}
+
+/// Whether the link or the script delays or holds `message`.
+fn is_delayed(trace: &Trace, link: &Link, message: &Message) -> bool {
+    let name = message.name;
+    let [from, to] = [name.from, name.to].map(|node| &trace.cast[node.index()]);
+    let act = format!(".delay.{}-{}.{}.", from.code, to.code, name.ordinal);
+    let line = format!("message {} from {} to {} is slow", name.ordinal, from.name, to.name);
+    let mut struck = trace.acts.iter().filter_map(|it| trace.record(it.event?).message);
+    message.held.is_some()
+        || link.acts.iter().any(|it| it.contains(&act))
+        || trace.acts.iter().any(|it| !it.skipped && it.text.starts_with(&line))
+        || struck.any(|id| trace.letters[id as usize].name == name)
+}
+
+fn has_phrase(clause: &str, phrase: &str) -> bool {
+    let (start, end) = phrase.split_once('*').unwrap_or((phrase, ""));
+    clause.split_once(start).is_some_and(|(_, rest)| rest.contains(end))
+}
+
+/// Whether `clause` has `name`, perhaps in a list such as "Nodes A and B".
+fn has_name(clause: &str, name: &str) -> bool {
+    let lower = clause.to_lowercase();
+    if lower.contains(&name.to_lowercase()) {
+        return true;
+    }
+    let Some((noun, label)) = name.rsplit_once(' ') else { return false };
+    let mut words = clause.split(|letter: char| !letter.is_alphanumeric());
+    lower.contains(&format!("{}s ", noun.to_lowercase())) && words.any(|word| word == label)
+}

@@ -1,0 +1,154 @@
+//! Checks the **What if** cards of random faults against their runs.
+//!
+//! - Each obstacle that a cause blames exists by the row's event, and touches the row's request.
+//! - A changed row names a fault of the reader. Or it has a new cause, and follows from an earlier
+//!   row that names one.
+//! - No cell calls its result late, and each forecast comes true.
+
+use super::blame::{Blame, Course};
+use super::random_faults::{Case, VERBS};
+use super::{Subject, assert_none};
+use crate::lesson::telling::Outcome;
+use crate::run::Trace;
+use crate::run::trace::RecordKind;
+use crate::sim::NodeId;
+use session::Session;
+use session::what_if::Row;
+
+/// Number of cases at full effort.
+const CASES: u64 = 280;
+
+impl Subject {
+    pub fn assert_causes_true(&self) {
+        let mut starts = self.prepared_runs();
+        starts.retain(|start| !start.is_further_run());
+        let mut faults = Vec::new();
+        let mut checked: Vec<Vec<String>> = Vec::new();
+        let mut forecasts = Vec::new();
+        for number in 0..effort::cases(CASES) {
+            let Some(case) = self.random_case(&starts, number) else { continue };
+            let session = &case.session;
+            let usual = starts.iter().find(|it| chapter_of(it) == chapter_of(session));
+            let mut own = self.cause_faults(&case, usual.expect("the unchanged chapter"));
+            for outcome in self.outcomes(session).iter().filter(|_| session.trace.end.is_final()) {
+                match self.test_forecast(session, outcome) {
+                    Ok(key) => forecasts.extend(key),
+                    Err(fault) => own.push(format!("{fault}: {}", outcome.result)),
+                }
+            }
+            faults.extend(own.iter().map(|fault| format!("{}\n    {fault}", session.link)));
+            faults.extend(self.faults(session));
+            checked.push(case.faults);
+        }
+        assert_none(faults);
+        for verb in VERBS {
+            let count = checked.iter().flatten().filter(|it| it.starts_with(verb)).count();
+            assert!(count >= effort::minimum(15), "only {count} cases of {verb}");
+        }
+        let pairs = checked.iter().filter(|faults| faults.len() == 2).count();
+        assert!(pairs >= effort::minimum(25), "only {pairs} pairs of faults");
+        for forecast in self.forecasts {
+            let count = forecasts.iter().filter(|key| **key == forecast.key).count();
+            assert!(count >= effort::minimum(20), "only {count} tests of {}", forecast.key);
+        }
+    }
+
+    pub(super) fn outcomes(&self, session: &Session) -> Vec<Outcome> {
+        self.lesson().story().expect("a story").outcomes(&session.trace)
+    }
+
+    fn cause_faults(&self, case: &Case, start: &Session) -> Vec<String> {
+        let session = &case.session;
+        let rows = &session.what_if().expect("a card").rows;
+        let [usual, now] = [start, session].map(|it| self.outcomes(it));
+        let names = self.names(&session.trace);
+        let is_own = |blame: &Blame| case.faults.iter().any(|it| blame.kind.comes_from(it));
+        let names_a_fault = |row: &Row| Blame::read(&row.cause, &names).iter().any(is_own);
+        let mut faults = Vec::new();
+        for row in rows {
+            let Some(outcome) = outcome_of(&now, row) else { continue };
+            let usual_cause = outcome_of(&usual, row).map_or("", |it| &it.cause);
+            let mut report = |fault: &str| {
+                faults.push(format!(
+                    "{fault}: {} | {} | {} | {}",
+                    row.subject, row.usual, row.now, row.cause
+                ));
+            };
+            for blame in Blame::read(&row.cause, &names) {
+                if !blame.exists(&session.trace, &session.link, row.event) {
+                    report(&format!("no {blame:?} by event {}", row.event));
+                } else if is_own(&blame) && !self.touches(&blame, case, outcome) {
+                    report(&format!("{blame:?} does not touch the request"));
+                }
+            }
+            let follows = row.cause != usual_cause
+                && rows.iter().any(|other| other.event <= row.event && names_a_fault(other));
+            if row.is_changed && !names_a_fault(row) && !follows {
+                report("the cause names no fault of the reader");
+            }
+            if row.is_changed && row.now == row.usual {
+                report("the cells hide the change");
+            }
+            if row.now.split([' ', ',']).any(|word| word.eq_ignore_ascii_case("late")) {
+                report("lateness is not measured");
+            }
+        }
+        faults
+    }
+
+    /// Whether `blame` hits the course of the request, or its result differs without those faults.
+    fn touches(&self, blame: &Blame, case: &Case, outcome: &Outcome) -> bool {
+        let session = &case.session;
+        let trace = &session.trace;
+        let Some(row) = outcome.row.as_ref().filter(|row| !row.is_lasting) else { return true };
+        if blame.touches(trace, &session.link, &course(trace, &row.key, outcome.event)) {
+            return true;
+        }
+        let mut link = session.link.clone();
+        for fault in case.faults.iter().filter(|it| blame.kind.comes_from(it)) {
+            link.acts.retain(|act| !act.ends_with(fault));
+        }
+        let spared = self.open(link);
+        !self.outcomes(&spared).iter().any(|other| {
+            other.row == outcome.row
+                && spared.trace.record(other.event).time == trace.record(outcome.event).time
+        })
+    }
+
+    /// Returns the names that each node may have in a sentence.
+    fn names(&self, trace: &Trace) -> Vec<Vec<String>> {
+        let story = self.lesson().story().expect("a story");
+        let names = |name: &str| [name, story.noun_of(name).unwrap_or(name)].map(String::from);
+        trace.cast.iter().map(|actor| names(&actor.name).to_vec()).collect()
+    }
+}
+
+fn chapter_of(session: &Session) -> Option<usize> {
+    Some(session.chapter()?.0)
+}
+
+fn outcome_of<'o>(outcomes: &'o [Outcome], row: &Row) -> Option<&'o Outcome> {
+    outcomes.iter().find(|it| it.row.as_ref().is_some_and(|own| own.key == row.key))
+}
+
+/// Returns the course of the request that ends at `last`. It begins at the command that `key`
+/// names, or else at the one that has caused that event. Its nodes are those on that chain of
+/// causes, the receivers of their messages, and the command's own.
+fn course(trace: &Trace, key: &str, last: u32) -> Course {
+    let order = trace.acts.iter().find(|act| !act.skipped && key.starts_with(&act.text));
+    let mut first = order.and_then(|act| act.time).map_or(0, |time| trace.event_at(time)).min(last);
+    let ids = (0..).map(NodeId).take(trace.cast.len());
+    let mut nodes: Vec<NodeId> = ids.filter(|id| key.starts_with(trace.name(*id))).collect();
+    let mut next = Some(last);
+    while let Some(event) = next {
+        let record = trace.record(event);
+        nodes.extend(record.node);
+        nodes.extend(record.sent.iter().map(|id| trace.letters[*id as usize].name.to));
+        if record.kind == RecordKind::Command {
+            first = if order.is_some() { first } else { event };
+            break;
+        }
+        next = record.cause.filter(|cause| *cause < event);
+    }
+    Course { first, last, nodes }
+}

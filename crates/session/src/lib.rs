@@ -184,6 +184,7 @@ pub struct Session {
     part_lines: &'static [(&'static str, &'static str)],
     /// The chapter or experiment that this run belongs to.
     place: StoryPlace,
+    baselines: story::changed::baselines::Baselines,
     /// The chapters that the reader has left from their last part, by index.
     left_chapters: SortedMap<usize, Rc<story::way_back::LeftChapter>>,
     /// The index of the written part at which the reader was until a change removed it, and the

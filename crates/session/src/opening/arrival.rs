@@ -33,7 +33,7 @@ impl Session {
         // This link has the event's number in place of a word such as `setup`.
         let link =
             Link { at: self.link.at.clone(), ..typed.clone() }.with_origin(Some(NOTE.into()));
-        let mut told = Session::open(catalog, link)?;
+        let mut told = self.open_next(catalog, link)?;
         if told.cursor != self.cursor {
             told = told.with_cursor(self.cursor);
         }
@@ -63,8 +63,8 @@ impl Session {
         let story = lesson.story()?;
         let index =
             self.storyboard?.chapter_of(&Link::of(&self.link.pattern)).filter(|it| *it == MAIN)?;
-        let edits = Edits::find(lesson, (index, None), &self.link, &self.trace)?;
-        let faultless = edits.baseline.as_ref().filter(|_| edits.has_what_if());
+        let edits = Edits::find(lesson, (index, None), &self.link, &self.trace, &self.baselines)?;
+        let faultless = edits.baseline.as_deref().filter(|_| edits.has_what_if());
         let has_words = || story.tell((index, None), faultless.unwrap_or(&self.trace)).fits;
         Some(edits.departure.is_none() && has_words())
     }

@@ -40,6 +40,7 @@ impl Session {
             storyboard: None,
             part_lines: &[],
             place: StoryPlace::Outside,
+            baselines: Default::default(),
             before: None,
             lacks_promise: false,
             cue: None,

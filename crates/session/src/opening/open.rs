@@ -16,6 +16,8 @@ use crate::run::digest;
 use crate::settings::Choices;
 use crate::sim::sorted::SortedMap;
 use crate::story::changed;
+use crate::story::changed::baselines::Baselines;
+use crate::story::changed::edits::Edits;
 use crate::story::further_run::FurtherRun;
 use crate::story::narration::narration;
 use crate::story::origin::Origin;
@@ -55,10 +57,19 @@ impl Route {
 impl Session {
     /// Runs `link`. Returns `None` if its pattern is not in the catalog.
     pub fn open(catalog: &Catalog, link: Link) -> Option<Session> {
+        Session::open_with(catalog, link, Baselines::default())
+    }
+
+    /// Like [`Session::open`], but reuses the baselines of this session.
+    pub(crate) fn open_next(&self, catalog: &Catalog, link: Link) -> Option<Session> {
+        Session::open_with(catalog, link, self.baselines.clone())
+    }
+
+    fn open_with(catalog: &Catalog, link: Link, baselines: Baselines) -> Option<Session> {
         let link = catalog.normalize(link);
         let lesson = catalog.get(&link.pattern)?;
         if let Some(full) = short_link::expanded(lesson, &link) {
-            return Some(Session::open(catalog, full)?.with_card_of(&link));
+            return Some(Session::open_with(catalog, full, baselines)?.with_card_of(&link));
         }
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
@@ -74,7 +85,7 @@ impl Session {
             matches!(origin, Some(Origin::Chapter(..))) || lesson.has_loaded_adaptive_story(),
             "the adaptive story of {link} was needed before it had loaded"
         );
-        let place = tell(lesson, origin, &link, &mut trace)?;
+        let place = tell(lesson, origin, &link, &mut trace, &baselines)?;
         let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
         // In a chapter, the What if card tells what a fault breaks, so only the settings count.
         let has_what_if = place.chapter().is_some_and(|(_, chapter)| chapter.has_what_if);
@@ -124,6 +135,7 @@ impl Session {
             storyboard,
             part_lines: lesson.part_lines(),
             place,
+            baselines,
             before: None,
             lacks_promise,
             cue: None,
@@ -159,9 +171,12 @@ fn tell(
     origin: Option<Origin>,
     link: &Link,
     trace: &mut Trace,
+    baselines: &Baselines,
 ) -> Option<StoryPlace> {
     match origin {
-        Some(Origin::Chapter(index, part)) => tell_chapter(lesson, (index, part), link, trace),
+        Some(Origin::Chapter(index, part)) => {
+            tell_chapter(lesson, (index, part), link, trace, baselines)
+        }
         Some(Origin::Experiment(preset)) => {
             Some((narration().experiment)(lesson, preset, link, trace))
         }
@@ -179,10 +194,14 @@ fn tell_chapter(
     (index, part): (usize, Option<usize>),
     link: &Link,
     trace: &mut Trace,
+    baselines: &Baselines,
 ) -> Option<StoryPlace> {
     let written = &lesson.storyboard()?.chapters[index];
     let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
-    let told = is_changed.then(|| tell_changed(lesson, (index, part), link, trace)).flatten();
+    let story = lesson.story().filter(|_| is_changed);
+    let edits = story.and_then(|_| Edits::find(lesson, (index, part), link, trace, baselines));
+    let told = is_changed.then(|| tell_changed(lesson, (index, part), link, trace, edits.as_ref()));
+    let told = told.flatten();
     let further = part.and_then(|part| {
         let (_, own_event) = written.parts[part].further_run(&link.pattern)?;
         let event = told.as_ref().map_or(own_event, |it| it.telling.parts[part].event);
@@ -196,13 +215,16 @@ fn tell_chapter(
     });
     trace.beats = narrated;
     let telling = Rc::new(telling);
+    let edits = edits.map(Rc::new);
     Some(match further {
-        Some(run) if is_changed => StoryPlace::ChangedFurther { index, telling, run },
-        Some(run) => StoryPlace::Further(ToldChapter { index, telling, changed_run: None }, run),
+        Some(run) if is_changed => StoryPlace::ChangedFurther { index, telling, run, edits },
+        Some(run) => {
+            StoryPlace::Further(ToldChapter { index, telling, changed_run: None, edits }, run)
+        }
         None => {
             let changed_run = is_changed
                 .then(|| Rc::new(Link { notes: link.notes.clone(), ..link.experiment() }));
-            StoryPlace::Chapter(ToldChapter { index, telling, changed_run })
+            StoryPlace::Chapter(ToldChapter { index, telling, changed_run, edits })
         }
     })
 }
@@ -212,8 +234,9 @@ fn tell_changed(
     origin: (usize, Option<usize>),
     link: &Link,
     trace: &mut Trace,
+    edits: Option<&Edits>,
 ) -> Option<Placed> {
-    let Some(telling) = changed::tell(lesson, origin, link, trace) else {
+    let Some(telling) = edits.and_then(|it| changed::tell(lesson, origin, trace, it)) else {
         (narration().add_narrator)(trace);
         return (on_demand::later().place)(lesson, origin, link, trace);
     };

@@ -5,6 +5,7 @@ use crate::lesson::{AnyLesson, Params, setting_change};
 use crate::link::spelling::find_equivalent;
 use crate::link::{CHAPTER, Link};
 use crate::live::is_live;
+use crate::story::changed::baselines::Baselines;
 use crate::story::changed::kept_requests::Requests;
 use crate::story::origin::Origin;
 use crate::story::scripts::{scripted, without};
@@ -54,7 +55,11 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let mut run = with_settings(lesson, index, &typed)?;
     if !short.acts.is_empty() || !short.skips.is_empty() {
         run = with_interventions(run, short);
-        run = Requests::of(lesson, Some(origin), &run).keep(lesson, run, Time(0));
+        run = Requests::of(lesson, Some(origin), &run, &Baselines::default()).keep(
+            lesson,
+            run,
+            Time(0),
+        );
     }
     let Link { params, acts, skips, .. } = run;
     let link = Link { params, acts, skips, ..short.clone() };

@@ -76,7 +76,7 @@ impl Session {
     pub(crate) fn rerun_as_is(&self, catalog: &Catalog, link: Link) -> Session {
         let link = Link { run: None, ..link };
         let (select, keeps_time) = (self.link.select.clone(), link.at.is_some());
-        let Some(fresh) = Session::open(catalog, link) else {
+        let Some(fresh) = self.open_next(catalog, link) else {
             return self.clone();
         };
         let fresh = fresh.without_lost_view(self);
@@ -151,7 +151,7 @@ impl Session {
             return next.with_view_state();
         }
         let fresh =
-            Session::open(catalog, link).map(|it| it.with_change_of(self).with_parts_of(self));
+            self.open_next(catalog, link).map(|it| it.with_change_of(self).with_parts_of(self));
         fresh.map_or_else(
             || self.clone(),
             |fresh| {

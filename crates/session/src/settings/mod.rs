@@ -158,7 +158,8 @@ impl Session {
         let params = self.declared.params.canonicalize(&self.link.params);
         let with = self.link.with.clone().filter(|_| self.showing().is_none());
         let (lesson, origin) = (self.lesson?, self.place.origin().filter(|_| self.keeps_faults()));
-        let old = Requests::of(lesson, origin, &self.link).release(self.link.clone(), Time(0));
+        let old = Requests::of(lesson, origin, &self.link, &self.baselines)
+            .release(self.link.clone(), Time(0));
         let link = Link { params, with, ..old.clone() };
         let wanted = self.latest_change().map_or(&link, |it| &it.wanted);
         let mut applied = setting_change::apply(lesson, (&link, wanted), changes).ok()?;
@@ -175,7 +176,7 @@ impl Session {
             }
         } else if self.live.is_none() {
             self.adapt_chapter_script(&old, changes, &mut applied);
-            let requests = Requests::of(lesson, origin, &applied.link);
+            let requests = Requests::of(lesson, origin, &applied.link, &self.baselines);
             applied.link = requests.keep(lesson, applied.link.clone(), Time(0));
         }
         Some(applied)

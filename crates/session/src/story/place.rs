@@ -1,6 +1,7 @@
 //! The place of a session's run in the pattern's story: a chapter, a further run, an experiment or
 //! none of them, each as prepared or as the reader has changed it.
 
+use super::changed::edits::Edits;
 use super::further_run::FurtherRun;
 use super::origin::Origin;
 use crate::lesson::Preset;
@@ -28,6 +29,7 @@ pub(crate) enum StoryPlace {
         index: usize,
         telling: Rc<Telling>,
         run: FurtherRun,
+        edits: Option<Rc<Edits>>,
     },
 }
 
@@ -38,6 +40,8 @@ pub(crate) struct ToldChapter {
     pub telling: Rc<Telling>,
     /// The link of that run, if the reader has changed it.
     pub changed_run: Option<Rc<Link>>,
+    /// The changes in that run, unless the chapter is static.
+    pub edits: Option<Rc<Edits>>,
 }
 
 impl StoryPlace {
@@ -76,6 +80,16 @@ impl StoryPlace {
             | Self::ChangedExperiment(_) => None,
             Self::Chapter(it) | Self::Further(it, _) => Some((it.index, &it.telling)),
             Self::ChangedFurther { index, telling, .. } => Some((*index, telling)),
+        }
+    }
+
+    /// Returns the reader's changes to this run of a chapter.
+    pub fn edits(&self) -> Option<&Rc<Edits>> {
+        match self {
+            Self::Chapter(ToldChapter { edits, .. }) | Self::ChangedFurther { edits, .. } => {
+                edits.as_ref()
+            }
+            _ => None,
         }
     }
 

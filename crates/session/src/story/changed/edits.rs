@@ -1,12 +1,15 @@
-//! Finds what the reader has changed in a chapter besides the settings above the scene, and
-//! simulates the run without those changes.
+//! The reader's changes to a chapter besides the settings above the scene, the run without them,
+//! and the comparison of both runs. They are found when a link opens, and kept with its chapter.
 
 use super::additions::Addition;
+use super::baselines::Baselines;
+use super::comparison::Comparison;
 use super::kept_requests::{Kept, Requests};
 use crate::first_difference;
 use crate::inspection::pseudocode::SEPARATOR;
 use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
+use crate::lesson::telling::AnyStory;
 use crate::link::Link;
 use crate::link::intervention::{Act, split_time};
 use crate::run::Trace;
@@ -14,6 +17,8 @@ use crate::run::trace::Source;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::Time;
 use crate::story::scripts::{Place, script_in, scripted, with_settings_of};
+use std::cell::OnceCell;
+use std::rc::Rc;
 
 #[derive(Default)]
 pub(crate) struct Edits {
@@ -27,25 +32,39 @@ pub(crate) struct Edits {
     pub departure: Option<u32>,
     /// The run to compare with. It lacks the reader's interventions, or else their switched-off
     /// rules, or else their settings from the drawer.
-    pub baseline: Option<Trace>,
+    pub baseline: Option<Rc<Trace>>,
+    comparison: OnceCell<Comparison>,
 }
 
 impl Edits {
-    pub fn find(lesson: &dyn AnyLesson, place: Place, link: &Link, trace: &Trace) -> Option<Edits> {
+    pub fn find(
+        lesson: &dyn AnyLesson,
+        place: Place,
+        link: &Link,
+        trace: &Trace,
+        baselines: &Baselines,
+    ) -> Option<Edits> {
         let values = lesson.params().resolve(&link.params).0;
         let script = script_in(lesson, place, link);
         let script = script.or_else(|| scripted(lesson, place, &values).into_iter().next())?;
         let mut edits = Edits::default();
         if (&script.acts, &script.skips) != (&link.acts, &link.skips) {
-            let unedited = lesson.run(&Link { params: link.params.clone(), ..script.clone() });
+            let unedited = Link { params: link.params.clone(), ..script.clone() };
+            let unedited = baselines.run(lesson, &unedited);
             let kept = Requests::read(lesson, &unedited).kept_in(link);
             edits.compare_links(lesson, [link, &script], trace, &kept);
             edits.compare_skips(trace, &unedited, &kept);
             edits.baseline = Some(unedited);
         }
         let plain = without_drawer_settings(lesson, place, link, script)?;
-        edits.compare_settings(lesson, [link, &plain], trace);
+        edits.compare_settings(lesson, [link, &plain], trace, baselines);
         Some(edits)
+    }
+
+    /// Compares the outcomes of `trace`, the edited run, with the baseline's. That is put off
+    /// until the first call, because most changes of a setting do not load the outcomes' chunk.
+    pub fn comparison(&self, story: &dyn AnyStory, trace: &Trace) -> &Comparison {
+        self.comparison.get_or_init(|| Comparison::new(story, trace, self.baseline.as_deref()))
     }
 
     /// Whether the edits get a **What if** card.
@@ -68,6 +87,7 @@ impl Edits {
         lesson: &dyn AnyLesson,
         [link, plain]: [&Link; 2],
         trace: &Trace,
+        baselines: &Baselines,
     ) {
         let params = lesson.params();
         let [ours, theirs] = [link, plain].map(|it| params.resolve(&it.params).0);
@@ -78,8 +98,8 @@ impl Edits {
         let changed: Vec<&str> = params.applying(&ours).map(|it| it.name).filter(differs).collect();
         // A workload is another script.
         if changed.contains(&"workload") {
-            let unedited = self.baseline.as_ref().unwrap_or(trace);
-            if first_difference(&lesson.run(plain), unedited).is_some() {
+            let unedited = self.baseline.as_deref().unwrap_or(trace);
+            if first_difference(&baselines.run(lesson, plain), unedited).is_some() {
                 self.depart_at(0);
             }
         }
@@ -94,9 +114,9 @@ impl Edits {
             lesson.algorithm(&params.resolve(&with_rules_on(link, &self.rules).params).0);
         self.rules.retain(|rule| restored.line(rule.line).is_some_and(|it| !restored.is_off(it)));
         if self.rules.is_empty() {
-            self.baseline.get_or_insert_with(|| lesson.run(plain));
+            self.baseline.get_or_insert_with(|| baselines.run(lesson, plain));
         } else {
-            self.baseline = Some(lesson.run(&with_rules_on(link, &self.rules)));
+            self.baseline = Some(baselines.run(lesson, &with_rules_on(link, &self.rules)));
         }
     }
 

@@ -3,6 +3,7 @@
 //! The link skips such a line of the script, and makes its request at the usual time, as in
 //! `skip=5&do=0.crash.A~26ms.read.D`. That pair counts as the chapter's, and not as the reader's.
 
+use super::baselines::Baselines;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::split_time;
@@ -48,14 +49,20 @@ impl Requests {
     }
 
     /// Returns the requests of the chapter `origin`, or none unless `link` adds to its script.
-    pub fn of(lesson: &dyn AnyLesson, origin: Option<Origin>, link: &Link) -> Requests {
+    pub fn of(
+        lesson: &dyn AnyLesson,
+        origin: Option<Origin>,
+        link: &Link,
+        baselines: &Baselines,
+    ) -> Requests {
         let Some(Origin::Chapter(index, part)) = origin else { return Requests::default() };
         if link.acts.is_empty() || link.skips.iter().any(|skip| skip == "all") {
             return Requests::default();
         }
         match script_in(lesson, (index, part), link) {
             Some(script) if script.acts.len() < link.acts.len() => {
-                Requests::read(lesson, &lesson.run(&Link { params: link.params.clone(), ..script }))
+                let unedited = Link { params: link.params.clone(), ..script };
+                Requests::read(lesson, &baselines.run(lesson, &unedited))
             }
             _ => Requests::default(),
         }

@@ -5,6 +5,7 @@
 //! and never joins or compares sentences.
 
 pub(crate) mod additions;
+pub(crate) mod baselines;
 mod change_parts;
 pub(crate) mod comparison;
 pub(crate) mod edits;
@@ -19,7 +20,6 @@ use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
 use crate::lesson::storyboard::{Chapter, Part};
 use crate::lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
-use crate::link::Link;
 use crate::run::Trace;
 use edits::Edits;
 
@@ -30,16 +30,16 @@ pub(crate) struct Teller<'t> {
     story: &'t dyn AnyStory,
     layout_cues: &'static [&'static str],
     trace: &'t Trace,
-    edits: Edits,
+    edits: &'t Edits,
 }
 
-/// Tells `trace`, the run of `link`, as the chapter or the further run at `place`. Returns `None`
+/// Tells `trace`, a run with `edits`, as the chapter or the further run at `place`. Returns `None`
 /// if the pattern's chapters are static.
 pub(crate) fn tell(
     lesson: &'static dyn AnyLesson,
     place: Place,
-    link: &Link,
     trace: &Trace,
+    edits: &Edits,
 ) -> Option<Telling> {
     let (story, storyboard) = (lesson.story()?, lesson.storyboard()?);
     let (index, further) = place;
@@ -47,7 +47,6 @@ pub(crate) fn tell(
     let written = chapter.parts;
     let function = (index, further.map(|part| written[part].id));
     let mut telling = story.tell(function, trace);
-    let edits = Edits::find(lesson, place, link, trace)?;
     telling.has_what_if = edits.has_what_if();
     if !telling.fits || edits.baseline.is_some() {
         telling.lacks_outcomes = !can_narrate(lesson);

@@ -23,7 +23,7 @@ impl Teller<'_> {
         let comparison = self.comparison();
         let is_about_settings = telling.fits && !telling.has_what_if;
         let id = if is_about_settings { OTHER_SETTINGS } else { OUTCOME };
-        for (number, outcome) in self.untold(telling, &comparison).into_iter().enumerate() {
+        for (number, outcome) in self.untold(telling, comparison).into_iter().enumerate() {
             let part =
                 ToldPart::new(numbered(id, number), self.event_of(outcome), title_of(outcome));
             let index = place_for(telling, part.event);
@@ -55,8 +55,8 @@ impl Teller<'_> {
         part
     }
 
-    fn comparison(&self) -> Comparison {
-        Comparison::new(self.story, self.trace, self.edits.baseline.as_ref())
+    fn comparison(&self) -> &Comparison {
+        self.edits.comparison(self.story, self.trace)
     }
 
     fn event_of(&self, outcome: &Outcome) -> u32 {

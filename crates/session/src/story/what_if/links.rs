@@ -62,16 +62,18 @@ impl Session {
     /// Returns `edited` with the requests that it must keep from `since` on, and without a moment.
     fn keeping_requests(&self, edited: Link, since: Time) -> Option<Link> {
         let (lesson, origin) = (self.lesson?, self.place.origin());
-        let released = Requests::of(lesson, origin, &self.link).release(edited, since);
-        let kept = Requests::of(lesson, origin, &released).keep(lesson, released, since);
+        let released =
+            Requests::of(lesson, origin, &self.link, &self.baselines).release(edited, since);
+        let kept =
+            Requests::of(lesson, origin, &released, &self.baselines).keep(lesson, released, since);
         let Link { embed, clocks, notes, .. } = self.link.clone();
         Some(self.with_own_origin(Link { embed, clocks, notes, ..kept.experiment() }))
     }
 
     /// Returns `link` at the last of its additions that this run does not have.
     fn at_addition(&self, catalog: &Catalog, link: Link) -> Option<Link> {
-        let next = Session::open(catalog, link)?;
-        let edits = next.edits()?;
+        let next = self.open_next(catalog, link)?;
+        let edits = next.place.edits()?;
         let is_new = |it: &Addition| !self.link.acts.contains(&next.link.acts[it.index]);
         let (_, chapter) = next.chapter()?;
         let id = edits.faults.iter().rposition(is_new).map(|number| numbered(ADDED_FAULTS, number));

@@ -17,13 +17,13 @@ use super::changed::comparison::{Comparison, broken, newly_broken};
 use super::changed::edits::Edits;
 use super::changed::fault_texts::FaultTexts;
 use super::changed::first_use;
-use super::origin::Origin;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use std::rc::Rc;
 
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).
 pub struct WhatIf {
@@ -35,7 +35,7 @@ pub struct WhatIf {
     pub is_late: bool,
     pub broken: Option<Broken>,
     pub luck: Option<Luck>,
-    edits: Edits,
+    edits: Rc<Edits>,
 }
 
 /// The most important guarantee that only the changed run breaks.
@@ -82,32 +82,32 @@ impl Session {
     #[doc(hidden)]
     pub fn changed_run_at_end(&self, catalog: &Catalog) -> Option<Session> {
         let link = self.place.changed_chapter()?.changed_run.as_deref()?;
-        Some(Session::open(catalog, link.clone())?.update(catalog, Action::End))
+        Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))
     }
 
-    /// Returns the card. This simulates a run, and the result does not depend on the cursor.
+    /// Returns the card, which does not depend on the cursor.
     #[doc(hidden)]
     pub fn what_if(&self) -> Option<WhatIf> {
-        let edits = self.edits().filter(|_| self.has_what_if())?;
+        let edits = self.place.edits().filter(|_| self.has_what_if())?;
         let story = self.lesson?.story()?;
-        let baseline = edits.baseline.as_ref()?;
-        let comparison = Comparison::new(story, &self.trace, Some(baseline));
-        let headings = self.headings(&edits, FaultTexts { story, trace: &self.trace });
+        let baseline = edits.baseline.as_deref()?;
+        let comparison = edits.comparison(story, &self.trace);
+        let headings = self.headings(edits, FaultTexts { story, trace: &self.trace });
         let violation = newly_broken(&self.trace, baseline).and_then(|it| match it.standing {
             PropertyStatus::Broken(event, _) => Some(event),
             _ => None,
         });
-        let rows = rows::table(&comparison, edits.onset(), self.trace.last(), violation);
-        let broken = now_broken([&self.trace, baseline], &edits, &rows);
+        let rows = rows::table(comparison, edits.onset(), self.trace.last(), violation);
+        let broken = now_broken([&self.trace, baseline], edits, &rows);
         let spared = edits.rules.last().filter(|_| broken.is_none());
         Some(WhatIf {
-            usual_column: usual_column(&edits, headings.len()),
+            usual_column: usual_column(edits, headings.len()),
             headings,
             rows,
-            is_late: is_late(&edits, &comparison),
+            is_late: is_late(edits, comparison),
             luck: spared.map(|rule| self.luck(rule, baseline)),
             broken,
-            edits,
+            edits: edits.clone(),
         })
     }
 
@@ -117,11 +117,6 @@ impl Session {
         let has_later_part = self.trace.beats.iter().any(|part| part.at > Some(self.cursor));
         let is_told = !(has_later_part || self.has_another_part_here() || self.is_settling());
         self.has_shown(event) || is_told
-    }
-
-    fn edits(&self) -> Option<Edits> {
-        let Origin::Chapter(index, part) = self.place.origin()? else { return None };
-        Edits::find(self.lesson?, (index, part), &self.link, &self.trace)
     }
 
     fn luck(&self, rule: &Rule, baseline: &Trace) -> Luck {

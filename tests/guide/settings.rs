@@ -124,3 +124,12 @@ fn a_former_label_still_names_its_setting_in_a_link() {
         assert_eq!(params.get(name).expect(name).text(values.get(name)), text, "{label}");
     }
 }
+
+#[test]
+fn the_help_of_an_amount_with_a_switch_also_explains_the_switch() {
+    for lesson in catalog().iter() {
+        for param in lesson.params().iter().filter(|param| param.can_be_off) {
+            assert!(param.about.starts_with("Whether "), "{}: {}", param.name, param.about);
+        }
+    }
+}

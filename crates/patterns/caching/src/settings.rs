@@ -8,7 +8,7 @@ use crate::sim::{Lines, Span};
 
 const LABELS: &[Phrase] = &[
     phrase("cache", "Cache", "Whether the servers ask a cache before they query the database"),
-    phrase("ttl", "Lifetime (TTL)", "How long the cache keeps a copy; off means forever"),
+    phrase("ttl", "Lifetime (TTL)", "Whether a copy in the cache expires, and after how long"),
     phrase("on_write", "On a write", "What a server tells the cache after it changes the price"),
     phrase("leases", "Leases", "Whether a server needs a token from the cache to fill it"),
 ];

@@ -18,7 +18,7 @@ const SETTINGS: &[Phrase] = &[
     phrase("backoff", "Backoff", "How long a phone waits between a timeout and its retry"),
     phrase("timeout", "Timeout", "How long a phone waits for a reply"),
     phrase("work", "Time to charge", "How long the service works on one request"),
-    phrase("key_ttl", "Key lifetime", "How long the service keeps a key; off means forever"),
+    phrase("key_ttl", "Key lifetime", "Whether the service forgets a key, and after how long"),
     phrase("customers", "Customers", "How many customers pay at the same moment, including Ana"),
     phrase("workload", "Scripted faults", "What happens without any intervention of yours"),
 ];

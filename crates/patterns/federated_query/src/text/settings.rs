@@ -8,7 +8,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase("sector", "Sector", "Which holdings are added up"),
     phrase("risk", "Risk profile", "Which clients are checked"),
     phrase("top", "Rows at most", "How many rows the result has at most"),
-    phrase("freshness", "Freshness bound", "How old data may be when a source reads it"),
+    phrase("freshness", "Freshness bound", "Whether the data that a source reads has a maximum age, and what it is"),
     phrase("moment", "Moment of prices", "Whether all prices must be from the same moment"),
     phrase(
         "execution",
@@ -26,7 +26,7 @@ pub const SETTINGS: &[Phrase] = &[
         "Central copy",
         "Whether the engine copies all tables now and then and reads from that copy",
     ),
-    phrase("cache", "Cache", "How long the engine may reuse the rows of a sub-query"),
+    phrase("cache", "Cache", "Whether the engine reuses a sub-query's rows, and for how long"),
     phrase("workers", "Workers", "How many queries the engine works on at the same time"),
     phrase("sources", "Sources", "How many databases and price feeds hold the data"),
     phrase(

@@ -22,7 +22,7 @@ pub(crate) const SETTINGS: &[Phrase] = &[
         "Concurrent writes",
         "What a clinic keeps when two doctors write at the same time",
     ),
-    phrase("anti_entropy", "Anti-entropy", "How often a clinic compares its copy with another one"),
+    phrase("anti_entropy", "Anti-entropy", "Whether clinics compare their copies in the background, and how often"),
     phrase("clients", "Doctors", "How many doctors read and write"),
     phrase("latency", "Delay varies", "How long messages take"),
     phrase(

@@ -34,7 +34,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "force",
         "Disk write (fsync)",
-        "How long a write to disk takes; off means memory that survives a crash",
+        "Whether a node waits for its disk, and how long; off means memory that survives a crash",
     ),
     phrase(
         "retry",
@@ -44,7 +44,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "snapshot",
         "Snapshot every",
-        "How many entries a node applies before it replaces them with a copy of its state",
+        "Whether a node replaces applied entries with a copy of its state, and after how many",
     ),
     phrase("batch", "Entries in a message", "How many entries a leader sends at once, at most"),
     phrase(

@@ -14,7 +14,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "gossip",
         "Sync interval (gossip)",
-        "How often a server sends its copy to neighbours that lack it",
+        "Whether a server sends its copy to neighbors that lack it, and how often",
     ),
     phrase("topology", "Who syncs with whom", "Which servers send their copies to each other"),
     phrase(

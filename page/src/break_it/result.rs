@@ -19,6 +19,9 @@ pub(super) fn result(props: &Props, searched: &Searched) -> Html {
 fn found(props: &Props, finding: &Finding) -> Html {
     let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
     let broken = statements.and_then(|it| it.happened(&finding.guarantee)).unwrap_or(&finding.why);
+    if props.shown.same_run_in_any_order(&finding.link) {
+        return html! { <p data-test="found-shown">{ format!("In this run, {broken}.") }</p> };
+    }
     html! {
         <p>{ format!("In one run, {broken}. ") }
             <a data-test="show-found" href={href(&finding.link)}>{ "Show that run" }</a></p>

@@ -28,6 +28,8 @@ pub struct Props {
     pub link: Link,
     /// The guarantees to break. If empty, the search chooses them.
     pub guarantees: Vec<String>,
+    /// The run on the screen.
+    pub shown: Link,
 }
 
 pub enum Msg {
@@ -153,7 +155,7 @@ impl BreakIt {
 
 /// Starts a search with this many random `runs`.
 fn job(ctx: &Context<BreakIt>, runs: u32, to_msg: fn(Report) -> Msg) -> Job {
-    let Props { link, guarantees } = ctx.props();
+    let Props { link, guarantees, .. } = ctx.props();
     let request = Request::Break(link.clone(), guarantees.clone(), runs);
     workers::start(request, ctx.link().callback(move |(report, _)| to_msg(report)))
 }
@@ -164,5 +166,5 @@ pub fn button(session: &Session, guarantees: Vec<String>) -> Html {
     let link = link_to_search(lesson, &session.link);
     let settings = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
     let key = format!("{settings} {}", link.acts.is_empty());
-    html! { <><BreakIt {key} {link} {guarantees} /></> }
+    html! { <><BreakIt {key} {link} {guarantees} shown={session.link.experiment()} /></> }
 }

@@ -1,4 +1,4 @@
-//! The notices above the story. They list a link's invalid parts ("Not used as typed"), and say
+//! The notices above the story. They list a link's invalid or guessed parts, and say
 //! whether a shared run was reproduced. They also show where a changed run differs from the
 //! previous one, and why a run ended early, such as at a limit.
 
@@ -19,8 +19,8 @@ pub fn notices(panel: &Panel) -> Html {
     html! {
         <div class="notices" role="status">
             if !complaints.is_empty() {
-                <section class="notice warn" aria-label="Not used" data-test="complaints">
-                    <h2>{ "Not used as typed" }</h2>
+                <section class="notice warn" aria-label="Your link" data-test="complaints">
+                    <h2>{ "How your link was read" }</h2>
                     <ul>
                         { for complaints.iter().take(8).map(|complaint| html! {
                             <li><code>{ &complaint.part }</code>{ ": " }{ &complaint.why }

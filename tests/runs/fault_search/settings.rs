@@ -151,6 +151,6 @@ fn a_failure_is_called_allowed_only_with_every_rule_on() {
         assert!(searched.has_failed, "{text}");
         let session = Session::open(&catalog(), searched.found.expect(text).link).unwrap();
         let title = session.found_run(lesson).unwrap().title;
-        assert_eq!(title == "This pattern allows that", is_allowed, "{text}: {title}");
+        assert_eq!(title == "A known limit, not a bug", is_allowed, "{text}: {title}");
     }
 }

@@ -107,7 +107,7 @@ impl Session {
             text.insert_str(0, "Every node follows the rules. ");
             // The title of a scripted run says that the search did not make it up.
             if !is_scripted {
-                title = "This pattern allows that".to_string();
+                title = "A known limit, not a bug".to_string();
             }
         }
         Some(FoundRun { title, text })

@@ -104,7 +104,7 @@ fn what_is_allowed_to_fail_comes_first_and_can_be_broken() {
         panels::open(&page, "guarantees");
         page.wait_text("[data-test=guarantees] h2", "Allowed to fail");
         page.click(&format!("[aria-label*={guarantee}] [data-test=break-it]"));
-        page.wait_text("[data-test=found]", "This pattern allows that");
+        page.wait_text("[data-test=found]", "A known limit, not a bug");
         assert_eq!(page.axe(), [""; 0]);
     }
 }

@@ -209,7 +209,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .only_if(uses_monitor),
     Guarantee::new(
         ACCURATE,
-        "No live service is ever suspected (accuracy)",
+        "No false alarm: no live service is ever suspected (accuracy)",
         "Where messages may take any time, a slow service cannot be told from a crashed one \
          (Chandra and Toueg 1996).",
     )
@@ -395,7 +395,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .only_if(uses_swim),
     Guarantee::new(
         swim::LIVE,
-        "No live member is declared dead (accuracy)",
+        "No false alarm: no live member is declared dead (accuracy)",
         "A member that is slow or cut off looks like one that has crashed (Fischer, Lynch and \
          Paterson 1985; Chandra and Toueg 1996).",
     )

@@ -1,6 +1,7 @@
 //! The pseudocode listing, with a switch for each rule. Beside it, a remark explains what a line is
 //! for. While a rule is off, `rule_off.rs` supplies the remark. `tab.rs` arranges the drawer's tab.
 
+mod legend;
 mod line;
 pub mod operator_tree;
 pub mod optional_rules;
@@ -141,7 +142,7 @@ impl Component for Code {
 }
 
 impl Code {
-    /// The notes beside or below the listing: a heading, the remark, and the ways to other code.
+    /// The notes beside or below the listing: a heading, the remark, the legend and the roles.
     fn notes(&self, ctx: &Context<Self>) -> Html {
         let (panel, session) = (ctx.props(), &ctx.props().session);
         let off = disabled_lines(session);
@@ -170,6 +171,7 @@ impl Code {
                         <RuleOff ..panel.clone() />
                     }
                 </div>
+                { legend::legend(session) }
                 { roles(ctx, &off) }
             </div>
         }
@@ -188,10 +190,10 @@ fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
     let Some((line, rule)) = now.and_then(|line| Some((line, line.rule?))) else {
         let ending = match panel.session.exercise {
             Some(_) => ".",
-            None => ", or switch a rule off to see what breaks.",
+            None => ", or switch it off to see what breaks.",
         };
         return html! {
-            <p class="soft">{ "Each line is lit when a node runs it. Click its number to see what \
+            <p class="soft">{ "A line with a switch is a rule. Click its number to see what \
                 it is for" }{ ending }</p>
         };
     };

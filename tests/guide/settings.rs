@@ -1,6 +1,6 @@
 //! Checks the places, names and examples of the settings in the tab Settings.
 
-use patternscope::guide::settings::{entries, example, places};
+use patternscope::guide::settings::{entries, example, places, tuned_guarantee};
 use patternscope::lesson::{Param, Value};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -131,5 +131,19 @@ fn the_help_of_an_amount_with_a_switch_also_explains_the_switch() {
         for param in lesson.params().iter().filter(|param| param.can_be_off) {
             assert!(param.about.starts_with("Whether "), "{}: {}", param.name, param.about);
         }
+    }
+}
+
+#[test]
+fn a_setting_that_tunes_false_alarms_leads_to_its_detectors_accuracy() {
+    for (link, setting, expected) in [
+        ("failure-detector?phi=3", "phi", Some("accurate")),
+        ("failure-detector?model=timeout", "timeout", Some("accurate")),
+        ("failure-detector?detector=swim", "detector", Some("live")),
+        ("failure-detector?detector=swim&k=0", "k", Some("live")),
+        ("failure-detector?alert=1", "alert", None),
+        ("quorum?timeout=50ms", "timeout", None),
+    ] {
+        assert_eq!(tuned_guarantee(&open(link), setting).map(|it| it.name), expected, "{link}");
     }
 }

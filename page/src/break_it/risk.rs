@@ -1,5 +1,5 @@
-//! Finds the guarantees that the settings put at risk, because they give one up or switch a rule
-//! off. The card offers **Break it** for them.
+//! Finds the guarantees that the settings put at risk, because they give one up, switch a rule off
+//! or tune how often one fails. The card offers **Break it** for them.
 
 use crate::algorithm::optional_rules::{is_explicitly_off, off_setting, rules_off};
 use patternscope::fault_search::given_up;
@@ -7,11 +7,12 @@ use patternscope::lesson::Group;
 use patternscope::lesson::algorithm::Line;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::PropertyStatus;
+use patternscope::run::trace::{PropertyStatus, Verdict};
+use patternscope::guide::settings::tuned_guarantee;
 use patternscope::session::Session;
 
 pub struct Risk {
-    /// The guarantees that are given up. If there are none, a rule is off.
+    /// The guarantees at risk. If there are none, a rule is off.
     pub guarantees: Vec<String>,
     /// A sentence that names the most important of them, or else the rules.
     pub text: String,
@@ -20,7 +21,7 @@ pub struct Risk {
 impl Risk {
     /// Compares the settings with the defaults, and with those `before` the latest change.
     pub fn of(session: &Session, before: Option<&Link>) -> Option<Risk> {
-        lost_guarantees(session, before).or_else(|| missing_rules(session))
+        lost_guarantees(session, before).or_else(|| missing_rules(session)).or_else(|| tuned(session))
     }
 }
 
@@ -32,9 +33,19 @@ fn lost_guarantees(session: &Session, before: Option<&Link>) -> Option<Risk> {
     if before.is_none() && session.experiment().is_some() {
         lost.retain(|verdict| is_broken(session, verdict.name));
     }
-    let title = lesson.statements().most_important(lost.iter())?.title.trim_end_matches('.');
+    let text = not_guaranteed(lesson.statements().most_important(lost.iter())?);
     let guarantees = lost.iter().map(|verdict| verdict.name.to_string()).collect();
-    Some(Risk { guarantees, text: format!("Not guaranteed here: “{title}”.") })
+    Some(Risk { guarantees, text })
+}
+
+fn tuned(session: &Session) -> Option<Risk> {
+    let change = session.change().filter(|_| session.exercise.is_none())?;
+    let verdict = change.settings.iter().find_map(|it| tuned_guarantee(session, it.name))?;
+    Some(Risk { guarantees: vec![verdict.name.to_string()], text: not_guaranteed(verdict) })
+}
+
+fn not_guaranteed(verdict: &Verdict) -> String {
+    format!("Not guaranteed here: “{}”.", verdict.title.trim_end_matches('.'))
 }
 
 fn is_broken(session: &Session, guarantee: &str) -> bool {

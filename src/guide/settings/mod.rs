@@ -6,9 +6,16 @@
 //! without a section lists its `Group::Pattern`.
 
 use crate::lesson::{AnyLesson, Group, Kind, Param, Preset};
+use crate::run::trace::Verdict;
 use crate::session::Session;
 
 const PLACES: &str = include_str!("places.txt");
+
+/// A pattern, a guarantee that it allows to fail, and the settings that decide how easily.
+const TUNED: [(&str, &str, &[&str]); 2] = [
+    ("failure-detector", "accurate", &["detector", "model", "phi", "timeout", "margin", "heartbeat", "pause", "window", "sigma_min"]),
+    ("failure-detector", "live", &["detector", "k", "period", "suspicion"]),
+];
 
 /// A line of `places.txt`.
 pub struct Entry {
@@ -101,4 +108,17 @@ pub fn example(lesson: &dyn AnyLesson, session: &Session, name: &str) -> Option<
         theirs.get(name) == session.declared.values.get(name)
     };
     all().find(has_value).or_else(|| all().next())
+}
+
+/// Returns the guarantee that no value of the setting `name` promises, but whose failures it makes
+/// more or less likely. The card about a change of that setting offers **Break it** for it.
+pub fn tuned_guarantee<'s>(session: &'s Session, name: &str) -> Option<&'s Verdict> {
+    let is_tuned = |verdict: &&Verdict| {
+        TUNED.iter().any(|(pattern, guarantee, settings)| {
+            *pattern == session.trace.pattern
+                && *guarantee == verdict.name
+                && settings.contains(&name)
+        })
+    };
+    session.trace.verdicts.iter().filter(|verdict| verdict.promised.is_err()).find(is_tuned)
 }

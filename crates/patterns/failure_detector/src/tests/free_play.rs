@@ -130,6 +130,16 @@ fn the_buttons_complete_every_task_with_swim() {
 }
 
 #[test]
+fn a_repair_during_a_timed_pause_says_that_the_pause_goes_on() {
+    for (pause, paused) in [("gc.S1.9000", "Service 1"), ("freeze.M.9000", "the monitor")] {
+        let mut game = Game::open(lesson(), "");
+        game.act(pause).wait(0.5).press("repair");
+        let feed = format!("{:?}", game.feed());
+        assert!(feed.contains(&format!("The pause of {paused} has a fixed length")), "{feed}");
+    }
+}
+
+#[test]
 fn faults_and_repairs_have_their_icons_in_the_feed() {
     let mut game = Game::open(lesson(), "");
     game.press("crash").press("pause").press("jitter").act("calm.S3").act("restore.S1");

@@ -176,6 +176,19 @@ impl Play<FailureDetector> for FreePlay {
         repairs
     }
 
+    fn lasting_faults(_: &FailureDetector, world: &Cluster) -> Vec<String> {
+        let sentence = |(id, node): (NodeId, &Node)| {
+            let paused = match node {
+                _ if world.slot(id).status == Status::Down => return None,
+                Node::Service(it) if it.process == Process::Collecting => name(id),
+                Node::Monitor(it) if it.inbox.is_some() => "the monitor".to_string(),
+                _ => return None,
+            };
+            Some(format!("The pause of {paused} has a fixed length, and ends by itself."))
+        };
+        world.nodes().filter_map(sentence).collect()
+    }
+
     fn title(
         detector: &FailureDetector,
         _: &Cluster,

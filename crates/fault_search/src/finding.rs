@@ -83,15 +83,10 @@ fn retimed(lesson: &dyn AnyLesson, run: Scenario, breach: &Breach) -> Scenario {
         return run;
     }
     let trace = lesson.run(&run.link());
-    let mut moved = run.clone();
-    for (time, act) in &mut moved.acts {
-        if let Act::Message(name, _) = act
-            && let Some(message) = trace.letters.iter().find(|it| it.name == *name)
-        {
-            *time = message.sent.min(breach.time).max(*time);
-        }
-    }
-    crate::lesson::sort_by_key(&mut moved.acts, |(time, _)| *time);
+    let moved = run.with_faults_at_sending(|name| {
+        let message = trace.letters.iter().find(|it| it.name == name)?;
+        Some(message.sent.min(breach.time))
+    });
     let trace = lesson.run(&moved.link());
     if trace.complaints.is_empty() && has_breach(&trace, breach) { moved } else { run }
 }

@@ -8,7 +8,8 @@ use crate::live::FaultName;
 use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Actor;
 use crate::run::trial::Trial;
-use crate::sim::fault::MessageFault;
+use crate::sim::fault::{MessageFault, MessageName};
+use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
 
 /// The settings and interventions of a run.
@@ -42,6 +43,22 @@ impl Scenario {
     /// Returns the same settings with other interventions.
     pub fn with_acts(&self, acts: Vec<(Time, Act)>) -> Scenario {
         Scenario { base: self.base.clone(), cast: self.cast.clone(), acts }
+    }
+
+    /// Moves each fault that waits for its message to the time at which that message is `sent`.
+    /// This can change the run, so the caller has to check the result.
+    #[doc(hidden)]
+    pub fn with_faults_at_sending(&self, sent: impl Fn(MessageName) -> Option<Time>) -> Scenario {
+        let mut moved = self.clone();
+        for (time, act) in &mut moved.acts {
+            if let Act::Message(name, _) = act
+                && let Some(sent) = sent(*name)
+            {
+                *time = sent.max(*time);
+            }
+        }
+        sort_by_key(&mut moved.acts, |(time, _)| *time);
+        moved
     }
 
     /// Starts the run in `trial`. Returns false if the pattern refuses one of the interventions.

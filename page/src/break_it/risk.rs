@@ -3,12 +3,12 @@
 
 use crate::algorithm::optional_rules::{is_explicitly_off, off_setting, rules_off};
 use patternscope::fault_search::given_up;
+use patternscope::guide::settings::tuned_guarantee;
 use patternscope::lesson::Group;
 use patternscope::lesson::algorithm::Line;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::trace::{PropertyStatus, Verdict};
-use patternscope::guide::settings::tuned_guarantee;
 use patternscope::session::Session;
 
 pub struct Risk {
@@ -21,7 +21,9 @@ pub struct Risk {
 impl Risk {
     /// Compares the settings with the defaults, and with those `before` the latest change.
     pub fn of(session: &Session, before: Option<&Link>) -> Option<Risk> {
-        lost_guarantees(session, before).or_else(|| missing_rules(session)).or_else(|| tuned(session))
+        lost_guarantees(session, before)
+            .or_else(|| missing_rules(session))
+            .or_else(|| tuned(session))
     }
 }
 

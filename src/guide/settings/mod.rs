@@ -13,7 +13,21 @@ const PLACES: &str = include_str!("places.txt");
 
 /// A pattern, a guarantee that it allows to fail, and the settings that decide how easily.
 const TUNED: [(&str, &str, &[&str]); 2] = [
-    ("failure-detector", "accurate", &["detector", "model", "phi", "timeout", "margin", "heartbeat", "pause", "window", "sigma_min"]),
+    (
+        "failure-detector",
+        "accurate",
+        &[
+            "detector",
+            "model",
+            "phi",
+            "timeout",
+            "margin",
+            "heartbeat",
+            "pause",
+            "window",
+            "sigma_min",
+        ],
+    ),
     ("failure-detector", "live", &["detector", "k", "period", "suspicion"]),
 ];
 

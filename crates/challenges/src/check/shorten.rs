@@ -122,15 +122,9 @@ fn prune(runner: &mut Runner<'_>, mut run: Scenario, mut breach: Breach) -> (Sce
 /// a replay shows both together.
 fn with_timely_faults(runner: &mut Runner<'_>, run: Scenario) -> Scenario {
     let before = runner.play(&run).map(|(_, breach)| breach.clone());
-    let mut moved = run.clone();
-    for (time, act) in &mut moved.acts {
-        if let Act::Message(name, _) = act
-            && let Some(envelope) = runner.messages().iter().find(|it| it.name == *name)
-        {
-            *time = envelope.sent.max(*time);
-        }
-    }
-    sort_by_key(&mut moved.acts, |(time, _)| *time);
+    let moved = run.with_faults_at_sending(|name| {
+        runner.messages().iter().find(|it| it.name == name).map(|it| it.sent)
+    });
     if runner.play(&moved).map(|(_, breach)| breach) == before.as_ref() { moved } else { run }
 }
 

@@ -8,7 +8,11 @@ pub const SETTINGS: &[Phrase] = &[
     phrase("sector", "Sector", "Which holdings are added up"),
     phrase("risk", "Risk profile", "Which clients are checked"),
     phrase("top", "Rows at most", "How many rows the result has at most"),
-    phrase("freshness", "Freshness bound", "Whether the data that a source reads has a maximum age, and what it is"),
+    phrase(
+        "freshness",
+        "Freshness bound",
+        "Whether the data that a source reads has a maximum age, and what it is",
+    ),
     phrase("moment", "Moment of prices", "Whether all prices must be from the same moment"),
     phrase(
         "execution",

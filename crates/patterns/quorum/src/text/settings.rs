@@ -22,7 +22,11 @@ pub(crate) const SETTINGS: &[Phrase] = &[
         "Concurrent writes",
         "What a clinic keeps when two doctors write at the same time",
     ),
-    phrase("anti_entropy", "Anti-entropy", "Whether clinics compare their copies in the background, and how often"),
+    phrase(
+        "anti_entropy",
+        "Anti-entropy",
+        "Whether clinics compare their copies in the background, and how often",
+    ),
     phrase("clients", "Doctors", "How many doctors read and write"),
     phrase("latency", "Delay varies", "How long messages take"),
     phrase(

@@ -2,15 +2,20 @@
 //!
 //! The link skips such a line of the script, and makes its request at the usual time, as in
 //! `skip=5&do=0.crash.A~26ms.read.D`. That pair counts as the chapter's, and not as the reader's.
+//!
+//! A later fault of the script is kept too, while the system can survive it. Only the pattern knows
+//! that, and which node it should hit. So it lists the fault with a time, such as `1.1s.crash.C`,
+//! for each run that can have it. The link then gives that line this time, as in `skip=9.1.1s`.
 
 use super::baselines::Baselines;
+use crate::acting::free_play::time_text;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::intervention::split_time;
 use crate::run::Trace;
 use crate::run::trace::Source;
 use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{Span, Time};
+use crate::sim::time::{Span, Time, parse_us};
 use crate::story::origin::Origin;
 use crate::story::scripts::script_in;
 
@@ -34,18 +39,25 @@ pub(crate) struct Kept {
     time: Time,
 }
 
-/// The conditional requests of a chapter under some settings, in order.
+/// The conditional lines of a chapter under some settings.
 #[derive(Default)]
-pub(crate) struct Requests(Vec<Request>);
+pub(crate) struct Requests {
+    /// The requests, in order.
+    all: Vec<Request>,
+    /// The usual time of the script's later fault, if it has one.
+    later_fault: Option<Time>,
+}
 
 impl Requests {
     /// Reads the requests from `scripted`, the run without the reader's interventions.
     pub fn read(lesson: &dyn AnyLesson, scripted: &Trace) -> Requests {
-        let declared = lesson.story().map(|story| story.requests_of(scripted)).unwrap_or_default();
+        let mut declared = declared_lines(lesson, scripted);
+        let later_fault = later_fault(&declared).and_then(|(line, _)| time_of(scripted, line));
+        declared.retain(|(_, text)| split_time(text).is_none());
         let timed = |(line, text)| Some(Request { line, text, usual: time_of(scripted, line)? });
         let mut all: Vec<Request> = declared.into_iter().filter_map(timed).collect();
         sort_by_key(&mut all, |request| request.usual);
-        Requests(all)
+        Requests { all, later_fault }
     }
 
     /// Returns the requests of the chapter `origin`, or none unless `link` adds to its script.
@@ -69,50 +81,82 @@ impl Requests {
     }
 
     pub fn kept_in(&self, link: &Link) -> Vec<Kept> {
-        self.0.iter().filter_map(|request| request.kept_in(link)).collect()
+        self.all.iter().filter_map(|request| request.kept_in(link)).collect()
     }
 
     /// Returns `link` with the script's own lines in place of the requests kept after `since`.
     pub fn release(&self, mut link: Link, since: Time) -> Link {
-        for request in self.0.iter().rev() {
+        for request in self.all.iter().rev() {
             if let Some(kept) = request.kept_in(&link).filter(|kept| kept.time > since) {
                 link.acts.remove(kept.index);
                 link.skips.retain(|skip| *skip != kept.line.to_string());
             }
         }
+        link.skips.retain(|skip| self.time_of_kept_fault(skip).is_none_or(|time| time <= since));
         link
     }
 
     /// Returns `link` with the requests that it needs to keep. Nothing changes before `since`.
     pub fn keep(&self, lesson: &dyn AnyLesson, link: Link, since: Time) -> Link {
         let mut link = self.release(link, since);
-        // A kept request may trigger the later lines, so they are judged in a new run.
-        while let Some(request) = self.first_displaced(lesson, &link, since) {
-            let is_overdue = request.usual < since;
-            let time = if is_overdue { since.after(OVERDUE_WAIT) } else { request.usual };
-            link.acts.push(format!("{}.{}", time.exact(), request.text));
-            link.skips.push(request.line.to_string());
+        // A kept line may trigger the later ones, so they are judged in a new run.
+        while let Some(next) = self.keep_next(lesson, &link, since) {
+            link = next;
         }
         link
     }
 
-    fn first_displaced(
+    /// Returns `link` with the first line that its run displaces, if there is one.
+    fn keep_next(&self, lesson: &dyn AnyLesson, link: &Link, since: Time) -> Option<Link> {
+        let is_open = |request: &&Request| !link.skips.contains(&request.line.to_string());
+        let mut open = self.all.iter().filter(is_open).peekable();
+        if open.peek().is_none() && self.later_fault.is_none() {
+            return None;
+        }
+        let trace = lesson.run(link);
+        let displaced = open.find(|request| request.is_displaced(&trace, since));
+        let mut next = link.clone();
+        if self.later_fault.is_some_and(|usual| displaced.is_none_or(|it| usual < it.usual))
+            && let Some(skip) = self.stalled_fault(lesson, link, &trace, since)
+        {
+            next.skips.push(skip);
+            return Some(next);
+        }
+        let request = displaced?;
+        let is_overdue = request.usual < since;
+        let time = if is_overdue { since.after(OVERDUE_WAIT) } else { request.usual };
+        next.acts.push(format!("{}.{}", time.exact(), request.text));
+        next.skips.push(request.line.to_string());
+        Some(next)
+    }
+
+    /// Returns the skip that keeps the later fault, if `trace`, the run of `link`, needs one.
+    fn stalled_fault(
         &self,
         lesson: &dyn AnyLesson,
         link: &Link,
+        trace: &Trace,
         since: Time,
-    ) -> Option<&Request> {
-        let is_open = |request: &&Request| !link.skips.contains(&request.line.to_string());
-        let mut open = self.0.iter().filter(is_open).peekable();
-        open.peek()?;
-        let trace = lesson.run(link);
-        open.find(|request| {
-            time_of(&trace, request.line).is_none_or(|time| since <= time && time < request.usual)
-        })
+    ) -> Option<String> {
+        let (line, time) = later_fault(&declared_lines(lesson, trace))?;
+        let planned = trace.acts.iter().find(|act| act.source == Source::Script(line))?;
+        let is_stalled = planned.time.is_none() && !planned.skipped;
+        let is_kept = link.skips.iter().any(|skip| self.time_of_kept_fault(skip).is_some());
+        (is_stalled && !is_kept && time > since).then(|| format!("{line}.{}", time_text(time)))
+    }
+
+    fn time_of_kept_fault(&self, skip: &str) -> Option<Time> {
+        let (line, time) = timed_line(skip).filter(|_| self.later_fault.is_some())?;
+        self.all.iter().all(|request| request.line != line).then_some(time)
     }
 }
 
 impl Request {
+    /// Whether `trace` never makes it, or makes it early at `since` or later.
+    fn is_displaced(&self, trace: &Trace, since: Time) -> bool {
+        time_of(trace, self.line).is_none_or(|time| since <= time && time < self.usual)
+    }
+
     fn kept_in(&self, link: &Link) -> Option<Kept> {
         if !link.skips.contains(&self.line.to_string()) {
             return None;
@@ -127,6 +171,21 @@ impl Request {
             is_kept.then_some(Kept { line: self.line, index, time })
         })
     }
+}
+
+fn declared_lines(lesson: &dyn AnyLesson, trace: &Trace) -> Vec<(u32, String)> {
+    lesson.story().map(|story| story.requests_of(trace)).unwrap_or_default()
+}
+
+/// Returns the line and the time of the later fault among the `declared` lines.
+fn later_fault(declared: &[(u32, String)]) -> Option<(u32, Time)> {
+    declared.iter().find_map(|(line, text)| Some((*line, split_time(text)?.0)))
+}
+
+/// Returns the line and the time of a skip such as `9.1.1s`.
+pub(crate) fn timed_line(skip: &str) -> Option<(u32, Time)> {
+    let (line, time) = skip.split_once('.').filter(|_| skip.ends_with('s'))?;
+    Some((line.parse().ok()?, Time(parse_us(time)?)))
 }
 
 /// Returns the time at which this line of the script is due, if it is ever triggered.

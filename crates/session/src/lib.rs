@@ -192,6 +192,8 @@ pub struct Session {
     awaited_part: Option<(usize, u32)>,
     /// Whether the reader came here from a run of the story with settings of their own.
     has_left_changes: bool,
+    /// In a further run, the link of the chapter's latest run that had a **What if** card.
+    earlier_what_if: Option<Rc<Link>>,
     /// The event at which a link without a chapter has opened as one. It counts as no progress.
     entered_at: Option<u32>,
     /// The link to the chapter and part that the reader saw last, while another run is open.

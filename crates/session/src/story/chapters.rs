@@ -57,6 +57,8 @@ impl Session {
             Some("The next chapter opens with its own settings.")
         } else if is_changed && self.has_next_part_elsewhere() {
             Some("The next part is another run, with its own settings.")
+        } else if self.has_earlier_what_if() && !self.is_changed() {
+            Some("This part is another run, without your changes. It follows the original chapter.")
         } else if self.has_left_changes && self.is_further_run() {
             Some("This part is another run, with its own settings.")
         } else if self.has_left_changes && self.part().is_some() && self.parts_shown() == 1 {

@@ -11,6 +11,7 @@ pub(crate) struct LeftChapter {
     /// The link to that part.
     pub link: Link,
     pub place: StoryPlace,
+pub earlier_what_if: Option<Rc<Link>>,
 }
 
 impl Session {
@@ -58,7 +59,9 @@ impl Session {
             let (at, notes) = (self.link.at.clone(), self.link.notes.clone());
             let at = at.filter(|_| !self.is_closed());
             let link = Link { at, notes, ..self.link.experiment() };
-            all.insert(index, Rc::new(LeftChapter { link, place: self.place.clone() }));
+            let place = self.place.clone();
+let earlier_what_if = self.earlier_what_if.clone();
+all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));
         } else {
             all.remove(&index);
         }

@@ -70,7 +70,7 @@ pub(crate) fn tell(
     }
     match further {
         Some(part) => list_other_parts(&mut telling, chapter, part),
-        None => list_offered_runs(&mut telling, chapter),
+        None => list_offered_runs(&mut telling, chapter, &usual_offers(story, index, edits)),
     }
     Some(telling)
 }
@@ -81,9 +81,18 @@ fn elsewhere(written: &[Part], index: usize) -> ToldPart {
     part
 }
 
-fn list_offered_runs(telling: &mut Telling, chapter: &Chapter) {
+/// Returns the further runs that the chapter with this index offers without the reader's faults and
+/// rules. They teach its remedy, so they stay even if those changes keep its problem away.
+fn usual_offers(story: &dyn AnyStory, index: usize, edits: &Edits) -> Vec<&'static str> {
+    let keeps_lesson = edits.has_what_if() && edits.departure.is_none();
+    let baseline = edits.baseline.as_ref().filter(|_| keeps_lesson);
+    baseline.map(|usual| story.tell((index, None), usual).offered).unwrap_or_default()
+}
+
+fn list_offered_runs(telling: &mut Telling, chapter: &Chapter, usual: &[&str]) {
     for index in 0..chapter.parts.len() {
-        if telling.offered.contains(&chapter.parts[chapter.last_of_run(index)].id) {
+        let id = chapter.parts[chapter.last_of_run(index)].id;
+if telling.offered.contains(&id) || usual.contains(&id) {
             telling.parts.push(elsewhere(chapter.parts, index));
         }
     }

@@ -4,6 +4,7 @@
 //! `headings.rs` lists the changes, `rows.rs` builds the table, and `links.rs` has the links behind
 //! a new fault and the card's buttons.
 
+mod earlier;
 mod headings;
 mod links;
 mod printed;
@@ -21,8 +22,7 @@ use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
-use crate::{Action, Session};
-use course::catalog::Catalog;
+use crate::Session;
 use std::rc::Rc;
 
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).
@@ -69,20 +69,6 @@ impl Session {
     #[doc(hidden)]
     pub fn has_what_if(&self) -> bool {
         self.is_changed() && self.follows() && self.chapter().is_some_and(|(_, it)| it.has_what_if)
-    }
-
-    /// Whether this further run follows a run of its chapter that has a card.
-    #[doc(hidden)]
-    pub fn has_earlier_what_if(&self) -> bool {
-        self.is_further_run()
-            && self.place.changed_chapter().is_some_and(|it| it.telling.has_what_if)
-    }
-
-    /// Opens the chapter's changed run at its end.
-    #[doc(hidden)]
-    pub fn changed_run_at_end(&self, catalog: &Catalog) -> Option<Session> {
-        let link = self.place.changed_chapter()?.changed_run.as_deref()?;
-        Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))
     }
 
     /// Returns the card, which does not depend on the cursor.

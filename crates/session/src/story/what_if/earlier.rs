@@ -1,0 +1,36 @@
+//! Keeps the result of the **What if** card while the chapter's closing parts play their own runs.
+
+use crate::link::Link;
+use crate::{Action, Session};
+use course::catalog::Catalog;
+use std::rc::Rc;
+
+impl Session {
+    /// Whether this further run follows a run of its chapter that has a card.
+    #[doc(hidden)]
+    pub fn has_earlier_what_if(&self) -> bool {
+        self.earlier_what_if.is_some()
+    }
+
+    /// Opens that run at its end.
+    #[doc(hidden)]
+    pub fn changed_run_at_end(&self, catalog: &Catalog) -> Option<Session> {
+        let link = self.earlier_what_if.as_deref()?;
+        Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))
+    }
+
+    /// Returns the earlier run with a card for `fresh`, which is opened after this session.
+    pub(crate) fn earlier_what_if_for(&self, fresh: &Session) -> Option<Rc<Link>> {
+        let part = fresh.place.further_run()?.written_part;
+        let index = fresh.place.chapter_index()?;
+        if self.place.chapter_index() != Some(index) {
+            let left = self.left_chapters.get(&index)?;
+            return left.earlier_what_if.clone().filter(|_| left.link.same_experiment(&fresh.link));
+        }
+        let is_later = self.place.further_run().is_none_or(|run| run.written_part < part);
+        if is_later && self.has_what_if() {
+            return Some(Rc::new(Link { notes: self.link.notes.clone(), ..self.link.experiment() }));
+        }
+        self.earlier_what_if.clone().filter(|link| !link.same_experiment(&fresh.link))
+    }
+}

@@ -7,6 +7,7 @@
 //!
 //! The page loads all this on demand, so nothing else in the crate may call it.
 
+mod attribution;
 mod claim;
 mod demonstration;
 mod excerpt;

@@ -14,7 +14,7 @@ use crate::sim::time::Time;
 use std::rc::Rc;
 
 /// A time after the end of any run.
-const END: Time = Time(u64::MAX);
+pub(super) const END: Time = Time(u64::MAX);
 
 /// Something bad, and its events in the run before and in the run now.
 struct Finding {
@@ -32,6 +32,8 @@ pub struct OwnRun {
     findings: Vec<Finding>,
     /// The latest time to compare. In free play, the run before ends soon after the change.
     until: Option<Time>,
+    /// Whether the settings alone explain the differences.
+    is_attributable: bool,
 }
 
 impl OwnRun {
@@ -63,7 +65,7 @@ impl OwnRun {
                 .map(|trace| (0..=trace.last()).filter(|at| (it.is_at)(trace, *at)).collect()),
         });
         let findings = happenings.chain(guarantees).collect();
-        OwnRun { traces, findings, until }
+        OwnRun { traces, findings, until, is_attributable: true }
     }
 
     /// Keeps the findings that are as frequent in `seen`, the run that the learner had before, as
@@ -106,8 +108,10 @@ impl OwnRun {
     /// Returns the words after "Your run:" at the moment that `session` shows, if the outcome has
     /// changed by then.
     pub fn sentence(&self, session: &Session) -> Option<String> {
-        let (finding, counts) =
-            self.difference(session.compared_time()).filter(|_| !session.withholds_outcome())?;
+        if !self.is_attributable || session.withholds_outcome() {
+            return None;
+        }
+        let (finding, counts) = self.difference(session.compared_time())?;
         // An improvement alone would hide what it has cost.
         let worse = self.differences(session.compared_time()).find(|(_, [before, _])| *before == 0);
         let but = worse.map(|(it, _)| format!(", but {}", it.happens)).unwrap_or_default();
@@ -160,7 +164,9 @@ impl Session {
         let before = self.before().filter(|before| before.removed.is_empty())?;
         let until = self.live.map(|_| before.changed_at);
         let traces = [self.comparable_run(before), self.trace.clone()];
-        Some(OwnRun::new(declared, traces, until).agreeing_with(declared, &before.trace))
+        let is_attributable = self.is_attributable(before, &traces[0]);
+let run = OwnRun::new(declared, traces, until).agreeing_with(declared, &before.trace);
+Some(OwnRun { is_attributable, ..run })
     }
 
     /// Says that the latest change has replayed free play, unless there was nothing to replay.

@@ -33,6 +33,8 @@ pub(crate) struct Before {
     pub(crate) removed: Vec<String>,
     /// Number of their actions that the latest change replaced by counterparts.
     pub(crate) adapted: usize,
+    /// Whether any change of the series did that.
+    pub(crate) has_adapted: bool,
     /// The time on the screen right after the latest change.
     pub(crate) changed_at: Time,
     /// The event right after the latest change, if that change interrupted a question.
@@ -154,6 +156,7 @@ impl Session {
             typed,
             removed,
             adapted,
+has_adapted: adapted > 0 || first.is_some_and(|it| it.has_adapted),
             changed_at,
             interrupted_at,
             is_older: false,
@@ -186,6 +189,7 @@ impl Session {
             typed,
             removed: Vec::new(),
             adapted: 0,
+has_adapted: false,
             changed_at: self.act_time(),
             interrupted_at: None,
             is_older: false,

@@ -1,0 +1,113 @@
+//! Decides whether a difference between two runs is the effect of their settings. It is not if the
+//! settings have also moved a request to another node, or changed what a fault hits.
+
+use super::own_run::END;
+use crate::lesson::Tone;
+use crate::link::intervention::Act;
+use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
+use crate::run::trace::{Bar, PlannedIntervention, RecordKind, Source};
+use crate::settings::change::Before;
+use crate::story::changed::additions::Addition;
+use crate::{NodeId, Session, Time};
+
+impl Session {
+    /// Whether the settings alone explain how this run differs from `compared`, which stands for
+    /// the run `before` their change.
+    pub(super) fn is_attributable(&self, before: &Before, compared: &Trace) -> bool {
+        let until = if self.live.is_some() { before.changed_at } else { END };
+        let has_moved = |earlier: &Trace| has_moved_request([earlier, &self.trace]);
+        if before.has_adapted || has_moved(&before.trace) || has_moved(compared) {
+            return false;
+        }
+        let mut due = self.trace.acts.iter().filter(|act| is_due(act, until));
+        victims(compared, until) == victims(&self.trace, until)
+            && due.all(|act| self.hits_the_same(act, compared).unwrap_or(true))
+    }
+
+    /// Whether a fault of the reader hits the same message or role in `compared`. Returns `None`
+    /// for any other intervention.
+    fn hits_the_same(&self, planned: &PlannedIntervention, compared: &Trace) -> Option<bool> {
+        let Source::Link(index) = planned.source else { return None };
+        let index = index as usize;
+        let is_added = self.place.edits().map_or(!self.is_prepared(), |edits| {
+            edits.faults.iter().any(|fault| fault.index == index)
+        });
+        let text = self.link.acts.get(index).filter(|_| is_added)?;
+        let (_, act) = Act::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
+        let counterpart = compared.acts.iter().find(|other| other.source == planned.source)?;
+        let fault = Addition::new(&self.trace, index, act, planned);
+        match fault.act {
+            Act::Command(..) => None,
+            Act::Message(..) => Some(label_of(&fault, &self.trace) == label_of(&fault, compared)),
+            _ => {
+                let node = self.trace.record(fault.injected).node;
+                let nodes = fault.smaller_side(&self.trace).or(node.map(|node| vec![node]))?;
+                let earlier = has_active_role(compared, &nodes, counterpart.event?)?;
+                Some(earlier == has_active_role(&self.trace, &nodes, fault.injected)?)
+            }
+        }
+    }
+}
+
+fn is_due(act: &PlannedIntervention, until: Time) -> bool {
+    !act.skipped && act.time.is_some_and(|time| time <= until)
+}
+
+fn label_of<'t>(fault: &Addition, trace: &'t Trace) -> Option<&'t str> {
+    Some(&fault.message(trace)?.label)
+}
+
+/// Whether one of `nodes` has an active role just before `event`, such as that of the leader.
+/// Returns `None` if no node has one.
+fn has_active_role(trace: &Trace, nodes: &[NodeId], event: u32) -> Option<bool> {
+    let is_active = |bar: &&Bar| {
+        bar.what.tone == Tone::Active && bar.from < event && bar.to.is_none_or(|to| to >= event)
+    };
+    trace.bars.iter().filter(is_active).map(|bar| nodes.contains(&bar.node)).max()
+}
+
+/// Returns the faults of nodes and connections that take effect, each with its node's code.
+fn victims(trace: &Trace, until: Time) -> Vec<(FaultKind, Option<&str>)> {
+    use FaultKind::{Clock, Crash, Cut, Disk, Pause, Split};
+    let victim = |act: &PlannedIntervention| {
+        let event = act.event.filter(|_| is_due(act, until) && act.void.is_none())?;
+        let kind = trace.fault_kind(event)?;
+        matches!(kind, Clock | Crash | Cut | Disk | Pause | Split)
+            .then(|| (kind, code_at(trace, event)))
+    };
+    trace.acts.iter().filter_map(victim).collect()
+}
+
+fn code_at(trace: &Trace, event: u32) -> Option<&str> {
+    Some(&trace.cast[trace.record(event).node?.index()].code)
+}
+
+/// Whether one run has a request in place of the other's, and it may go to another node.
+fn has_moved_request([one, other]: [&Trace; 2]) -> bool {
+    let removed = nodes_of_unmatched_requests(one, other);
+    let added = nodes_of_unmatched_requests(other, one);
+    // A person's request may name its server, which the script chooses among the run's nodes.
+    let has_other_nodes = one.cast.len() != other.cast.len();
+    !removed.is_empty() && !added.is_empty() && (has_other_nodes || removed != added)
+}
+
+/// Returns the node of each request that only `trace` has, or `None` if it never gets there.
+fn nodes_of_unmatched_requests<'t>(trace: &'t Trace, other: &Trace) -> Vec<Option<&'t str>> {
+    let mut unmatched = requests(trace);
+    for request in requests(other) {
+        if let Some(index) = unmatched.iter().position(|own| own.text == request.text) {
+            unmatched.remove(index);
+        }
+    }
+    unmatched.iter().map(|request| code_at(trace, request.event?)).collect()
+}
+
+fn requests(trace: &Trace) -> Vec<&PlannedIntervention> {
+    let is_request = |act: &&PlannedIntervention| match act.event {
+        Some(event) => trace.record(event).kind == RecordKind::Command,
+        // A request to a node that stays paused has no event.
+        None => act.time.is_some() && !act.skipped,
+    };
+    trace.acts.iter().filter(is_request).collect()
+}

@@ -17,6 +17,7 @@ use patternscope::session::change::{Change, Changed};
 use patternscope::session::showing::Subject;
 use patternscope::session::trade_offs::{Claim, OwnRun, Pair, Role};
 use patternscope::session::{Action, Session};
+use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -99,7 +100,12 @@ pub fn Card(panel: &Panel) -> Html {
     let kept_height = use_kept_height(&card, is_resting).filter(|_| !session.is_change_older());
     let own_run = content.own_run.as_ref().and_then(|run| run.sentence(session));
     let is_folded = use_folding(same.clone(), session);
-    let is_news = is_resting && !*is_folded && !session.has_open_question();
+    // A link opens at its story, so its card comes into view only when the reader unfolds it.
+    let may_scroll = use_memo(same.clone(), |_| Cell::new(!session.is_change_restored()));
+    if is_resting && *is_folded {
+        may_scroll.set(true);
+    }
+    let is_news = is_resting && !*is_folded && may_scroll.get() && !session.has_open_question();
     use_effect_with(is_news.then_some(same), |change| {
         if change.is_some() && is_phone() {
             show_gain_and_price();

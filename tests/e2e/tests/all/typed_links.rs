@@ -51,3 +51,17 @@ fn a_newcomer_in_chapter_2_is_offered_the_problem() {
     page.wait_for("[data-test=new-run]");
     assert_eq!(page.count(TO_PROBLEM), 0);
 }
+
+#[test]
+fn on_a_phone_a_link_with_settings_opens_at_its_story_and_only_a_click_scrolls() {
+    let scrolled = "document.querySelector('[data-test=story]').scrollTop + scrollY";
+    let page = Page::open_sized("#/failure-detector?threshold=16", 390, 750);
+    page.wait_for("[data-test=change][aria-busy=false]");
+    page.wait_still(CARD);
+    assert_eq!(page.exec(&format!("return {scrolled} < 20")), true);
+
+    page.visit("#/quorum?w=4");
+    page.wait_for("[data-test=change][aria-busy=false]");
+    page.click("[data-test='key-r+1']");
+    page.wait_until("the card", &format!("{scrolled} > 20"));
+}

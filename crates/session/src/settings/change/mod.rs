@@ -41,6 +41,8 @@ pub(crate) struct Before {
     interrupted_at: Option<u32>,
     /// Whether the reader has edited the faults since.
     is_older: bool,
+    /// Whether the change was restored from a link, and not made with a control.
+    is_restored: bool,
     /// Whether the next change begins a new series: this one came from a typed link, or led back to
     /// the value at which its series began.
     ends_series: bool,
@@ -160,6 +162,7 @@ has_adapted: adapted > 0 || first.is_some_and(|it| it.has_adapted),
             changed_at,
             interrupted_at,
             is_older: false,
+is_restored: false,
             ends_series: has_returned,
         };
         self.before = Some(Rc::new(before));
@@ -193,6 +196,7 @@ has_adapted: false,
             changed_at: self.act_time(),
             interrupted_at: None,
             is_older: false,
+is_restored: true,
             ends_series: false,
         }));
         self
@@ -239,6 +243,12 @@ has_adapted: false,
     /// Whether the latest edit of the run was a change of settings.
     pub fn has_changed_setting(&self) -> bool {
         self.before().is_some()
+    }
+
+    /// Whether the change of settings came with a link, and not from a control.
+    #[doc(hidden)]
+    pub fn is_change_restored(&self) -> bool {
+        self.before().is_some_and(|before| before.is_restored)
     }
 
     /// Whether the outcome of the run must not be told yet, because it could answer a question that

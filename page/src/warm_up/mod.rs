@@ -35,7 +35,12 @@ pub fn WarmUp(Props { session }: &Props) -> Html {
 /// Renders the warm-up itself. It is in the card's chunk, because another chunk would compile only
 /// its own copy of the card's code.
 pub fn render(session: Rc<Session>) -> Html {
-    let chapter = session.chapter().map_or(0, |(index, _)| index + 1);
-    let key = format!("{} {chapter}", session.link.pattern);
+    let key = chapter_key(&session);
     html! { <><scheduler::Scheduler {key} {session} /></> }
+}
+
+/// Identifies the chapter of `session`. A pattern's other runs share one key.
+fn chapter_key(session: &Session) -> String {
+    let chapter = session.chapter().map_or(0, |(index, _)| index + 1);
+    format!("{} {chapter}", session.link.pattern)
 }

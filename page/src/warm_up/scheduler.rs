@@ -3,14 +3,15 @@
 //!
 //! It uses timers, because Safari has no idle callbacks.
 
-use super::Props;
 use super::offscreen::Offscreen;
+use super::{Props, chapter_key};
 use crate::app::{UPDATE, redraw_all};
 use crate::browser::{find, is_present, is_visible};
 use gloo_timers::callback::Timeout;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
 use patternscope::session::rehearsal::{Rehearsal, Step};
+use std::cell::RefCell;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -22,6 +23,11 @@ const PAUSE_MS: u32 = 4;
 const SLICE_MS: f64 = 4.0;
 /// The signs of something that the warm-up must not delay.
 const BUSY: &str = ":active, [data-moving], [aria-busy=true], .coming, dialog[open], .tab-measure";
+
+thread_local! {
+    /// The keys of the chapters whose warm-up has finished. Their code stays compiled.
+    static FINISHED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+}
 
 pub enum Msg {
     Step,
@@ -84,6 +90,13 @@ impl Scheduler {
             self.timer = Some(step_in(ctx, QUIET_MS));
             return false;
         };
+        let key = chapter_key(&ctx.props().session);
+        if FINISHED.with_borrow(|all| all.contains(&key)) {
+            self.timer = None;
+            // For tests to wait on.
+            let _ = stage.set_attribute("data-warm", ctx.props().session.trace.pattern);
+            return false;
+        }
         self.timer = Some(step_in(ctx, PAUSE_MS));
         // A render could reset text that is being typed.
         if !self.has_redrawn && !is_present("input:focus, textarea:focus, select:focus") {
@@ -98,11 +111,7 @@ impl Scheduler {
         match self.rehearsal.step(|| js_sys::Date::now() < until) {
             Step::Working => {}
             Step::Changed(session) => self.offscreen.start(session),
-            Step::Done => {
-                self.timer = None;
-                // For tests to wait on.
-                let _ = stage.set_attribute("data-warm", ctx.props().session.trace.pattern);
-            }
+            Step::Done => FINISHED.with_borrow_mut(|all| all.push(key)),
         }
         false
     }

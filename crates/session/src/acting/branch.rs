@@ -4,11 +4,11 @@
 
 use super::free_play::time_text;
 use crate::link::Link;
-use crate::story::changed::kept_requests::timed_line;
 use crate::link::intervention::split_time;
 use crate::live::{self, FeedItem, MODE, Outcome, Style};
 use crate::run::trace::Source;
 use crate::sim::time::Time;
+use crate::story::changed::kept_requests::timed_line;
 use crate::{SPEEDS, Session};
 use std::rc::Rc;
 
@@ -48,10 +48,10 @@ impl Session {
                 || planned.time.is_some_and(|time| time < now) && !planned.skipped;
             match planned.source {
                 Source::Script(line) if is_past => {
-is_script_used = true;
-let is_own = |skip: &&String| timed_line(skip).is_some_and(|it| it.0 == line);
-link.skips.extend(self.link.skips.iter().filter(is_own).cloned());
-}
+                    is_script_used = true;
+                    let is_own = |skip: &&String| timed_line(skip).is_some_and(|it| it.0 == line);
+                    link.skips.extend(self.link.skips.iter().filter(is_own).cloned());
+                }
                 Source::Script(line) => link.skips.push(line.to_string()),
                 _ if !is_past => {}
                 Source::Given(index) => link.acts.push(self.link.given[index as usize].clone()),

@@ -144,7 +144,7 @@ impl Session {
             left_chapters: SortedMap::new(),
             awaited_part: None,
             has_left_changes: false,
-earlier_what_if: None,
+            earlier_what_if: None,
             entered_at: None,
             left_part: None,
             detour: None,

@@ -130,7 +130,7 @@ impl Session {
                 .filter(|_| fresh.exercise.is_none()),
             story: self.story.clone(),
             choices: self.choices_for(&fresh),
-earlier_what_if: self.earlier_what_if_for(&fresh),
+            earlier_what_if: self.earlier_what_if_for(&fresh),
             left_part: self.last_part_link(),
             left_chapters: self.chapters_left_for(fresh.place.chapter_index()),
             ..fresh

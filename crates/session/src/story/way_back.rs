@@ -11,7 +11,7 @@ pub(crate) struct LeftChapter {
     /// The link to that part.
     pub link: Link,
     pub place: StoryPlace,
-pub earlier_what_if: Option<Rc<Link>>,
+    pub earlier_what_if: Option<Rc<Link>>,
 }
 
 impl Session {
@@ -60,8 +60,8 @@ impl Session {
             let at = at.filter(|_| !self.is_closed());
             let link = Link { at, notes, ..self.link.experiment() };
             let place = self.place.clone();
-let earlier_what_if = self.earlier_what_if.clone();
-all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));
+            let earlier_what_if = self.earlier_what_if.clone();
+            all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));
         } else {
             all.remove(&index);
         }

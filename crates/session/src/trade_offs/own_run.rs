@@ -165,8 +165,8 @@ impl Session {
         let until = self.live.map(|_| before.changed_at);
         let traces = [self.comparable_run(before), self.trace.clone()];
         let is_attributable = self.is_attributable(before, &traces[0]);
-let run = OwnRun::new(declared, traces, until).agreeing_with(declared, &before.trace);
-Some(OwnRun { is_attributable, ..run })
+        let run = OwnRun::new(declared, traces, until).agreeing_with(declared, &before.trace);
+        Some(OwnRun { is_attributable, ..run })
     }
 
     /// Says that the latest change has replayed free play, unless there was nothing to replay.

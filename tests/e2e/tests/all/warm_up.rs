@@ -63,3 +63,15 @@ fn the_card_and_the_address_follow_the_frame_of_the_scene() {
     page.wait_for("[data-test=change]");
     assert!(page.link().contains("r=4"));
 }
+
+#[test]
+fn a_finished_chapter_is_not_warmed_up_again() {
+    let page = Page::open("#/quorum");
+    page.wait_for("[data-warm=quorum]");
+    page.exec("location.hash = '#/caching'");
+    page.wait_for("[data-warm=caching]");
+    page.exec(WATCH);
+    page.exec("location.hash = '#/quorum'");
+    page.wait_for("[data-warm=quorum]");
+    assert_eq!(page.exec("return unseen.length"), 0);
+}

@@ -158,11 +158,11 @@ impl Session {
             typed,
             removed,
             adapted,
-has_adapted: adapted > 0 || first.is_some_and(|it| it.has_adapted),
+            has_adapted: adapted > 0 || first.is_some_and(|it| it.has_adapted),
             changed_at,
             interrupted_at,
             is_older: false,
-is_restored: false,
+            is_restored: false,
             ends_series: has_returned,
         };
         self.before = Some(Rc::new(before));
@@ -192,11 +192,11 @@ is_restored: false,
             typed,
             removed: Vec::new(),
             adapted: 0,
-has_adapted: false,
+            has_adapted: false,
             changed_at: self.act_time(),
             interrupted_at: None,
             is_older: false,
-is_restored: true,
+            is_restored: true,
             ends_series: false,
         }));
         self

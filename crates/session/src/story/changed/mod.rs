@@ -92,7 +92,7 @@ fn usual_offers(story: &dyn AnyStory, index: usize, edits: &Edits) -> Vec<&'stat
 fn list_offered_runs(telling: &mut Telling, chapter: &Chapter, usual: &[&str]) {
     for index in 0..chapter.parts.len() {
         let id = chapter.parts[chapter.last_of_run(index)].id;
-if telling.offered.contains(&id) || usual.contains(&id) {
+        if telling.offered.contains(&id) || usual.contains(&id) {
             telling.parts.push(elsewhere(chapter.parts, index));
         }
     }

@@ -29,7 +29,10 @@ impl Session {
         }
         let is_later = self.place.further_run().is_none_or(|run| run.written_part < part);
         if is_later && self.has_what_if() {
-            return Some(Rc::new(Link { notes: self.link.notes.clone(), ..self.link.experiment() }));
+            return Some(Rc::new(Link {
+                notes: self.link.notes.clone(),
+                ..self.link.experiment()
+            }));
         }
         self.earlier_what_if.clone().filter(|link| !link.same_experiment(&fresh.link))
     }

@@ -18,11 +18,11 @@ use super::changed::comparison::{Comparison, broken, newly_broken};
 use super::changed::edits::Edits;
 use super::changed::fault_texts::FaultTexts;
 use super::changed::first_use;
+use crate::Session;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
-use crate::Session;
 use std::rc::Rc;
 
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).

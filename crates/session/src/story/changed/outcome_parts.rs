@@ -18,6 +18,11 @@ fn title_of(outcome: &Outcome) -> &'static str {
     outcome.row.as_ref().map_or("What happens next", |row| label(row.subject.as_str()))
 }
 
+fn tell(part: &mut ToldPart, outcome: &Outcome) {
+    part.say(&outcome.result).say(&outcome.cause);
+    part.rows.extend(outcome.row.iter().map(|row| row.key.clone()));
+}
+
 impl Teller<'_> {
     pub(super) fn tell_outcomes(&self, telling: &mut Telling) {
         let comparison = self.comparison();
@@ -27,7 +32,7 @@ impl Teller<'_> {
             let part =
                 ToldPart::new(numbered(id, number), self.event_of(outcome), title_of(outcome));
             let index = place_for(telling, part.event);
-            self.insert(telling, index, part).say(&outcome.result).say(&outcome.cause);
+            tell(self.insert(telling, index, part), outcome);
         }
         // The card has its own way back.
         let needs_way_back = !telling.fits && !telling.has_what_if;
@@ -44,7 +49,7 @@ impl Teller<'_> {
         let mut part = match changed.or(comparison.now.iter().max_by_key(|it| it.event)) {
             Some(outcome) => {
                 let mut part = ToldPart::new(id, self.event_of(outcome), title_of(outcome));
-                part.say(&outcome.result).say(&outcome.cause);
+                tell(&mut part, outcome);
                 part
             }
             None => super::own_run(id, self.trace.last()),

@@ -137,7 +137,7 @@ impl Row {
 
     /// Whether the current part tells this row's result and cause.
     pub fn is_being_told(&self, session: &Session) -> bool {
-        session.part().is_some_and(|part| part.title == self.subject)
+        session.part().is_some_and(|part| part.rows.contains(&self.key))
     }
 
     /// Whether the current part has revealed this row, or tells it.
@@ -153,7 +153,7 @@ impl Row {
 
     fn own_part(&self, session: &Session) -> Option<&'static str> {
         let mut parts = session.chapter()?.1.parts.iter();
-        Some(parts.find(|part| part.title == self.subject && part.event == self.event)?.id)
+        Some(parts.find(|part| part.rows.contains(&self.key) && part.event == self.event)?.id)
     }
 }
 

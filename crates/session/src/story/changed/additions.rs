@@ -3,7 +3,7 @@
 use crate::link::intervention::{Act, Target};
 use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Ending, Message, PlannedIntervention, Stretch, StretchKind};
+use crate::run::trace::{Ending, Message, PlannedIntervention, Source, Stretch, StretchKind};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::{NodeId, TRUE_RATE_PPM};
 
@@ -94,15 +94,20 @@ impl Addition {
         })
     }
 
-    /// Returns the repair with which the script or the link ends it.
-    pub fn injected_repair(&self, trace: &Trace) -> Option<Addition> {
-        let event = self.end(trace)?;
-        let kind = trace.fault_kind(event)?;
-        if !matches!(kind, FaultKind::Restart | FaultKind::Resume | FaultKind::Repair) {
-            return None;
+    /// Returns its entry in the run's interventions.
+    pub fn planned<'t>(&self, trace: &'t Trace) -> Option<&'t PlannedIntervention> {
+        trace.acts.iter().find(|act| act.source == Source::Link(self.index as u32))
+    }
+
+    /// Completes "your …".
+    pub fn noun(&self) -> &'static str {
+        match self.act {
+            Act::Crash(_) | Act::CrashAfter(..) => "crash",
+            Act::Pause(_) => "pause",
+            Act::Split(_) | Act::Cut(..) => "cut",
+            _ if self.is_repair() => "repair",
+            _ => "fault",
         }
-        let planned = trace.acts.iter().find(|act| act.event == Some(event))?;
-        Some(Addition::new(trace, self.index, self.repair(trace)?, planned))
     }
 
     pub fn is_repair(&self) -> bool {

@@ -1,6 +1,7 @@
 //! Pairs the outcomes of a changed run with those of the run without the change, by their keys.
 //! Also compares their verdicts.
 
+use super::run_end::{end_of_requests, is_open, postpone_final_state};
 use crate::lesson::telling::{AnyStory, Harm, Outcome, Row};
 use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, Verdict};
@@ -10,19 +11,34 @@ pub(crate) struct Comparison {
     pub now: Vec<Outcome>,
     /// The outcomes without the change.
     pub usual: Vec<Outcome>,
+    /// The event by which every request has ended, if the run has requests and they all end.
+    requests_end: Option<u32>,
 }
 
 impl Comparison {
     pub fn new(story: &dyn AnyStory, trace: &Trace, baseline: Option<&Trace>) -> Comparison {
         let mut now = story.outcomes(trace);
         let mut usual = baseline.map_or_else(|| now.clone(), |it| story.outcomes(it));
+        let baseline = baseline.unwrap_or(trace);
+        drop_open(trace, &mut now, &mut usual);
+        drop_open(baseline, &mut usual, &mut now);
+        postpone_final_state(trace, &mut now);
         for outcome in &mut now {
             let key = key_of(outcome);
             if let Some(other) = usual.iter_mut().find(|it| key_of(it) == key) {
                 super::figures::compare(other, outcome);
             }
         }
-        Comparison { now, usual }
+        let decided = requests(&now).map(|request| request.event).max();
+        let decided = decided.filter(|_| trace.end.is_final());
+        let requests_end = decided.and_then(|event| end_of_requests(trace, baseline, event));
+        Comparison { now, usual, requests_end }
+    }
+
+    /// Returns the usual outcome with the row of `outcome`.
+    pub fn usual_of(&self, outcome: &Outcome) -> Option<&Outcome> {
+        let key = key_of(outcome)?;
+        self.usual.iter().find(|usual| key_of(usual) == Some(key))
     }
 
     /// Whether `outcome` differs from the usual one. One without a row cannot be compared.
@@ -40,14 +56,17 @@ impl Comparison {
     /// Whether the run has requests, and all of them end as usual before `onset`.
     pub fn is_late(&self, onset: u32) -> bool {
         let now = requests(&self.now);
-        self.have_ended(onset)
+        self.requests_end.is_some_and(|end| end < onset)
             && now.clone().all(|request| !self.is_changed(request))
             && now.count() == requests(&self.usual).count()
     }
+}
 
-    /// Whether the run has requests, and all of them end before `event`.
-    pub fn have_ended(&self, event: u32) -> bool {
-        requests(&self.now).map(|request| request.event).max().is_some_and(|last| last < event)
+/// Drops the outcomes that a run has left open at its limit, and their rows in the `other` run.
+fn drop_open(trace: &Trace, own: &mut Vec<Outcome>, other: &mut Vec<Outcome>) {
+    if !trace.end.is_final() {
+        own.retain(|outcome| !is_open(trace, outcome));
+        other.retain(|outcome| key_of(outcome).is_none_or(|key| row_in(own, key).is_some()));
     }
 }
 

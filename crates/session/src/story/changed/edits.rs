@@ -24,6 +24,8 @@ use std::rc::Rc;
 pub(crate) struct Edits {
     /// The added faults and repairs, in the order in which they take effect.
     pub faults: Vec<Addition>,
+    /// The added faults and repairs that have no effect, or that the run never reaches.
+    pub idle: Vec<Addition>,
     /// The added requests.
     pub requests: Vec<Addition>,
     /// The rules that the reader has switched off. Beside an addition, they count as settings.
@@ -148,6 +150,8 @@ impl Edits {
                 self.requests.push(addition);
             } else if planned.event.is_some() && planned.void.is_none() {
                 self.faults.push(addition);
+            } else {
+                self.idle.push(addition);
             }
         }
         sort_by_key(&mut self.faults, |fault| fault.event);

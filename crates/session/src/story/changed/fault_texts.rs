@@ -2,12 +2,14 @@
 //! if it has one, and otherwise one that is true in every pattern.
 
 use super::additions::Addition;
+use super::clock_texts;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::{AnyStory, Disturbance};
 use crate::link::intervention::Act;
 use crate::link::intervention::Target::{self, Node};
 use crate::live::duration;
 use crate::run::Trace;
+use crate::run::trace::{Message, PlannedIntervention};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::NodeId;
 
@@ -31,11 +33,19 @@ impl FaultTexts<'_> {
             Act::Restart(Node(node)) => about(node, "restarts"),
             Act::Pause(Node(node)) => about(node, "pauses"),
             Act::Resume(Node(node)) => about(node, "resumes"),
-            Act::Clock(Node(node), ..) => format!("The clock of {} is set", self.noun(node)),
-            Act::Disk(Node(node), _) => format!("The disk of {} changes speed", self.noun(node)),
+            Act::Clock(Node(node), offset, rate) => {
+                format!("The clock of {} {}", self.noun(node), clock_texts::change(offset, rate))
+            }
+            Act::Disk(Node(node), None) => format!("The disk of {} is repaired", self.noun(node)),
+            Act::Disk(Node(node), Some(span)) => {
+                format!("The disk of {} takes {} per write", self.noun(node), duration(span))
+            }
             Act::Command(Node(node), ..) => format!("A fault at {}", self.noun(node)),
             Act::Split(_) => self.split_title(fault),
-            Act::Cut(..) => "The network is cut one way".to_string(),
+            Act::Cut(ref from, ref to) if from.len() == 1 && to.len() == 1 => {
+                format!("One-way cut from {} to {}", self.nouns(from), self.nouns(to))
+            }
+            Act::Cut(..) => "Some connections are cut".to_string(),
             Act::Heal => "The network is repaired".to_string(),
             Act::Message(name, kind) => {
                 format!("A message to {} is {}", self.noun(name.to), participle(kind))
@@ -44,14 +54,14 @@ impl FaultTexts<'_> {
         }
     }
 
-    /// Returns the sentences of the fault's part.
-    pub fn meaning(self, fault: &Addition) -> Vec<String> {
+    /// Returns the text of the fault's part.
+    pub fn meaning(self, fault: &Addition) -> String {
         let disturbance = self.disturbance(fault);
         let own = disturbance.and_then(|it| self.story.meaning_of(self.trace, &it, fault.event));
         match (own, &fault.act) {
-            (Some(own), Act::Message(..)) => vec![self.general_meaning(fault), own],
-            (Some(own), _) => vec![own],
-            (None, _) => vec![self.general_meaning(fault)],
+            (Some(own), Act::Message(..)) => format!("{} {own}", self.general_meaning(fault)),
+            (Some(own), _) => own,
+            (None, _) => self.general_meaning(fault),
         }
     }
 
@@ -87,10 +97,13 @@ impl FaultTexts<'_> {
             Act::Resume(_) => "It goes on where it stopped, with any messages that have waited.",
             Act::Split(_) => "Every message across the cut is lost, and its sender is not told.",
             Act::Heal => "New messages get through again, but those that were lost stay lost.",
-            Act::Cut(from, to) => {
-                let (from, to) = (self.nouns(from), self.nouns(to));
-                return format!("Every message from {from} to {to} is lost.");
+            Act::Cut(from, to) => return self.cut_meaning(from, to, fault.event),
+            Act::Clock(_, offset, rate) => return clock_texts::meaning(*offset, *rate),
+            Act::Disk(_, Some(_)) => {
+                "A step that needs its data safely on this disk has to wait that long. The node \
+                 keeps running, and the network is as fast as before."
             }
+            Act::Disk(_, None) => "Its writes take their usual time again.",
             Act::Message(_, kind) => return self.message_meaning(fault, *kind),
             _ => &self.trace.record(fault.injected).text,
         };
@@ -101,8 +114,7 @@ impl FaultTexts<'_> {
         let Some(message) = fault.message(self.trace) else {
             return "That message is never sent in this run.".to_string();
         };
-        let title = self.trace.message_title(message).replace(['“', '”'], "");
-        let it = format!("“{title}” from {}", self.noun(message.name.from));
+        let it = self.message(message);
         match kind {
             MessageFault::Drop => format!("The network loses {it}, and the sender is not told."),
             MessageFault::Duplicate => format!("The network now carries two copies of {it}."),
@@ -121,7 +133,33 @@ impl FaultTexts<'_> {
         format!("Cut off: {}", nouns.join(", "))
     }
 
-    fn noun(self, node: NodeId) -> String {
+    fn cut_meaning(self, from: &[Target], to: &[Target], event: u32) -> String {
+        let lost =
+            format!("Every message from {} to {} is lost.", self.nouns(from), self.nouns(to));
+        let is_way_back = |(sender, receiver): &(NodeId, NodeId)| {
+            to.contains(&Node(*sender)) && from.contains(&Node(*receiver))
+        };
+        if self.trace.stage().cuts(event).iter().any(is_way_back) {
+            return lost;
+        }
+        lost + " The other direction stays open, and neither side is told about the cut."
+    }
+
+    /// Names a message with its sender.
+    pub fn message(self, message: &Message) -> String {
+        format!("{} from {}", self.quoted(message), self.noun(message.name.from))
+    }
+
+    pub fn quoted(self, message: &Message) -> String {
+        quote(self.trace.message_title(message))
+    }
+
+    /// Quotes a command for `node`, without that node's name.
+    pub fn command(self, node: NodeId, act: &PlannedIntervention) -> String {
+        quote(act.text.trim_start_matches(&format!("{}: ", self.trace.name(node))))
+    }
+
+    pub fn noun(self, node: NodeId) -> String {
         let own = self.story.noun_of(self.trace.name(node));
         own.map_or_else(|| self.trace.machine(node), String::from)
     }
@@ -130,6 +168,10 @@ impl FaultTexts<'_> {
         let nodes = targets.iter().filter_map(Target::node);
         listed(&nodes.map(|node| self.noun(node)).collect::<Vec<_>>())
     }
+}
+
+fn quote(text: &str) -> String {
+    format!("“{}”", text.replace(['“', '”'], ""))
 }
 
 fn participle(fault: MessageFault) -> &'static str {

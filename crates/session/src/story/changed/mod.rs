@@ -7,12 +7,19 @@
 pub(crate) mod additions;
 pub(crate) mod baselines;
 mod change_parts;
+mod clock_texts;
 pub(crate) mod comparison;
+mod consequence_parts;
 pub(crate) mod edits;
 pub(crate) mod fault_texts;
 mod figures;
 pub(crate) mod kept_requests;
 mod outcome_parts;
+pub(crate) mod impact;
+mod length;
+pub(crate) mod limit;
+mod run_end;
+pub(crate) mod script_clashes;
 
 use super::narration::{can_narrate, narration};
 use super::scripts::Place;
@@ -146,9 +153,7 @@ impl Teller<'_> {
     /// Adds the parts about the reader's changes and their outcomes.
     pub(crate) fn tell_edits(&self, telling: &mut Telling) {
         self.tell_outcomes(telling);
-        self.tell_faults(telling);
-        self.tell_scripted_repairs(telling);
-        self.tell_rules(telling);
+        self.tell_changes(telling);
     }
 
     /// Goes on as a chapter does if the reader has added something after a part of the further

@@ -1,7 +1,9 @@
 //! Gives a part to each outcome that the written parts leave out. Its title is the outcome's
-//! subject, and its text is the result and the cause, as the pattern wrote them.
+//! subject, and its text is the result and the cause, as the pattern wrote them. Short outcomes of
+//! one event share a part.
 
 use super::comparison::{Comparison, is_lasting, newly_broken};
+use super::length::{WORDS_MAX, shorten, words};
 use super::{Teller, numbered};
 use crate::lesson::telling::{Outcome, Telling, ToldPart, label};
 use crate::sim::sorted::sort_by_key;
@@ -12,6 +14,10 @@ const OTHER_SETTINGS: &str = "other-settings";
 const ORIGINAL_RUN: &str = "Play the original run";
 /// Maximum number of parts about outcomes.
 const PARTS_MAX: usize = 4;
+/// An outcome with at most this many words says little more than its row.
+const SHORT_WORDS_MAX: usize = 25;
+/// The title of a part about several outcomes.
+const SHARED_TITLE: &str = "The results";
 
 /// Returns the title of the part about `outcome`.
 fn title_of(outcome: &Outcome) -> &'static str {
@@ -19,8 +25,32 @@ fn title_of(outcome: &Outcome) -> &'static str {
 }
 
 fn tell(part: &mut ToldPart, outcome: &Outcome) {
-    part.say(&outcome.result).say(&outcome.cause);
+    part.say(&outcome.result);
+    if !part.text.contains(&outcome.cause) {
+        part.say(&outcome.cause);
+    }
     part.rows.extend(outcome.row.iter().map(|row| row.key.clone()));
+    shorten(part);
+}
+
+/// Adds `outcome` to `part` if one of them is short, and returns whether there was room. The card
+/// has the cause if only the result fits.
+fn merge(part: &mut ToldPart, outcome: &Outcome) -> bool {
+    let told = words(&part.text);
+    let result = words(&outcome.result);
+    let whole = result + words(&outcome.cause);
+    if told.min(whole) > SHORT_WORDS_MAX || !part.detail.is_empty() {
+        return false;
+    }
+    if told + whole <= WORDS_MAX {
+        tell(part, outcome);
+    } else if whole <= SHORT_WORDS_MAX && told + result <= WORDS_MAX {
+        part.say(&outcome.result);
+    } else {
+        return false;
+    }
+    part.title = SHARED_TITLE;
+    true
 }
 
 impl Teller<'_> {
@@ -28,11 +58,21 @@ impl Teller<'_> {
         let comparison = self.comparison();
         let is_about_settings = telling.fits && !telling.has_what_if;
         let id = if is_about_settings { OTHER_SETTINGS } else { OUTCOME };
-        for (number, outcome) in self.untold(telling, comparison).into_iter().enumerate() {
-            let part =
-                ToldPart::new(numbered(id, number), self.event_of(outcome), title_of(outcome));
-            let index = place_for(telling, part.event);
-            tell(self.insert(telling, index, part), outcome);
+        let mut parts: Vec<ToldPart> = Vec::new();
+        for outcome in self.untold(telling, comparison) {
+            let mut event = self.event_of(outcome);
+            if is_lasting(outcome) {
+                event = event.max(self.last_told(telling));
+            }
+            let previous = parts.last_mut().filter(|it| telling.has_what_if && it.event == event);
+            if !previous.is_some_and(|part| merge(part, outcome)) {
+                let mut part = ToldPart::new(numbered(id, parts.len()), event, title_of(outcome));
+                tell(&mut part, outcome);
+                parts.push(part);
+            }
+        }
+        for part in parts {
+            self.insert(telling, place_for(telling, part.event), part);
         }
         // The card has its own way back.
         let needs_way_back = !telling.fits && !telling.has_what_if;
@@ -62,6 +102,12 @@ impl Teller<'_> {
 
     fn comparison(&self) -> &Comparison {
         self.edits.comparison(self.story, self.trace)
+    }
+
+    /// Returns the event of the last written part or fault. The final state comes after it.
+    fn last_told(&self, telling: &Telling) -> u32 {
+        let faults = self.edits.faults.iter().map(|fault| fault.event);
+        faults.chain(telling.parts.last().map(|part| part.event)).max().unwrap_or(0)
     }
 
     fn event_of(&self, outcome: &Outcome) -> u32 {
@@ -96,6 +142,7 @@ impl Teller<'_> {
         while chosen.len() > PARTS_MAX {
             chosen.remove(chosen.iter().rposition(|it| !is_harm(it)).unwrap_or(PARTS_MAX));
         }
+        sort_by_key(&mut chosen, |outcome| u32::from(is_lasting(outcome)));
         sort_by_key(&mut chosen, |outcome| outcome.event);
         chosen
     }

@@ -73,12 +73,13 @@ fn is_remedy(fault: &Addition) -> bool {
     fault.is_repair() || matches!(fault.act, Act::Message(_, MessageFault::Deliver))
 }
 
-/// Says who ends a fault at `event`. Returns `None` if another fault replaces it.
+/// Says who ends a fault at `event`. Returns `None` if another fault of the reader replaces it.
 fn repaired(trace: &Trace, edits: &Edits, event: u32) -> Option<Repaired> {
+    let is_by_reader = edits.faults.iter().any(|fault| fault.injected == event);
     if trace.stretches.iter().any(|stretch| stretch.from == event) {
-        return None;
+        return (!is_by_reader).then_some(Repaired { event, label: "Ended by the chapter" });
     }
-    let label = if edits.faults.iter().any(|fault| fault.injected == event) {
+    let label = if is_by_reader {
         "Repaired"
     } else if trace.fault_kind(event).is_some() {
         "Repaired by the chapter"

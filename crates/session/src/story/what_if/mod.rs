@@ -7,11 +7,14 @@
 mod earlier;
 mod headings;
 mod links;
+mod no_change;
 mod printed;
+mod remarks;
 mod rows;
 mod update;
 
 pub use headings::{Heading, Mark, Repaired};
+pub use remarks::Remark;
 pub use rows::{Row, Trend};
 
 use super::changed::comparison::{Comparison, broken, newly_broken};
@@ -35,6 +38,7 @@ pub struct WhatIf {
     pub is_late: bool,
     pub broken: Option<Broken>,
     pub luck: Option<Luck>,
+    pub remarks: Vec<Remark>,
     edits: Rc<Edits>,
 }
 
@@ -78,23 +82,27 @@ impl Session {
         let story = self.lesson?.story()?;
         let baseline = edits.baseline.as_deref()?;
         let comparison = edits.comparison(story, &self.trace);
-        let headings = self.headings(edits, FaultTexts { story, trace: &self.trace });
+        let texts = FaultTexts { story, trace: &self.trace };
+        let headings = self.headings(edits, texts);
         let violation = newly_broken(&self.trace, baseline).and_then(|it| match it.standing {
             PropertyStatus::Broken(event, _) => Some(event),
             _ => None,
         });
-        let rows = rows::table(comparison, edits.onset(), self.trace.last(), violation);
+        let mut rows = rows::table(comparison, edits, texts, violation);
+        rows::wait_for_parts(&mut rows, comparison, self.chapter()?.1);
         let broken = now_broken([&self.trace, baseline], edits, &rows);
         let spared = edits.rules.last().filter(|_| broken.is_none());
-        Some(WhatIf {
+        let card = WhatIf {
             usual_column: usual_column(edits, headings.len()),
             headings,
             rows,
             is_late: is_late(edits, comparison),
             luck: spared.map(|rule| self.luck(rule, baseline)),
             broken,
+            remarks: Vec::new(),
             edits: edits.clone(),
-        })
+        };
+        Some(WhatIf { remarks: card.find_remarks(texts), ..card })
     }
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.
@@ -122,7 +130,7 @@ impl Session {
 fn is_late(edits: &Edits, comparison: &Comparison) -> bool {
     match &edits.faults[..] {
         _ if !edits.requests.is_empty() => false,
-        [_, .., latest] if !latest.is_repair() => comparison.have_ended(latest.event),
+        [_, .., latest] if !latest.is_repair() => comparison.is_late(latest.event),
         _ => comparison.is_late(edits.onset()),
     }
 }

@@ -11,6 +11,7 @@ impl WhatIf {
         if let Some(luck) = &self.luck {
             lines.push(format!("  {}", luck.text));
         }
+        lines.extend(self.remarks.iter().map(|it| format!("  {} {}", it.lead, it.text)));
         if let Some(broken) = &self.broken {
             lines.push(format!("  Now broken: {}", broken.title));
             lines.extend(broken.remark.iter().map(|remark| format!("  {remark}")));

@@ -1,9 +1,12 @@
 //! Selects the rows of the **What if** card, their order, and those whose causes are shown.
 
 use super::WhatIf;
-use crate::lesson::telling::Harm;
+use crate::lesson::telling::{Harm, Telling};
+use crate::run::trace::Source;
 use crate::sim::sorted::sort_by_key;
 use crate::story::changed::comparison::{Comparison, row_in};
+use crate::story::changed::edits::Edits;
+use crate::story::changed::fault_texts::FaultTexts;
 use crate::{Action, Session};
 use std::cmp::Ordering;
 
@@ -63,21 +66,23 @@ impl Trend {
     }
 }
 
-/// Returns the rows for a change that takes effect at `onset`, in a run that ends at `last`.
-/// `violation` is the event that newly breaks a guarantee.
+/// Returns the rows for `edits`. `violation` is the event that newly breaks a guarantee.
 pub(super) fn table(
     comparison: &Comparison,
-    onset: u32,
-    last: u32,
+    edits: &Edits,
+    texts: FaultTexts,
     violation: Option<u32>,
 ) -> Vec<Row> {
+    let onset = edits.onset();
+    // A request without an outcome of its own may still be under way after the last one.
+    let since = comparison.now.iter().map(|it| it.event).max().unwrap_or(0).min(onset);
     let shows_unchanged = !comparison.is_late(onset);
     let usually_fails = |key: &str| comparison.usual_harm(key).is_some_and(|it| it.failures > 0);
     let mut rows = Vec::new();
     for outcome in &comparison.now {
         let Some(row) = &outcome.row else { continue };
         let is_changed = comparison.is_changed(outcome);
-        if is_changed || (shows_unchanged && outcome.event >= onset) {
+        if is_changed || (shows_unchanged && outcome.event >= since) {
             let trend = Trend::between(comparison.usual_harm(&row.key), outcome.harm);
             rows.push(Row {
                 key: row.key.clone(),
@@ -102,14 +107,39 @@ pub(super) fn table(
             is_changed: true,
             trend: Trend::Different,
             usually_fails: usually_fails(&row.key),
-            event: last,
-            cause: String::new(),
+            event: texts.trace.last(),
+            cause: why_not_made(edits, texts),
         });
     }
     while rows.len() > ROWS_MAX {
         rows.remove(least_important(comparison, &rows, violation));
     }
     rows
+}
+
+/// Explains a request that only the run without `edits` has.
+fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
+    let usual = edits.baseline.iter().flat_map(|baseline| &baseline.acts);
+    let made = usual.filter(|it| it.event.is_some() && matches!(it.source, Source::Script(_)));
+    let mut now = made.filter_map(|it| texts.trace.acts.iter().find(|own| own.source == it.source));
+    let change = match &edits.faults[..] {
+        [only] if edits.departure.is_none() => only.noun(),
+        _ => "changes",
+    };
+    if now.any(|line| line.time.is_none() && !line.skipped) {
+        format!("The chapter first waits for an earlier step, which never ends with your {change}.")
+    } else {
+        format!("With your {change}, nothing in the run starts this request.")
+    }
+}
+
+/// Keeps each row about the final state covered until the part that tells it.
+pub(super) fn wait_for_parts(rows: &mut [Row], comparison: &Comparison, telling: &Telling) {
+    for row in rows {
+        let is_lasting = row_in(&comparison.now, &row.key).is_some_and(|it| it.is_lasting);
+        let part = telling.parts.iter().find(|part| is_lasting && part.rows.contains(&row.key));
+        row.event = part.map_or(row.event, |part| part.event);
+    }
 }
 
 /// Returns the index of the last unchanged row. If all have changed, lasting harm and the request

@@ -1,0 +1,210 @@
+//! Explains why the reader's faults change no result: what each has met, and how long the requests
+//! have waited for that. Every sentence is read from the two runs.
+
+use crate::kit::words::{capitalize, counted};
+use crate::link::intervention::Act;
+use crate::live::duration;
+use crate::run::Trace;
+use crate::run::trace::{Message, RecordKind, Stretch, StretchKind};
+use crate::sim::fault::MessageFault;
+use crate::sim::time::{NodeId, Span};
+use crate::story::changed::additions::Addition;
+use crate::story::changed::comparison::{Comparison, is_lasting};
+use crate::story::changed::edits::Edits;
+use crate::story::changed::fault_texts::FaultTexts;
+use crate::story::changed::impact::{Hit, arrival, hits, is_during};
+
+pub(super) struct NoChange<'t> {
+    pub texts: FaultTexts<'t>,
+    pub baseline: &'t Trace,
+}
+
+impl NoChange<'_> {
+    pub fn explain(&self, edits: &Edits, comparison: &Comparison) -> Option<String> {
+        let mut sentences = Vec::new();
+        let mut has_met_something = false;
+        for fault in edits.faults.iter().filter(|fault| !fault.is_repair()) {
+            let all = hits(fault, self.texts.trace, self.baseline);
+            let mut own = all.clone();
+            own.retain(|(_, hit)| !hit.is_usual(self.baseline));
+            has_met_something |= !own.is_empty();
+            if all.is_empty() {
+                sentences.extend(self.without_hits(fault));
+            } else if own.is_empty() {
+                sentences.push(self.lost_anyway(fault, &all));
+            } else {
+                sentences.extend(self.with_hits(fault, &own));
+            }
+        }
+        if has_met_something {
+            sentences.extend(self.waits(comparison, edits.onset()));
+        }
+        sentences.dedup();
+        (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    fn without_hits(&self, fault: &Addition) -> Option<String> {
+        let trace = self.texts.trace;
+        let Some(stretch) = fault.stretch(trace) else { return self.without_interval(fault) };
+        let noun = fault.noun();
+        let (node, subject) = match stretch.kind {
+            StretchKind::Skewed(node) => return Some(self.clock(node)),
+            StretchKind::Slow(node) => {
+                let name = capitalize(&self.texts.noun(node));
+                return Some(format!("{name} completes no disk write while your fault lasts."));
+            }
+            StretchKind::Cut(_) if matches!(fault.act, Act::Cut(..)) => {
+                (None, "message travels in the blocked direction".to_string())
+            }
+            StretchKind::Cut(_) => (None, "message has to cross it".to_string()),
+            StretchKind::Down(node) | StretchKind::Paused(node) => {
+                (Some(node), format!("message or request reaches {}", self.texts.noun(node)))
+            }
+        };
+        let first = if stretch.to.is_some() {
+            format!("Your {noun} is over before any {subject}.")
+        } else {
+            format!("After your {noun}, no {subject}.")
+        };
+        Some(first + &node.map(|node| self.silence(stretch, node)).unwrap_or_default())
+    }
+
+    /// Says what a stopped node would have sent.
+    fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
+        let count_in = |run: &Trace| {
+            let own = run.letters.iter().filter(|it| it.name.from == node);
+            own.filter(|it| is_during(self.texts.trace, stretch, it.sent)).count()
+        };
+        match count_in(self.baseline).saturating_sub(count_in(self.texts.trace)) {
+            0 => " It has nothing to send in that time either.".to_string(),
+            count => format!(
+                " No result needs the {} that it would have sent in that time.",
+                counted(count, "message")
+            ),
+        }
+    }
+
+    fn without_interval(&self, fault: &Addition) -> Option<String> {
+        let kind = match fault.act {
+            Act::Message(_, kind) => kind,
+            Act::CrashAfter(..) => {
+                return Some("The node never sends the message that would crash it.".to_string());
+            }
+            _ => return None,
+        };
+        let Some(message) = fault.message(self.texts.trace) else {
+            return Some("The message that you chose is never sent.".to_string());
+        };
+        let it = self.texts.message(message);
+        Some(match kind {
+            MessageFault::Duplicate => format!("No second copy of {it} arrives."),
+            MessageFault::Deliver => format!("Only the time at which {it} arrives is different."),
+            _ => format!("{it} never arrives{}.", self.replacement(message)),
+        })
+    }
+
+    fn clock(&self, node: NodeId) -> String {
+        let timers = |run: &Trace| -> Vec<_> {
+            let own = run.records.iter().filter(|it| it.node == Some(node));
+            own.filter(|it| it.kind == RecordKind::Timer).map(|it| it.time).collect()
+        };
+        let now = timers(self.texts.trace);
+        let usual = timers(self.baseline);
+        let name = self.texts.noun(node);
+        if now.is_empty() && usual.is_empty() {
+            format!("No timer of {name} fires in this run, and the time it reads alters no result.")
+        } else if now.starts_with(&usual) {
+            format!("The timers of {name} fire as before, and the time it reads alters no result.")
+        } else {
+            format!("The timers of {name} fire at other times, but that shift alters no result.")
+        }
+    }
+
+    fn lost_anyway(&self, fault: &Addition, hits: &[(u32, Hit)]) -> String {
+        let noun = fault.noun();
+        let [(_, Hit::Lost(message) | Hit::Queued(message))] = hits else {
+            return format!("Everything that your {noun} stops is lost without it too.");
+        };
+        let it = self.texts.message(message);
+        format!("Your {noun} stops only {it}, which is lost without it too.")
+    }
+
+    fn with_hits(&self, fault: &Addition, hits: &[(u32, Hit)]) -> Option<String> {
+        let texts = self.texts;
+        let noun = fault.noun();
+        let is_message = |hit: &Hit| matches!(hit, Hit::Lost(_) | Hit::Queued(_));
+        let count = hits.iter().filter(|(_, hit)| is_message(hit)).count();
+        let messages = counted(count, "message");
+        let (event, first) = *hits.first()?;
+        Some(match first {
+            Hit::Lost(message) if count == 1 => {
+                let receiver = texts.noun(message.name.to);
+                let it = texts.message(message);
+                format!("{it} does not reach {receiver}{}.", self.replacement(message))
+            }
+            Hit::Lost(message) => {
+                let it = texts.message(message);
+                format!("Your {noun} stops {messages}, first {it}{}.", self.replacement(message))
+            }
+            Hit::Queued(message) => {
+                let receiver = texts.noun(message.name.to);
+                let fate = match arrival(message) {
+                    Some(_) => ", which catches up when it resumes".to_string(),
+                    None => self.replacement(message),
+                };
+                format!("Your pause holds up {messages} for {receiver}{fate}.")
+            }
+            Hit::Delayed(message) => {
+                let wait = duration(texts.trace.record(event).time.since(message.sent));
+                format!("{} still arrives, after {wait}.", texts.message(message))
+            }
+            Hit::Repeated(message) => texts.repetition(event, message),
+            Hit::Postponed(node, act) if act.event.is_some() && act.void.is_none() => {
+                format!("The step {} only waits until your pause ends.", texts.command(node, act))
+            }
+            Hit::Refused(node, act) | Hit::Postponed(node, act) => {
+                format!("Your {noun} stops {}, but no result needs it.", texts.command(node, act))
+            }
+            Hit::Written(node) => {
+                let writes = counted(hits.len(), "write");
+                format!("The disk of {} still completes {writes}.", texts.noun(node))
+            }
+        })
+    }
+
+    /// Returns a clause about the message that arrives in place of `lost`, if there is one.
+    fn replacement(&self, lost: &Message) -> String {
+        let is_later = |it: &&Message| {
+            (it.name.from, it.name.to) == (lost.name.from, lost.name.to) && it.sent > lost.sent
+        };
+        let is_alike = |it: &&Message| it.label == lost.label || (it.is_routine && lost.is_routine);
+        let mut alike = self.texts.trace.letters.iter().filter(is_later).filter(is_alike);
+        let Some(next) = alike.find(|it| arrival(it).is_some()) else { return String::new() };
+        let gap = duration(next.sent.since(lost.sent));
+        if next.label == lost.label {
+            format!(", but the same message is sent again {gap} later, and arrives")
+        } else {
+            format!(", but {} follows {gap} later, and arrives", self.texts.quoted(next))
+        }
+    }
+
+    /// Compares the times of the results. One that is read at a run's end has no time of its own.
+    fn waits(&self, comparison: &Comparison, onset: u32) -> Option<String> {
+        let trace = self.texts.trace;
+        let mut longest = None;
+        for outcome in comparison.now.iter().filter(|it| !is_lasting(it) && it.event >= onset) {
+            let Some(usual) = comparison.usual_of(outcome) else { continue };
+            let wait =
+                trace.record(outcome.event).time.since(self.baseline.record(usual.event).time);
+            if wait.0 == 0 || outcome.event < trace.last() || usual.event < self.baseline.last() {
+                longest = longest.max(Some(wait));
+            } else {
+                return None;
+            }
+        }
+        Some(match longest? {
+            Span(0) => "No result has to wait for that.".to_string(),
+            wait => format!("The same results come at most {} later.", duration(wait)),
+        })
+    }
+}

@@ -1,0 +1,50 @@
+//! The remarks below the card's rows, which say what became of the reader's faults.
+
+use super::WhatIf;
+use super::no_change::NoChange;
+use crate::Session;
+use crate::story::changed::fault_texts::FaultTexts;
+use crate::story::changed::limit;
+use crate::story::changed::script_clashes::Clashes;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Remark {
+    /// The words before the text.
+    pub lead: &'static str,
+    pub text: String,
+    /// The event that reveals it.
+    pub event: u32,
+}
+
+impl WhatIf {
+    /// Returns the remarks that the story has reached, except one that the current part tells.
+    pub fn revealed_remarks(&self, session: &Session) -> Vec<&Remark> {
+        let is_told = |it: &Remark| session.part().is_some_and(|part| part.text == it.text);
+        self.remarks.iter().filter(|it| session.reveals(it.event) && !is_told(it)).collect()
+    }
+
+    pub(super) fn find_remarks(&self, texts: FaultTexts) -> Vec<Remark> {
+        if let Some(text) = limit::notice(texts.trace, &self.edits) {
+            return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
+        }
+        let mut all = Vec::from_iter(self.why_no_change(texts));
+        if let Some(clashes) = Clashes::new(texts, &self.edits) {
+            for clash in clashes.early_repairs().into_iter().chain(clashes.omission()) {
+                all.push(Remark { lead: "Side effect:", text: clash.text, event: clash.event });
+            }
+        }
+        all
+    }
+
+    fn why_no_change(&self, texts: FaultTexts) -> Option<Remark> {
+        let comparison = self.edits.comparison(texts.story, texts.trace);
+        let has_change = self.broken.is_some() || self.rows.iter().any(|row| row.is_changed);
+        if has_change || comparison.is_late(self.edits.onset()) {
+            return None;
+        }
+        let baseline = self.edits.baseline.as_deref()?;
+        let text = NoChange { texts, baseline }.explain(&self.edits, comparison)?;
+        // It speaks of the whole run, so it waits for the last part.
+        Some(Remark { lead: "Why nothing changes:", text, event: texts.trace.last() })
+    }
+}

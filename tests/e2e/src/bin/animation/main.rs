@@ -1,5 +1,6 @@
-//! Records the README's GIF from the built page: the bank gets a third participant, its coordinator
-//! crashes, and the **What if** card shows the result. The argument is the file to write.
+//! Records the README's GIF from the built page: the bank gets a third participant, a step shows a
+//! vote, and the commit point plays. Then the coordinator crashes before that point, and the
+//! **What if** card shows the result. The argument is the file to write.
 
 #[allow(dead_code, reason = "only the page reports a file's size while it grows")]
 #[path = "../../../../../page/src/film/gif_writer.rs"]
@@ -17,6 +18,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     recorder.hold(1200);
     add_a_participant(&mut recorder);
     play_until_the_votes(&mut recorder);
+    show_the_commit_point(&mut recorder);
     crash_the_coordinator(&mut recorder);
     show_the_result(&mut recorder);
     recorder.page.assert_no_console_errors();
@@ -31,13 +33,28 @@ fn add_a_participant(recorder: &mut Recorder) {
 
 fn play_until_the_votes(recorder: &mut Recorder) {
     for part in 2..=4 {
-        recorder.click("[data-test=beat-next]");
+        recorder.click_and_hurry("[data-test=beat-next]");
         recorder.page.wait_text("[data-test=beat-count]", &format!("Part {part} of"));
         recorder.hold(600);
     }
 }
 
+fn show_the_commit_point(recorder: &mut Recorder) {
+    recorder.click("[data-test=forward]");
+    recorder.page.wait_text(".subtitle", "yes");
+    recorder.hold(2500);
+    recorder.click_and_hurry("[data-test=beat-next]");
+    recorder.hold(2000);
+    recorder.click("[data-test=option]:nth-of-type(2)");
+    recorder.page.wait_text("[data-test=beat-count]", "Part 6 of");
+    recorder.hold(2500);
+}
+
 fn crash_the_coordinator(recorder: &mut Recorder) {
+    for part in [5, 4] {
+        recorder.click_and_hurry("[data-test=beat-back]");
+        recorder.page.wait_text("[data-test=beat-count]", &format!("Part {part} of"));
+    }
     recorder.click("[data-test=stage] .node[data-target=n0]");
     recorder.click("[data-test=selected] [data-test=crash]");
     recorder.page.wait_text("[data-test=fault-heading]", "coordinator");
@@ -45,7 +62,7 @@ fn crash_the_coordinator(recorder: &mut Recorder) {
 }
 
 fn show_the_result(recorder: &mut Recorder) {
-    recorder.click("[data-test=reveal]");
+    recorder.click_and_hurry("[data-test=reveal]");
     recorder.page.wait_for("[data-test=now-broken]");
     recorder.hold(6000);
 }

@@ -10,8 +10,8 @@ use crate::gif_writer::{GifWriter, Histogram};
 
 const SIZE: (u16, u16) = (1440, 790);
 const FRAME_MS: u32 = 50;
-/// The page's time between two frames. The GIF plays at twice the page's speed.
-const STEP_MS: u32 = 2 * FRAME_MS;
+/// The speed of the passages that only lead to a picture, relative to the page's.
+const HURRIED_SPEED: u32 = 3;
 /// How long a ring marks the target of a click.
 const POINT_MS: u32 = 500;
 /// Limit on the frames after one click.
@@ -42,17 +42,27 @@ impl Recorder {
 
     /// Marks an element, clicks it, and records until the page is at rest.
     pub fn click(&mut self, css: &str) {
+        self.record_click(css, FRAME_MS);
+    }
+
+    /// Like [`click`](Self::click), but the GIF plays faster than the page.
+    pub fn click_and_hurry(&mut self, css: &str) {
+        self.record_click(css, HURRIED_SPEED * FRAME_MS);
+    }
+
+    /// `step_ms` is the page's time between two frames.
+    fn record_click(&mut self, css: &str, step_ms: u32) {
         let (x, y) = self.page.center(css);
         self.page.exec(&format!("recorder.showRing({x}, {y})"));
         self.hold(POINT_MS);
         self.page.exec("recorder.hideRing()");
         self.page.click(css);
         for _ in 0..MAX_FRAMES {
-            let is_moving = self.page.exec(&format!("return recorder.advance({STEP_MS})")) == true;
+            let is_moving = self.page.exec(&format!("return recorder.advance({step_ms})")) == true;
             let png = self.page.png();
-            // Leave out the frames in which nothing changes.
-            if self.frames.last().is_none_or(|last| last.png != png) {
-                self.frames.push(Frame { png, ms: FRAME_MS });
+            match self.frames.last_mut() {
+                Some(last) if last.png == png => last.ms += FRAME_MS,
+                _ => self.frames.push(Frame { png, ms: FRAME_MS }),
             }
             if !is_moving {
                 return;

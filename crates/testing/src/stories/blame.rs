@@ -105,6 +105,7 @@ impl Blame {
         let mut sent = trace.letters.iter().filter(|it| it.sent_by <= event);
         trace.stretches.iter().any(|it| it.from <= event && self.means(trace, it))
             || sent.any(|it| self.hits(trace, link, it))
+            || self.is_reported(trace, event)
     }
 
     /// Whether such an obstacle hits a message of the request, or stops one of its nodes from
@@ -120,7 +121,21 @@ impl Blame {
             let ends = [it.name.from, it.name.to];
             it.sent_by < course.last && ends.iter().any(|node| course.nodes.contains(node))
         });
-        stops_a_node || own.any(|message| self.hits(trace, link, message))
+        stops_a_node
+            || self.is_reported(trace, course.last)
+            || own.any(|message| self.hits(trace, link, message))
+    }
+
+    /// Whether a node reports such a fault by `event`. A pattern's own faults leave no stretch.
+    fn is_reported(&self, trace: &Trace, event: u32) -> bool {
+        let fact = match self.kind {
+            Kind::Down => "crashes",
+            Kind::Paused => "pauses",
+            Kind::Delayed => "connection-slow",
+            _ => return false,
+        };
+        let mut notes = (0..=event).flat_map(|at| &trace.record(at).notes);
+        notes.any(|note| note.fact == fact && self.allows(note.node))
     }
 
     fn allows(&self, node: NodeId) -> bool {

@@ -5,7 +5,8 @@ use crate::engine::commands::Command;
 use crate::engine::protocol::{SERVER_A, SERVER_B};
 use crate::sim::{NodeId, Time};
 use crate::story::Run;
-use pieces::causes;
+use crate::Caching;
+use crate::lesson::telling;
 
 pub(crate) struct Order {
     /// Its description and time, which no fault or other request changes.
@@ -26,8 +27,8 @@ impl Order {
         let mut all: Vec<Order> = Vec::new();
         let mut visits = visits(run.end);
         let writes = writes(run.end);
-        for listed @ causes::Order { act, .. } in &causes::Order::all(run.trace) {
-            let Some(mut order) = Order::parse(run, listed) else { continue };
+        for listed @ telling::Order { act, .. } in &run.orders() {
+            let Some(mut order) = Order::new(run, listed) else { continue };
             while all.iter().any(|other| other.key == order.key) {
                 order.key.push('+');
             }
@@ -39,14 +40,13 @@ impl Order {
         all
     }
 
-    fn parse(
-        run: &Run,
-        &causes::Order { act, node: server, command, .. }: &causes::Order,
-    ) -> Option<Order> {
+    fn new(run: &Run, listed: &telling::Order<Caching>) -> Option<Order> {
+        let telling::Order { act, node: server, command, .. } = *listed;
         let due = act.time.filter(|_| [SERVER_A, SERVER_B].contains(&server))?;
-        let size = match command.strip_prefix(&Command::Read.to_string()) {
-            Some(rest) => rest.split(' ').find_map(|word| word.parse().ok()).unwrap_or(1),
-            None => 0,
+        let size = match *command {
+            Command::Write(_) => 0,
+            Command::Read => 1,
+            Command::Rush(count) | Command::Browse(count) => count as usize,
         };
         let event = act.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));
         let key = format!("{} at {}", act.text, due.0);

@@ -9,9 +9,9 @@ use crate::engine::message::{Note, Pay, RUSH};
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD, SERVICE, WAREHOUSE};
 use crate::kit::words::{listed, pluralize};
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Order, Outcome};
+use crate::Idempotency;
 use crate::sim::{NodeId, OpId};
-use pieces::causes::Order;
 use purchase::PurchaseRows;
 use setbacks::{outage, stopped};
 
@@ -42,15 +42,14 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 }
 
 /// Returns the orders of one kind that become due.
-fn orders<'r>(run: &Run<'r>, kind: Pay) -> Vec<Order<'r>> {
-    let command = kind.to_string();
-    let mut all = Order::all(run.trace);
-    all.retain(|order| order.time.is_some() && order.command == command);
+fn orders<'r>(run: &Run<'r>, kind: Pay) -> Vec<Order<'r, Idempotency>> {
+    let mut all = run.orders();
+    all.retain(|order| order.time.is_some() && *order.command == kind);
     all
 }
 
 /// Returns the number of the first purchase that `command` starts, if the phone takes it.
-fn first_purchase(run: &Run, command: &Order) -> Option<u32> {
+fn first_purchase(run: &Run, command: &Order<Idempotency>) -> Option<u32> {
     let mut number = 1;
     for (event, _, note) in run.notes(0).iter().filter(|(_, node, _)| *node == ANA) {
         match note {

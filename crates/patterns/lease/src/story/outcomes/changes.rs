@@ -1,7 +1,7 @@
 //! The result of one change of the price and its cause, and whether another could be saved.
 
 use super::holders::{how_obtained, why_no_lease};
-use super::{ordered_price, overwritten, setback, why_not_begun};
+use super::{Order, ordered_price, overwritten, setback, why_not_begun};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::lesson::telling::{Obstacle, Outcome};
@@ -11,7 +11,7 @@ use crate::story::facts::leases::time_left;
 use crate::story::facts::requests::{Fate, Update};
 use crate::story::wording::without_fencing;
 use crate::text::{node, price};
-use pieces::causes::{Order, barrier, because, outage};
+use pieces::causes::{ barrier, because, outage};
 
 /// Returns the outcome of `order`, if it sets the price.
 pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Outcome> {

@@ -7,14 +7,19 @@ mod trades;
 
 use super::Run;
 use super::facts::requests::{Fate, Update};
-use crate::lesson::telling::{Obstacle, Outcome};
+use crate::Lease;
+use crate::engine::message::Command;
+use crate::lesson::telling::{self, Obstacle, Outcome};
 use crate::sim::NodeId;
-use pieces::causes::{Order, because, setbacks};
+use crate::text::price;
+use pieces::causes::{because, setbacks};
+
+type Order<'r> = telling::Order<'r, Lease>;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let lease = run.settings;
     let updates = Update::all(run);
-    let mut orders = Order::all(run.trace);
+    let mut orders = run.orders();
     // With more nodes, the script has a line for each possible successor.
     orders.retain(|order| order.time.is_some() || (lease.is_leased() && lease.nodes == 2));
     let mut all = Vec::new();
@@ -34,8 +39,9 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 }
 
 /// Returns the price that `order` sets, with its dollar sign.
-fn ordered_price<'o>(order: &Order<'o>) -> Option<&'o str> {
-    Some(&order.command[order.command.find('$')?..])
+fn ordered_price(order: &Order) -> Option<String> {
+    let Command::Update(new) = *order.command else { return None };
+    Some(price(new))
 }
 
 /// Returns the update whose price the store has just before `event`.

@@ -1,7 +1,7 @@
 //! The result of one trade and its cause, and the nodes at which traders can still buy in the end.
 
 use super::holders::lease_obstacle;
-use super::{ordered_price, overwritten, setback, stored_before, why_not_begun};
+use super::{Order, ordered_price, overwritten, setback, stored_before, why_not_begun};
 use crate::engine::algorithm::Line;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Outcome;
@@ -9,7 +9,7 @@ use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::requests::{Fate, Trade, Update};
 use crate::text::{node, price};
-use pieces::causes::{Order, barrier, because, clause, outage};
+use pieces::causes::{ barrier, because, clause, outage};
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Update]) -> Outcome {

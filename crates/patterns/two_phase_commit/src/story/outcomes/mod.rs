@@ -12,7 +12,8 @@ use crate::checks::history::TxHistory;
 use crate::engine::message::{Command, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Tx, money};
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{self, Outcome};
+use crate::TwoPhaseCommit;
 use crate::run::trace::{PlannedIntervention, Source};
 use crate::sim::{NodeId, Time};
 
@@ -30,22 +31,26 @@ struct Transaction<'r> {
 /// A request to the coordinator, whether or not that takes it.
 struct Order<'r> {
     act: &'r PlannedIntervention,
+    command: &'r Command,
     taken: Option<Transaction<'r>>,
 }
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let banks = bank_states(run.settings, run.end.world);
-    let listed = pieces::causes::Order::listed(run.trace).into_iter();
-    let acts = listed.filter(|order| order.node == COORDINATOR).map(|order| order.act);
-    let orders: Vec<Order> =
-        acts.map(|act| Order { act, taken: Transaction::find(run, &banks, act) }).collect();
+    let mut orders = Vec::new();
+    for order in telling::Order::<TwoPhaseCommit>::listed(run.trace) {
+        if order.node == COORDINATOR {
+            let taken = Transaction::find(run, &banks, order.act);
+            orders.push(Order { act: order.act, command: order.command, taken });
+        }
+    }
     let (scripted, added): (Vec<&Order>, Vec<&Order>) =
         orders.iter().partition(|order| matches!(order.act.source, Source::Script(_)));
     let mut all = Vec::from_iter(transfers::scripted(run, &scripted));
     let mut transfers = scripted.len();
     let mut audits = 0;
     for order in added {
-        if order.act.text.contains(&Command::Audit.to_string()) {
+        if *order.command == Command::Audit {
             audits += 1;
             all.push(audit(run, order, audits));
         } else {

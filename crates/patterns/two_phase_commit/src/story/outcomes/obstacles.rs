@@ -4,7 +4,7 @@ use super::{Transaction, sentences};
 use crate::engine::algorithm::{Line, first_skipped_line};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
-use crate::engine::record::{Decision, node};
+use crate::engine::record::{Decision, Task, node};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::algorithm::Named;
 use crate::lesson::telling::Obstacle;
@@ -13,8 +13,10 @@ use crate::run::trace::{self, Ending, StretchKind};
 use crate::sim::NodeId;
 use crate::story::facts::steps::saves_plan;
 use crate::story::facts::{Outage, Run, loss};
-use crate::text::names::nodes;
+use crate::text::names::{Names, nodes};
 use crate::text::rules_off::RULES_OFF;
+
+type Sent<'r> = (&'r trace::Message, &'r Message);
 
 impl<'r> Transaction<'r> {
     /// Returns the nodes that still wait for its decision when the run ends.
@@ -29,7 +31,7 @@ impl<'r> Transaction<'r> {
     }
 
     /// Returns the steps, votes and decisions that are sent before `event`.
-    fn messages(&self, event: u32) -> Vec<(&'r trace::Message, &'r Message)> {
+    fn messages(&self, event: u32) -> Vec<Sent<'r>> {
         let all = self.run.trace.letters.iter().zip(self.run.end.payloads);
         let earlier = all.take_while(|(message, _)| message.sent_by < event);
         let own = earlier.filter(|(_, content)| match content {
@@ -49,12 +51,14 @@ impl<'r> Transaction<'r> {
         own.collect()
     }
 
-    fn title(&self, message: &trace::Message) -> String {
-        let title = self.run.trace.message_title(message);
-        let title = match title.rsplit(": ").next().unwrap_or(title) {
+    fn title(&self, (message, content): Sent) -> String {
+        let names = Names::Words(self.run.settings, self.run.end.world.history());
+        let is_balance = self.history.task == Task::Audit && matches!(content, Message::Moved { .. });
+        let title = match names.message_label(content) {
             // A bare balance would read like money that is on its way.
-            balance if balance.starts_with('$') => format!("“{title}”"),
-            short => short.to_string(),
+            _ if is_balance => format!("“{}”", names.message(content)),
+            (_, title, Some(detail)) => format!("{title} {detail}"),
+            (_, title, None) => title,
         };
         match message.name.from {
             COORDINATOR => title,
@@ -63,8 +67,8 @@ impl<'r> Transaction<'r> {
     }
 
     /// Says why `message` has not arrived by `event`, unless it has.
-    fn mishap(&self, message: &trace::Message, event: u32) -> Option<String> {
-        let title = self.title(message);
+    fn mishap(&self, sent @ (message, _): Sent, event: u32) -> Option<String> {
+        let title = self.title(sent);
         let to = node(message.name.to);
         Some(match self.run.obstacle_of(message, event)? {
             Obstacle::Down(_) => format!("{title} is lost, because {to} is down."),
@@ -102,7 +106,7 @@ impl<'r> Transaction<'r> {
             let copies = all
                 .iter()
                 .filter(|(other, same)| (other.name.from, other.name.to) == way && same == content);
-            let mut mishaps = copies.map(|(copy, _)| self.mishap(copy, event));
+            let mut mishaps = copies.map(|copy| self.mishap(*copy, event));
             let first = mishaps.next()?;
             first.filter(|_| mishaps.all(|it| it.is_some()))
         });
@@ -135,14 +139,14 @@ impl<'r> Transaction<'r> {
         if let Some((_, recovery)) = repaired.max_by_key(|(end, _)| *end) {
             return Some(recovery);
         }
-        self.messages(event).iter().rev().find_map(|(message, _)| match message.ending {
+        self.messages(event).iter().rev().find_map(|&sent @ (message, _)| match message.ending {
             Ending::Arrived(at) if at <= event => {
                 let span = run.span(message.sent_by, at);
                 let is_slow = span > run.settings.delay.times(4);
-                is_slow.then(|| format!("{} takes {}.", self.title(message), duration(span)))
+                is_slow.then(|| format!("{} takes {}.", self.title(sent), duration(span)))
             }
             _ if self.silence(event).is_some() => self.silence(event),
-            _ => Some(format!("{} A later try gets through.", self.mishap(message, event)?)),
+            _ => Some(format!("{} A later try gets through.", self.mishap(sent, event)?)),
         })
     }
 
@@ -226,7 +230,7 @@ impl<'r> Transaction<'r> {
             return format!("{fault} No other node can send the next step.");
         }
         let step = self.messages(last).into_iter().rfind(|(it, _)| it.name.from == COORDINATOR);
-        let Some(((step, _), fault)) = step.zip(standstill(run, &self.participants())) else {
+        let Some((step, fault)) = step.zip(standstill(run, &self.participants())) else {
             return self.why_waiting();
         };
         let turn = match self.history.verdict {

@@ -50,7 +50,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         "paused",
         "Without fencing, a paused node overwrites a newer price",
         "Watch the store at 8 s. Node A resumes, and its late write replaces $96 with $95. Node B \
-         holds the lease and is never told, so Trader 1 pays $100 too much.",
+         holds the lease and is never told, so Trader 1 pays $96 while the store says $95.",
         "fencing=off&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
          8s.resume.A~9s.read.T1.B",
     ),

@@ -19,6 +19,9 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     let lease = ctx.lease;
     let mut trades = (1..).zip(ctx.trades).filter_map(|(number, it)| Some((number, it?)));
     if let Some((number, trade)) = trades.find(|(_, trade)| trade.is_stale()) {
+        if trade.is_overwritten {
+            return ("A newer price was overwritten".to_string(), Color::Bad);
+        }
         let (error, direction) = trade.error();
         return (
             format!("{} paid {} {direction}", role::trader(number), amount(error, 50.0)),

@@ -186,7 +186,7 @@ fn a_late_write_marks_its_sender_and_the_trader_but_not_the_holder() {
             let scene = scene(&trace, trade, room);
             let red = ["node-A", "node-B", "bubble-1"].map(|key| is_red(&scene, key));
             assert_eq!(red, [true, false, true], "{id} {room:?}");
-            assert_eq!(scene.verdict.expect("a verdict").0, "Trader 1 paid $100 too much");
+            assert_eq!(scene.verdict.expect("a verdict").0, "A newer price was overwritten");
         }
         assert_eq!(metric(&trace, "stale_dollars"), Some(100.0));
         let cards = trace.stage().cards(trade);

@@ -53,7 +53,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
         (None, Some(trade)) => {
             let paid = amount(trade.paid, layout.bubble.width - 8.0);
             Some(match layout.loss_chip {
-                None if trade.is_stale() => ("stale", paid, Color::Bad),
+                None if trade.is_stale() && !trade.is_overwritten => ("stale", paid, Color::Bad),
                 _ if trade.is_stale() => ("sees", paid, Color::Bad),
                 _ if trade.paid == ctx.price() => ("sees", paid, Color::Answer),
                 _ => ("saw", paid, Color::Soft),

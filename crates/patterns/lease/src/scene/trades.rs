@@ -12,8 +12,10 @@ pub(super) struct Trade {
     /// The node that showed the price.
     pub(super) at: NodeId,
     pub(super) paid: i64,
-    /// The price that should have been paid. It differs from `paid` only if `paid` was outdated.
+    /// The price that was current. It differs from `paid` only if `paid` had been replaced.
     pub(super) correct: i64,
+    /// Whether `paid` is the newer of the two prices, which a late write has replaced.
+    pub(super) is_overwritten: bool,
 }
 
 impl Trade {
@@ -23,7 +25,7 @@ impl Trade {
         let Node::Trader(state) = shot.world.node(trader) else { return None };
         let (paid, at) = state.last?;
         if shot.world.history().trades.of(trader).is_none() {
-            return Some(Trade { at, paid, correct: paid });
+            return Some(Trade { at, paid, correct: paid, is_overwritten: false });
         }
         let mut earlier = shot.notes().iter().rev();
         let trade = earlier.find_map(|(_, by, note)| match note {
@@ -45,7 +47,15 @@ impl Trade {
             None
         });
         prices.push(when_asked.unwrap_or(FIRST_PRICE));
-        Some(Trade { at, paid, correct: if prices.contains(&paid) { paid } else { prices[0] } })
+        let correct = if prices.contains(&paid) { paid } else { prices[0] };
+        let last_begun = earlier.find_map(|(.., note)| match *note {
+            Note::Checked { price, .. } | Note::Unchecked { price, .. } => {
+                [paid, correct].contains(&price).then_some(price)
+            }
+            _ => None,
+        });
+        let is_overwritten = paid != correct && last_begun == Some(paid);
+        Some(Trade { at, paid, correct, is_overwritten })
     }
 
     pub(super) fn is_stale(self) -> bool {
@@ -53,9 +63,15 @@ impl Trade {
     }
 
     /// Returns by how many dollars the total for all shares was off, and "too much" or "too
-    /// little".
+    /// little". A trader who has paid the newer price has made no error, so the totals are "apart".
     pub(super) fn error(self) -> (i64, &'static str) {
-        let direction = if self.paid > self.correct { "too much" } else { "too little" };
+        let direction = if self.is_overwritten {
+            "apart"
+        } else if self.paid > self.correct {
+            "too much"
+        } else {
+            "too little"
+        };
         ((self.paid - self.correct).abs() * SHARES, direction)
     }
 }

@@ -2,7 +2,9 @@
 //! clock is too slow for the margin, the script cuts it off instead.
 
 use super::Run;
-use super::facts::leases::{Grant, Margin, expires, has_clock_fault, overlap, time_left};
+use super::facts::leases::{
+    Grant, Margin, expires, has_clock_fault, overlap, time_left, unheard_grants,
+};
 use super::facts::requests::{Trade, Update};
 use super::facts::{first_event, next_stretch};
 use super::wording::{
@@ -10,7 +12,7 @@ use super::wording::{
 };
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
-use crate::kit::words::capitalize;
+use crate::kit::words::{capitalize, counted};
 use crate::lesson::telling::{Obstacle, Question, Telling, ToldPart, label, labels};
 use crate::run::trace::StretchKind;
 use crate::scene::cue;
@@ -82,10 +84,17 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
     let granted = Note::Granted { to: grant.to, token: grant.token };
     let at = first_event(run, crash, &|_, note| *note == granted)?;
     let has_expired = expires(run, crash, at);
+    let unheard = unheard_grants(run, at);
     let cause = if has_clock_fault(run, at) {
         // A fast clock may have let the successor take over before the crash.
         time_left(run, grant.to, crash).is_none().then_some(())?;
         "The old lease is over by the coordinator's clock.".to_string()
+    } else if has_expired && unheard > 0 {
+        format!(
+            "[[Node A]] never heard of {}. Each grant takes a token and blocks other nodes until \
+             it expires.",
+            counted(unheard, "more grant")
+        )
     } else if has_expired {
         format!("[[Node A]] has not renewed for {}, so its lease has expired.", lease.lease)
     } else {
@@ -106,7 +115,7 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
         capitalize(grantor(lease)),
         node(grant.to)
     ));
-    if has_expired && grant.to == B && crash_lasts(run, at) {
+    if has_expired && unheard == 0 && grant.to == B && crash_lasts(run, at) {
         answer_wait(run, part, crash, grant);
     }
     Some(())

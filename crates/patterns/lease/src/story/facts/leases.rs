@@ -3,11 +3,12 @@
 use super::{Run, first_event};
 use crate::Lease;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Note, Tenure};
+use crate::engine::message::{Message, Note, Tenure};
 use crate::engine::roles::A;
 use crate::engine::safety_margin::true_span;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span};
+use pieces::causes::messages;
 use std::cmp::Ordering;
 
 /// The moment at which a node starts to use a new lease.
@@ -109,4 +110,19 @@ pub(crate) fn overlap(run: &Run, event: u32) -> Option<Span> {
     // A new token starts a new bar.
     let last = all.iter().rfind(|it| it.bars.0 == first.bars.0)?;
     Some(last.to.since(first.from))
+}
+
+/// Counts the new leases in a row, up to `event`, of which no grant has reached Node A.
+pub(crate) fn unheard_grants(run: &Run, event: u32) -> usize {
+    let mut heard = 0;
+    let mut tokens = Vec::new();
+    for (message, payload) in messages(run, event, &|it, _| it.name.to == A) {
+        let Message::Grant { token, .. } = *payload else { continue };
+        if run.obstacle_of(message, event).is_none() {
+            heard = heard.max(token);
+        } else if !tokens.contains(&token) {
+            tokens.push(token);
+        }
+    }
+    tokens.iter().filter(|token| **token > heard).count()
 }

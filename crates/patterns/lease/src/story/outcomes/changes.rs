@@ -1,17 +1,18 @@
 //! The result of one change of the price and its cause, and whether another could be saved.
 
-use super::holders::{how_obtained, why_no_lease};
-use super::{Order, ordered_price, overwritten, setback, why_not_begun};
+use super::holders::{how_obtained, why_no_lease, writing_barrier};
+use super::{Order, TOLERANCE, ordered_price, overwritten, setback, why_not_begun};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
-use crate::lesson::telling::{Obstacle, Outcome};
+use crate::kit::words::listed;
+use crate::lesson::telling::Outcome;
 use crate::run::trace::Ending;
 use crate::story::Run;
 use crate::story::facts::leases::time_left;
 use crate::story::facts::requests::{Fate, Update};
 use crate::story::wording::without_fencing;
 use crate::text::{node, price};
-use pieces::causes::{ barrier, because, outage};
+use pieces::causes::{because, clause, one_way_barrier, outage, timed};
 
 /// Returns the outcome of `order`, if it sets the price.
 pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Outcome> {
@@ -37,13 +38,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
                 let result = format!("The old {new} overwrites the newer {}.", price(newer));
                 (result, "Undoes a newer price", why_accepted(run, update))
             }
-            None if why.is_empty() => {
-                (format!("The price changes to {new}."), "Saved", why_accepted(run, update))
-            }
-            None => {
-                let cause = format!("The write is held up{why}. {}", why_accepted(run, update));
-                (format!("The price changes to {new} late."), "Saved late", cause)
-            }
+            None => (format!("The price changes to {new}."), "Saved", why_accepted(run, update)),
         },
         Fate::Fenced(highest) => {
             let cause = match token {
@@ -52,9 +47,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
                     "Every node that asks gets a lease, so token {highest} has already replaced \
                      this write’s token {token}."
                 ),
-                _ => {
-                    format!("The write has token {token}, but the store has seen token {highest}.")
-                }
+                _ => format!("Token {highest} reaches the store before this write’s {token}{why}."),
             };
             (format!("The store rejects the write of {new}."), "Store rejects it", cause)
         }
@@ -79,7 +72,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
     let outcome = Outcome::new(event, result).because(cause).row(&order.key, &subject, cell);
     Some(match update.fate {
         Fate::Stored if overwritten(updates, update).is_some() => outcome.failures(2),
-        Fate::Stored => outcome.costing(u64::from(!why.is_empty())),
+        Fate::Stored => timed(run, outcome, order.time?, TOLERANCE),
         // The lease does its job, although the change is not saved.
         Fate::Fenced(_) | Fate::NoLease | Fate::Dropped => outcome.costing(2),
         Fate::Missing => outcome.failed(),
@@ -107,9 +100,12 @@ fn why_accepted(run: &Run, update: &Update) -> String {
     if time_left(run, update.op.at, update.ended).is_some() {
         return how_obtained(run, update.op.at, update.ended);
     }
+    let mut rivals = run.settings.clients().filter(|id| *id != update.op.at);
+    let why =
+        because(run, rivals.find_map(|id| writing_barrier(run, id, update.ended)), update.ended);
     match without_fencing(run.settings) {
         Some(setting) => format!("{setting}, the store accepts a write without a valid lease."),
-        None => format!("{writer} has no lease by then, but the store has seen no higher token."),
+        None => format!("{writer} has no lease, but the store has seen no higher token{why}."),
     }
 }
 
@@ -117,20 +113,21 @@ fn why_accepted(run: &Run, update: &Update) -> String {
 pub(super) fn further_changes(run: &Run) -> Outcome {
     let lease = run.settings;
     let last = run.trace.last();
-    let obstacles: Vec<_> =
-        lease.clients().filter_map(|id| barrier(run, id, lease.store(), last)).collect();
-    let able = usize::from(lease.nodes) - obstacles.len();
+    let obstacles = lease.clients().filter_map(|id| one_way_barrier(run, id, lease.store(), last));
+    let mut clauses: Vec<_> = obstacles.map(|it| clause(run, it, last)).collect();
+    let unable = clauses.len();
+    let able = usize::from(lease.nodes) - unable;
     let nodes = format!("{able} of {} nodes", lease.nodes);
-    let cell = if able == 0 { "Cannot be saved".to_string() } else { format!("At {nodes}") };
-    let cause = match obstacles.first() {
-        None => "Every node reaches the store.".to_string(),
-        Some(Obstacle::Cut(..)) if able == 0 => "No node can reach the store.".to_string(),
-        first => format!("A write would not get through{}.", because(run, first.copied(), last)),
+    clauses.dedup();
+    let cause = if clauses.is_empty() {
+        "Every node’s writes reach the store.".to_string()
+    } else {
+        format!("A write must reach the store, but {}.", listed(&clauses))
     };
     Outcome::new(last, format!("In the end, {nodes} can save a new price."))
         .because(cause)
-        .row("saving", "Further changes", &cell)
+        .row("saving", "Further changes", &format!("At {nodes}"))
         .failures(usize::from(able == 0))
-        .costing(obstacles.len() as u64)
+        .costing(unable as u64)
         .lasting()
 }

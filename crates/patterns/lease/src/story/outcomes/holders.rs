@@ -3,7 +3,7 @@
 use super::setback;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
-use crate::engine::roles::A;
+use crate::engine::roles::{A, B};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
@@ -12,13 +12,19 @@ use crate::story::facts::first_event;
 use crate::story::facts::leases::{Margin, time_left};
 use crate::story::wording::drift;
 use crate::text::node;
-use pieces::causes::{barrier, because, clause, outage};
+use pieces::causes::{barrier, because, clause, one_way_barrier, outage};
 
 /// Returns a fault that keeps the node from a majority of the coordinators at `event`.
 fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
     let lease = run.settings;
     let spare = usize::from(lease.coordinators()) - lease.majority();
-    lease.coordinator_ids().filter_map(|it| barrier(run, id, it, event)).nth(spare)
+    let obstacle = |it| barrier(run, id, it, event).or(run.slow_disk(it, event));
+    lease.coordinator_ids().filter_map(obstacle).nth(spare)
+}
+
+/// Returns a fault that keeps the node from getting a lease, or from using it at the store.
+pub(super) fn writing_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
+    lease_barrier(run, id, event).or(one_way_barrier(run, id, run.settings.store(), event))
 }
 
 /// Returns a fault that has hit the node's requests for the lease by `event`.
@@ -46,7 +52,7 @@ fn holder_at(run: &Run, event: u32) -> Option<NodeId> {
 /// lease, the others would lack it anyway.
 pub(super) fn lease_obstacle(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
     if id == A {
-        return lease_setback(run, id, event);
+        return lease_barrier(run, id, event).or(lease_setback(run, id, event));
     }
     lease_barrier(run, id, event).filter(|_| holder_at(run, event).is_none())
 }
@@ -89,7 +95,7 @@ pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
     }
     if let Some(obstacle) = lease_barrier(run, id, event) {
         let why = because(run, Some(obstacle), event);
-        return format!("Writing needs a lease, and no grant or renewal arrives{why}.");
+        return format!("{name} has not obtained or renewed a lease{why}.");
     }
     let mut earlier = run.notes(0).iter().filter(|(at, by, _)| *at <= event && *by == id);
     match earlier.rfind(|(.., it)| {
@@ -101,8 +107,9 @@ pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
         }
         Some((.., Note::TooLate { .. })) => "Grants arrive too late to be used.".to_string(),
         Some((.., Note::Denied { why: Why::Held(holder) })) => {
+            let why = because(run, loss_of_lease(run, *holder, event), event);
             format!(
-                "At the last answer to {name}, the lease was still reserved for {}.",
+                "The lease was last reserved for {}, which does not use it{why}.",
                 node(*holder)
             )
         }
@@ -124,29 +131,22 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     };
     let Some(holder) = holder_at(run, last) else {
         let running = lease.clients().filter(|id| run.stoppage(*id, last).is_none());
-        let is_cut_off = |id| matches!(lease_barrier(run, id, last), Some(Obstacle::Cut(..)));
         let cause = match running.min_by_key(|id| lease_barrier(run, *id, last).is_some()) {
-            _ if lease.clients().all(is_cut_off) => {
-                "Writing needs a lease, and the cut keeps every node from getting one.".to_string()
-            }
             Some(id) => why_no_lease(run, id, last),
-            None => "Every node is down or paused, so none is left to take over.".to_string(),
+            None => format!(
+                "No node is left to take over{}.",
+                because(run, run.stoppage(B, last), last)
+            ),
         };
-        return row("The run ends without a node that can set the price.", "None", cause).failed();
+        return row("The run ends without a lease holder.", "None", cause).failed();
     };
     let name = node(holder);
     let result = format!("{name} holds the lease in the end.");
-    let needs = [
-        ("renew", lease_barrier(run, holder, last)),
-        ("write", barrier(run, holder, lease.store(), last)),
-    ];
-    match needs.into_iter().find(|(_, obstacle)| obstacle.is_some()) {
-        Some((verb, obstacle)) => {
-            let cause = format!("The holder cannot {verb}{}.", because(run, obstacle, last));
-            row(&result, &format!("{name}, cannot {verb}"), cause).failed()
-        }
-        None => row(&result, &name, how_obtained(run, holder, last)),
-    }
+    let Some(obstacle) = one_way_barrier(run, holder, lease.store(), last) else {
+        return row(&result, &name, how_obtained(run, holder, last));
+    };
+    let cause = format!("The holder cannot write, because {}.", clause(run, obstacle, last));
+    row(&result, &format!("{name}, cannot write"), cause).failed()
 }
 
 pub(super) fn overlap(run: &Run) -> Outcome {

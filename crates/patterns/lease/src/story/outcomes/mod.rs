@@ -9,10 +9,14 @@ use super::Run;
 use super::facts::requests::{Fate, Update};
 use crate::Lease;
 use crate::engine::message::Command;
+use crate::engine::roles::B;
 use crate::lesson::telling::{self, Obstacle, Outcome};
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Span};
 use crate::text::price;
-use pieces::causes::{because, setbacks};
+use pieces::causes::{because, hindrance, messages};
+
+/// The largest change in a wait that a trader does not notice.
+const TOLERANCE: Span = Span::ms(100);
 
 type Order<'r> = telling::Order<'r, Lease>;
 
@@ -57,7 +61,8 @@ fn overwritten(updates: &[Update], update: &Update) -> Option<i64> {
 
 fn why_not_begun(run: &Run, order: &Order) -> String {
     if order.time.is_none() {
-        return "The script makes this request only after a takeover that works.".to_string();
+        let why = because(run, holders::writing_barrier(run, B, order.due), order.due);
+        return format!("This request waits for a takeover that never completes{why}.");
     }
     let why = because(run, run.stoppage(order.node, order.due), order.due);
     format!("The request never starts{why}.")
@@ -65,8 +70,8 @@ fn why_not_begun(run: &Run, order: &Order) -> String {
 
 /// Returns the latest fault that hits a message among the nodes of `path` between two events.
 fn setback(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<Obstacle> {
-    let mut all = setbacks(run, to, run.settings.delay.times(2), &|it, _| {
+    let all = messages(run, to, &|it, _| {
         it.sent_by >= from && path.contains(&it.name.from) && path.contains(&it.name.to)
     });
-    all.pop()
+    all.iter().rev().find_map(|(message, _)| hindrance(run, message, to))
 }

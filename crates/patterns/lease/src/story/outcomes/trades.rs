@@ -1,7 +1,7 @@
 //! The result of one trade and its cause, and the nodes at which traders can still buy in the end.
 
 use super::holders::lease_obstacle;
-use super::{Order, ordered_price, overwritten, setback, stored_before, why_not_begun};
+use super::{Order, TOLERANCE, ordered_price, overwritten, setback, stored_before, why_not_begun};
 use crate::engine::algorithm::Line;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Outcome;
@@ -9,7 +9,7 @@ use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::requests::{Fate, Trade, Update};
 use crate::text::{node, price};
-use pieces::causes::{ barrier, because, clause, outage};
+use pieces::causes::{barrier, because, clause, outage, timed};
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Update]) -> Outcome {
@@ -28,21 +28,16 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Upd
     };
     let newer = stored_before(updates, trade.began).and_then(|it| overwritten(updates, it));
     let amount = price(paid);
-    let (result, mut cell) = match trade.missed_price(run).map(price) {
+    let (result, cell) = match trade.missed_price(run).map(price) {
         Some(old) if newer == Some(paid) => {
             (format!("pays {amount} while the store says {old}"), format!("Overwritten {amount}"))
         }
         Some(_) => (format!("buys at the outdated {amount}"), format!("Outdated {amount}")),
         None => (format!("buys at {amount}"), format!("Pays {amount}")),
     };
-    let mut cause = why_paid(run, &trade, orders, updates);
-    if order.due < trade.began {
-        cell = format!("{amount}, late");
-        cause = format!("The trade waits until the computer resumes. {cause}");
-    }
-    row(trade.ended, &result, &cell, cause)
+    let outcome = row(trade.ended, &result, &cell, why_paid(run, &trade, orders, updates));
+    timed(run, outcome, order.time.unwrap_or_default(), TOLERANCE)
         .failures(usize::from(trade.missed_price(run).is_some()))
-        .costing(u64::from(order.due < trade.began))
 }
 
 /// Names a trade by its place among the trader's own. An early takeover can swap those places,
@@ -150,43 +145,36 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
     }
 }
 
+/// Counts the pairs of a trader and a node between which a trade would work.
 pub(super) fn further_trades(run: &Run) -> Outcome {
     let lease = run.settings;
-    let traders = [1, 2].map(|number| lease.trader_id(number));
-    let sells = |id, trader| sales_obstacle(run, id, trader).is_none();
-    let sellers = lease.clients().filter(|id| traders.iter().any(|it| sells(*id, *it))).count();
-    let nodes = format!("{sellers} of {} nodes", lease.nodes);
-    let can_buy = traders.map(|it| lease.clients().any(|id| sells(id, it)));
-    let (result, cell) = match can_buy {
-        [true, true] => (format!("traders can buy at {nodes}"), format!("At {nodes}")),
-        [false, false] => ("neither trader can buy".to_string(), "Not possible".to_string()),
-        [is_first, _] => {
-            let who = if is_first { "Trader 1" } else { "Trader 2" };
-            let other = if is_first { "Trader 2" } else { "Trader 1" };
-            (format!("only {who} can buy"), format!("At none for {other}"))
-        }
-    };
-    let affected = match can_buy {
-        [false, true] => &traders[..1],
-        [true, false] => &traders[1..],
-        _ => &traders[..],
-    };
+    let routes = 2 * usize::from(lease.nodes);
+    let mut open = routes;
+    let mut stranded = 0;
     let mut clauses = Vec::new();
-    for id in lease.clients() {
-        for why in affected.iter().map(|it| sales_obstacle(run, id, *it)) {
-            clauses.extend(why.filter(|it| !clauses.contains(it) && clauses.len() < 3));
+    for trader in [1, 2].map(|number| lease.trader_id(number)) {
+        let own: Vec<_> =
+            lease.clients().filter_map(|id| sales_obstacle(run, id, trader)).collect();
+        open -= own.len();
+        stranded += usize::from(own.len() == usize::from(lease.nodes));
+        for why in own {
+            if !clauses.contains(&why) && clauses.len() < 4 {
+                clauses.push(why);
+            }
         }
     }
     let cause = if clauses.is_empty() {
-        "Every node is running, and both traders can reach it.".to_string()
+        "Both traders reach every node, and each node has a price or can fetch one.".to_string()
     } else {
         format!("{}.", capitalize(&listed(&clauses)))
     };
-    Outcome::new(run.trace.last(), format!("In the end, {result}."))
+    let share = format!("{open} of {routes} routes");
+    let result = format!("In the end, trades work on {share} from a trader to a node.");
+    Outcome::new(run.trace.last(), result)
         .because(cause)
-        .row("trading", "Further trades", &cell)
-        .failures(can_buy.iter().filter(|can| !**can).count())
-        .costing(u64::from(lease.nodes) - sellers as u64)
+        .row("trading", "Further trades", &format!("On {share}"))
+        .failures(stranded)
+        .costing((routes - open) as u64)
         .lasting()
 }
 
@@ -194,10 +182,11 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
 fn sales_obstacle(run: &Run, id: NodeId, trader: NodeId) -> Option<String> {
     let last = run.trace.last();
     let lease = run.settings;
-    if lease.clients().all(|it| run.is_cut_off(trader, it, last)) {
+    let are_apart = |a, b| run.is_cut_off(a, b, last) && run.is_cut_off(b, a, last);
+    if lease.clients().all(|it| are_apart(trader, it)) {
         return Some(format!("{} is cut off from every node", run.trace.name(trader)));
     }
-    let is_apart = |number| run.is_cut_off(lease.trader_id(number), id, last);
+    let is_apart = |number| are_apart(lease.trader_id(number), id);
     if is_apart(1) && is_apart(2) && run.stoppage(id, last).is_none() {
         return Some(format!("{} is cut off from both traders", node(id)));
     }
@@ -206,6 +195,6 @@ fn sales_obstacle(run: &Run, id: NodeId, trader: NodeId) -> Option<String> {
     }
     let slot = run.end.world.slot(id);
     let copy = lease.servable_price(slot.node.client()?, slot.clock.monotonic(run.end.now()));
-    barrier(run, id, lease.store(), last).filter(|_| copy.is_none())?;
-    Some(format!("{} cannot get the price from the store", node(id)))
+    let obstacle = barrier(run, id, lease.store(), last).filter(|_| copy.is_none())?;
+    Some(clause(run, obstacle, last))
 }

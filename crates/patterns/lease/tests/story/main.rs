@@ -1,5 +1,8 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod cards;
+mod forecasts;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{PropertyStatus, Record};
@@ -81,6 +84,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=9.056739s.split.T2&note=chapter.2",
     "do=0.split.S&note=chapter.2",
     "do=1.5s.cut.A-L~1.6s.clock.L.0,400%&note=chapter.2",
+    "do=1.5s.cut.L-A&note=chapter.2",
     // Message faults
     "do=0.drop.A-S.1&note=chapter.2",
     "do=0.drop.L-B.3&note=chapter.2",
@@ -100,7 +104,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem: |_, further_run| panic!("no oracle for {further_run}"),
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -216,26 +220,24 @@ fn a_trade_at_another_price_names_the_fault_behind_it() {
 fn a_row_names_the_result_of_a_fault_and_its_cause() {
     let story = lease::guide::lesson().story().expect("a story");
     for (query, key, cell, cause) in [
-        ("do=9.056739s.split.T2", "trading", "At none for Trader 2", "Trader 2 is cut off"),
-        (unleased!("do=0.split.B"), "trading", "At 1 of 2 nodes", "from both traders"),
-        ("do=9.602688s.crash.T1", "trading", "At none for Trader 1", "computer is down."),
+        ("do=9.056739s.split.T2", "trading", "On 1 of 4 routes", "Trader 2 is cut off"),
+        (unleased!("do=0.split.B"), "trading", "On 2 of 4 routes", "from both traders"),
+        ("do=9.602688s.crash.T1", "trading", "On 1 of 4 routes", "computer is down"),
         (paused!("", "~0.drop.A-L.1"), "holder", "Node B", "was lost"),
         (paused!("off=step-down"), "overlap", "Two", "ignores its deadline"),
         ("off=one-at-a-time", "Node A: set the price to $95 1", "Store rejects it", "Every node"),
-        (unleased!("do=1.54s.crash.S"), "saving", "Cannot be saved", "the store is down"),
-        (unleased!("do=0.split.S"), "saving", "Cannot be saved", "No node can reach"),
-        (paused!("", "~0.split.L"), "holder", "None", "every node"),
+        (unleased!("do=1.54s.crash.S"), "saving", "At 0 of 2 nodes", "the store is down"),
+        (unleased!("do=0.split.S"), "saving", "At 0 of 2 nodes", "Node B is cut off"),
+        (paused!("", "~0.split.L"), "holder", "None", "cut off from the coordinator"),
         (paused!("", "~8s.crash.B"), "holder", "Node A", "lease of Node B has expired"),
+        (unleased!("do=0.cut.S-A"), "saving", "At 2 of 2 nodes", "reach the store"),
+        (unleased!("do=0.cut.A-T1"), "trading", "On 3 of 4 routes", "messages from Node A"),
+        ("do=1030ms.crash.A", "Node A: set the price to $95 1", "Saved", "lease"),
         ("do=1.5s.split.A", "holder", "Node B", "Node A is cut off"),
-        ("do=0.split.S", "trading", "Not possible", "from the store"),
+        ("do=0.split.S", "trading", "On 0 of 4 routes", "from the store"),
         ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),
         ("do=0.split.S", "Node A: set the price to $95 1", "Not saved", "cut off from the store"),
-        (
-            paused!("", "~2s.crash.B"),
-            "Node A: set the price to $95 1",
-            "Saved late",
-            "no higher token",
-        ),
+        (paused!("", "~2s.crash.B"), "Node A: set the price to $95 1", "Saved", "no higher token"),
     ] {
         let all = story.outcomes(&lease::guide::lesson().run(&link(query)));
         let outcome = all.iter().find(|it| it.row.as_ref().unwrap().key == key).expect(key);

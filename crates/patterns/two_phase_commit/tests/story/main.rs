@@ -1,5 +1,6 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod cards;
 mod rows;
 
 use lesson::draw::Room;
@@ -11,6 +12,10 @@ use lesson::run::trace::StretchKind;
 use lesson::sim::NodeId;
 use testing::stories::{Asked, CatalogEntry, Subject};
 use two_phase_commit::{TwoPhaseCommit, guide};
+
+/// Chapter 1 with a pause that puts the chapter's crash off until after its restart.
+const MISSED_RESTART: &str = "protocol=none&latency=constant&note=chapter.1\
+    &do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C~10ms.pause.C~350ms.resume.C";
 
 const SUBJECT: Subject = Subject {
     entry: || CatalogEntry::lazy::<TwoPhaseCommit>(guide::lesson),
@@ -86,6 +91,12 @@ const SUBJECT: Subject = Subject {
          ~350ms.crash.N2&note=chapter.1",
         "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C\
          ~20001us.crash.N1~106ms.restart.N1&note=chapter.1",
+        MISSED_RESTART,
+        "latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C~10ms.pause.C\
+         ~350ms.resume.C&note=chapter.1",
+        "do=0.disk.C.2s&note=chapter.2",
+        "do=0.disk.N2.500ms&note=chapter.2",
+        "do=0.delay.N1-C.1.150ms&note=chapter.2",
     ],
     is_true,
     has_problem,

@@ -5,22 +5,22 @@ use lesson::lesson::telling::AnyStory;
 use lesson::link::Link;
 use two_phase_commit::{TwoPhaseCommit, guide};
 
-/// A query, the subject of a row, its cell, and a piece of its cause.
+/// A query, the subject of a row, the start of its cell, and a piece of its cause.
 const CASES: &[[&str; 4]] = &[
     ["do=29.544ms.crash.C", "The transfer", "Never ends", "coordinator stays down"],
-    ["do=29.544ms.crash.C", "The accounts", "Both locked", "may not decide alone"],
+    ["do=29.544ms.crash.C", "The accounts", "Both stay locked", "may not decide alone"],
     ["do=29.544ms.crash.C~1330ms.restart.C", "The transfer", "Canceled", "no COMMIT"],
-    ["do=48ms.split.C~1s.heal", "The transfer", "Goes through late", "later try"],
+    ["do=48ms.split.C~1s.heal", "The transfer", "Goes through", "later try"],
     ["do=48ms.crash.N2", "The accounts", "B stays locked", "Node 2 stays down"],
     ["do=29.544ms.crash.C", "The transfer", "Never ends", "decision that never comes"],
     ["do=0.split.C", "The accounts", "2 of 2 unavailable", "cut separates"],
     ["do=0.crash.C", "The accounts", "Never locked", "no node gets that far"],
     ["do=0.crash.N2", "The accounts", "1 of 2 unavailable", "Node 2 stays down"],
     ["do=0.pause.N1", "The accounts", "1 of 2 unavailable", "Account B was locked"],
-    ["off=lock-again", "The accounts", "Locked briefly", "for long"],
-    ["do=0.split.C", "The transfer", "Canceled", "No PREPARE"],
+    ["off=lock-again", "The accounts", "2 locks", "COMMIT arrives"],
+    ["do=0.split.C", "The transfer", "Canceled", "cut blocks PREPARE"],
     ["do=48ms.split.N1", "The transfer", "Committed, but stuck", "only account B"],
-    ["do=19.544ms.split.C", "The transfer", "Canceled", "No vote gets across"],
+    ["do=19.544ms.split.C", "The transfer", "Canceled", "cut blocks YES from Node 2"],
     ["do=48ms.crash.N1", "The transfer", "Committed, but stuck", "shows twice"],
     ["do=37.919ms.crash.C", "The transfer", "Never ends", "no decision on its disk"],
     ["off=log-then-vote", "The transfer", "Goes through", "no harm here"],
@@ -28,7 +28,7 @@ const CASES: &[[&str; 4]] = &[
     ["off=lock", "The accounts", "Never locked", "Locking is off"],
     ["do=5ms.dup.C-N2.1", "The transfer", "Goes through", "duplicate"],
     ["do=0.drop.N2-C.1", "The transfer", "Canceled", "loses YES from Node 2"],
-    ["protocol=none&do=20ms.crash.C.0~0.split.C", "The transfer", "Never happens", "reach Node 1"],
+    ["protocol=none&do=20ms.crash.C.0~0.split.C", "The transfer", "Never happens", "to Node 1"],
     ["protocol=saga&do=30ms.crash.C", "The accounts", "$1,000 stuck", "half done"],
     ["protocol=saga&do=30ms.crash.N2", "The transfer", "Canceled", "Node 2 is down"],
     ["protocol=three-phase&do=50ms.split.N1", "The transfer", "Half done", "no PRECOMMIT"],
@@ -43,7 +43,7 @@ const CASES: &[[&str; 4]] = &[
     [
         "latency=constant&do=30ms.crash.C~400ms.restart.C~0.drop.C-N2.2",
         "The accounts",
-        "Free after 530\u{a0}ms",
+        "2 locks, max 530\u{a0}ms",
         "to Node 2 was lost",
     ],
 ];
@@ -55,7 +55,7 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         let outcomes = TwoPhaseCommit::story().expect("a story").outcomes(&trace);
         let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
-        assert_eq!(row.cell, *cell, "{query}");
+        assert!(row.cell.starts_with(cell), "{query}: {}", row.cell);
         assert!(told.contains(cause), "{query}: {told}");
     }
 }

@@ -1,21 +1,19 @@
 //! The state in which a run leaves the accounts. Its row shows the worst harm that they have.
 
-use super::obstacles::{skipped_rule, standstill};
+use super::obstacles::{cut, skipped_rule, standstill};
 use super::transfers::Fate;
-use super::{Transaction, sentences};
+use super::{TOLERANCE, Transaction, sentences};
 use crate::checks::balances::{Banks, initial_total, total_money};
 use crate::checks::lock_time::LockTime;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Message, Note, Why};
-use crate::engine::nodes::COORDINATOR;
+use crate::engine::message::{Note, Why};
 use crate::engine::record::{Task, account, money, node};
-use crate::kit::words::capitalize;
+use crate::kit::words::{capitalize, pluralize};
 use crate::lesson::telling::Outcome;
 use crate::live::duration;
 use crate::sim::NodeId;
-use crate::story::facts::{Outage, Run};
+use crate::story::facts::Run;
 use crate::story::phrases::{accounts, by_count};
-use pieces::causes;
 
 pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome {
     wrong_total(run)
@@ -25,7 +23,7 @@ pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome
         .or_else(|| in_transit(run, banks).map(Outcome::failed))
         .or_else(|| pending(run, banks).map(Outcome::failed))
         .or_else(|| unavailable(run, banks, all).map(Outcome::failed))
-        .or_else(|| all.iter().find_map(|transaction| long_wait(transaction)))
+        .or_else(|| released_locks(run, all))
         .unwrap_or_else(|| unharmed(run, all))
 }
 
@@ -60,8 +58,8 @@ fn locks(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
     let locked: Vec<NodeId> = locked.map(|(id, _)| *id).collect();
     let cell = match locked[..] {
         [one] => format!("{} stays locked", account(one)),
-        _ if banks.len() == 2 => "Both locked".to_string(),
-        _ => format!("{} of {} locked", locked.len(), banks.len()),
+        _ if banks.len() == 2 => "Both stay locked".to_string(),
+        _ => format!("{} of {} stay locked", locked.len(), banks.len()),
     };
     let result = format!("The run ends with {} locked.", accounts(run.settings, &locked));
     let rule = "A prepared node may not decide alone, so it keeps its lock until it learns the \
@@ -81,7 +79,7 @@ fn in_transit(run: &Run, banks: &Banks) -> Option<Outcome> {
 
 fn pending(run: &Run, banks: &Banks) -> Option<Outcome> {
     let (id, _) = banks.iter().find(|(_, it)| run.settings.spendable_balance(it) < it.balance)?;
-    let result = format!("Account {} cannot spend its new money.", account(*id));
+    let result = format!("The new money in account {} is still blocked.", account(*id));
     let fault = standstill(run, &[*id]).unwrap_or_default();
     let cause = sentences("The credit stays pending until the coordinator releases it.", &fault);
     Some(row(run, "Credit stays pending", &result, &cause))
@@ -90,8 +88,7 @@ fn pending(run: &Run, banks: &Banks) -> Option<Outcome> {
 /// Tells accounts that have no lock but are not free either: their nodes are stopped or cut off.
 fn unavailable(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
     let last = run.trace.last();
-    let is_out =
-        |id: &NodeId| run.stoppage(*id, last).is_some() || run.is_cut_off(COORDINATOR, *id, last);
+    let is_out = |id: &NodeId| run.stoppage(*id, last).or(cut(run, *id)).is_some();
     let ids = banks.iter().map(|(id, _)| *id);
     let stopped: Vec<_> = ids.filter(is_out).collect();
     if stopped.is_empty() || !run.settings.has_voting_phase() {
@@ -99,21 +96,40 @@ fn unavailable(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome
     }
     let cell = format!("{} of {} unavailable", stopped.len(), banks.len());
     let result = format!("The run ends with {} unavailable.", accounts(run.settings, &stopped));
-    let wait = all.iter().find_map(|transaction| long_wait(transaction));
+    let wait = released_locks(run, all);
     let wait = wait.map(|outcome| outcome.result).unwrap_or_default();
     Some(row(run, &cell, &result, &sentences(&standstill(run, &stopped)?, &wait)))
 }
 
-/// Tells locks that are held for longer than the retry interval, and are then released.
-fn long_wait(transaction: &Transaction) -> Option<Outcome> {
-    let run = transaction.run;
-    let all = LockTime::of(run.end, transaction.tx);
-    let total = all.nodes.len();
-    let time = all.without_short_locks();
-    let longest = Some(time.longest()).filter(|span| *span > run.settings.retry)?;
-    let mut release = transaction.notes().rev().find_map(|(_, by, note)| match *note {
+/// Tells the locks of the transaction that holds one for the longest time.
+fn released_locks(run: &Run, all: &[&Transaction]) -> Option<Outcome> {
+    let times = all.iter().map(|it| (it, LockTime::of(run.end, it.tx).without_short_locks()));
+    let locking = times.filter(|(_, time)| !time.nodes.is_empty());
+    let (transaction, time) = locking.max_by_key(|(_, time)| time.longest())?;
+    let lock = Note::Preparing { tx: transaction.tx, locks: true };
+    let has_locked = |id: &NodeId| transaction.notes().any(|(_, by, it)| by == id && *it == lock);
+    let (locked, spared): (Vec<_>, Vec<_>) =
+        transaction.participants().into_iter().partition(has_locked);
+    let were = |ids: &[NodeId]| {
+        format!("{} {}", capitalize(&accounts(run.settings, ids)), by_count(ids, "was", "were"))
+    };
+    let result = format!("{} locked {time}.", were(&time.nodes));
+    let end = transaction.last_change();
+    let fault = match spared.first().and_then(|id| transaction.why_silent(*id, end)) {
+        Some(silence) => format!("{} never locked. {silence}", were(&spared)),
+        None => transaction.setbacks(end).unwrap_or_default(),
+    };
+    let cause = sentences(&fault, &why_released(transaction).unwrap_or_default());
+    let count = pluralize(locked.len() as u64, "lock");
+    let cell = format!("{count}, max {}", duration(time.longest()));
+    let outcome = row(run, &cell, &result, &cause).costing(time.longest().0);
+    Some(outcome.measured(time.longest().0, TOLERANCE.0).compared_as(&count))
+}
+
+fn why_released(transaction: &Transaction) -> Option<String> {
+    transaction.notes().rev().find_map(|(_, by, note)| match *note {
         Note::Applied { decision, why: Why::Told(source), .. } => {
-            Some(format!("The wait ends only when {decision} arrives from {}.", node(source)))
+            Some(format!("A prepared node unlocks when {decision} arrives from {}.", node(source)))
         }
         Note::Applied { why: Why::Impatience, .. } => {
             Some("A node in doubt now aborts and unlocks instead of asking.".to_string())
@@ -122,62 +138,21 @@ fn long_wait(transaction: &Transaction) -> Option<Outcome> {
             Some(format!("{} hears no decision, and makes its own after a timeout.", node(*by)))
         }
         _ => None,
-    })?;
-    let locked = capitalize(&accounts(run.settings, &time.nodes));
-    let rest = if time.nodes.len() < total { ", longer than any other" } else { "" };
-    let result = format!("{locked} {} locked {time}{rest}.", by_count(&time.nodes, "was", "were"));
-    if transaction.notes().any(|(.., note)| matches!(note, Note::InDoubt { .. })) {
-        release +=
-            &format!(" Until then, a running node asks every {}.", duration(run.settings.retry));
-        if !run.settings.is_enabled(Line::LogThenVote) {
-            release += " Voting earlier makes it ask earlier.";
-        }
-    }
-    let cause = sentences(&setback(transaction).unwrap_or_default(), &release);
-    let outcome =
-        row(run, &format!("Free after {}", duration(longest)), &result, &cause).costing(longest.0);
-    // Only a further round of requests counts as a longer wait.
-    Some(outcome.compared_as(&(longest.0 / run.settings.retry.0.max(1)).to_string()))
-}
-
-/// Names the first fault that holds up the decision. After a crash of the coordinator, only the
-/// messages since its restart matter.
-fn setback(transaction: &Transaction) -> Option<String> {
-    use Message::{Abort, Ask, Commit, No, Prepare, Yes};
-    let run = transaction.run;
-    let since = Outage::find(run, transaction.begun).map_or(Some(0), |outage| outage.restart)?;
-    let end = transaction.last_change();
-    let all = causes::setbacks(run, end, run.settings.delay.times(4), &|message, content| {
-        let (Prepare { tx, .. }
-        | Yes { tx, .. }
-        | No { tx }
-        | Ask { tx }
-        | Commit { tx }
-        | Abort { tx }) = content
-        else {
-            return false;
-        };
-        *tx == transaction.tx && message.sent_by >= since
-    });
-    Some(format!("{}.", capitalize(&causes::clause(run, *all.first()?, end))))
+    })
 }
 
 fn unharmed(run: &Run, all: &[&Transaction]) -> Outcome {
     if run.settings.has_voting_phase() {
-        if run.events(|note| matches!(note, Note::Preparing { locks: true, .. })).is_empty() {
-            let cause = if run.settings.is_enabled(Line::Lock) {
-                "A node locks its account only when it prepares, and no node gets that far."
-            } else {
-                "Locking is off, so two transfers at once could spend the same money."
-            };
-            return row(run, "Never locked", "No account is ever locked.", cause);
-        }
-        let cause = "No node has to hold a lock for long.";
-        return row(run, "Locked briefly", "Every account is unlocked in the end.", cause);
+        let cause = if run.settings.is_enabled(Line::Lock) {
+            "A node locks its account only when it prepares, and no node gets that far."
+        } else {
+            "Locking is off, so two transfers at once could spend the same money."
+        };
+        return row(run, "Never locked", "No account is ever locked.", cause);
     }
     let transfers = all.iter().filter(|it| it.history.task == Task::Transfer);
     let cause = match transfers.map(|transfer| transfer.fate()).max() {
-        Some(Fate::Done | Fate::Late) => "Every debit has its credit.",
+        Some(Fate::Done) => "Every debit has its credit.",
         Some(Fate::Canceled) => "A canceled transfer leaves every balance as it was.",
         _ => "By luck, no debit takes effect, so no money can get lost on the way.",
     };

@@ -41,7 +41,8 @@ impl Transaction<'_> {
             }
             _ => None,
         });
-        if let Some(cause) = detour.or_else(|| self.holdup(end)) {
+        let cause = sentences(&self.holdup(end).unwrap_or_default(), &detour.unwrap_or_default());
+        if !cause.is_empty() {
             return cause;
         }
         let has_duplicate = self.run.trace.letters.iter().any(|it| it.copy_of.is_some());
@@ -93,11 +94,8 @@ impl Transaction<'_> {
         let is_queued = self.notes().any(|(.., note)| matches!(note, Note::Queued { .. }));
         let obstacle = match self.silence(event) {
             Some(silence) => silence,
-            None if self.run.stoppage(COORDINATOR, event).is_some() => {
-                "The coordinator has stopped.".to_string()
-            }
             None if is_queued => "Another transaction holds a lock that it needs.".to_string(),
-            None => String::new(),
+            None => self.setbacks(event).unwrap_or_default(),
         };
         sentences(&obstacle, &mechanism)
     }

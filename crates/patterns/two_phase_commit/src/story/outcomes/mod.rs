@@ -7,15 +7,18 @@ mod obstacles;
 mod transfers;
 
 use super::facts::Run;
+use crate::TwoPhaseCommit;
 use crate::checks::balances::{Banks, bank_states, initial_total};
 use crate::checks::history::TxHistory;
 use crate::engine::message::{Command, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Tx, money};
 use crate::lesson::telling::{self, Outcome};
-use crate::TwoPhaseCommit;
 use crate::run::trace::{PlannedIntervention, Source};
-use crate::sim::{NodeId, Time};
+use crate::sim::{NodeId, Span, Time};
+
+/// The largest change in a wait that does not count. It is below the usual retry interval.
+const TOLERANCE: Span = Span::ms(80);
 
 /// A transfer or an audit that the coordinator has begun.
 struct Transaction<'r> {
@@ -76,6 +79,12 @@ impl<'r> Transaction<'r> {
         self.run.notes(self.begun).iter().filter(|(.., note)| note.tx() == Some(self.tx))
     }
 
+    /// Gives the row of `outcome` the wait since the order.
+    fn timed(&self, outcome: Outcome) -> Outcome {
+        let wait = self.run.trace.record(outcome.event).time.since(self.ordered);
+        outcome.waited(wait, TOLERANCE)
+    }
+
     fn participants(&self) -> Vec<NodeId> {
         self.history.changes.keys().copied().collect()
     }
@@ -106,7 +115,8 @@ impl Order<'_> {
                 "Every request goes to the coordinator, which is down when this one arrives."
             }
         };
-        (self.act.event.unwrap_or(run.trace.last()), cause.to_string())
+        let event = self.act.event.unwrap_or(run.trace.last());
+        (event, sentences(cause, &obstacles::missed_restart(run, event).unwrap_or_default()))
     }
 }
 
@@ -146,10 +156,6 @@ fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
     };
     let outcome = Outcome::new(event, format!("{name} adds up all balances and finds {finding}."));
     let outcome = outcome.failures(usize::from(sum != initial));
-    match audit.holdup(event).filter(|_| audit.is_late(event)) {
-        Some(holdup) => {
-            outcome.because(holdup).costing(1).row(&key, &name, &format!("{}, late", money(sum)))
-        }
-        None => outcome.because(cause).row(&key, &name, &format!("Finds {}", money(sum))),
-    }
+    let cause = sentences(cause, &audit.holdup(event).unwrap_or_default());
+    audit.timed(outcome.because(cause).row(&key, &name, &format!("Finds {}", money(sum))))
 }

@@ -8,13 +8,12 @@ use crate::engine::record::{Decision, Task, node};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::algorithm::Named;
 use crate::lesson::telling::Obstacle;
-use crate::live::duration;
-use crate::run::trace::{self, Ending, StretchKind};
-use crate::sim::NodeId;
-use crate::story::facts::steps::saves_plan;
+use crate::run::trace;
+use crate::sim::{NodeId, Time};
 use crate::story::facts::{Outage, Run, loss};
 use crate::text::names::{Names, nodes};
 use crate::text::rules_off::RULES_OFF;
+use pieces::causes::{self, because, clause, hindrance, holdups, is_one_way, outage};
 
 type Sent<'r> = (&'r trace::Message, &'r Message);
 
@@ -25,16 +24,9 @@ impl<'r> Transaction<'r> {
         waiting.map(|(id, _)| *id).collect()
     }
 
-    /// Whether `event` comes more than a retry interval after the order.
-    pub(super) fn is_late(&self, event: u32) -> bool {
-        self.run.trace.record(event).time.since(self.ordered) > self.run.settings.retry
-    }
-
     /// Returns the steps, votes and decisions that are sent before `event`.
     fn messages(&self, event: u32) -> Vec<Sent<'r>> {
-        let all = self.run.trace.letters.iter().zip(self.run.end.payloads);
-        let earlier = all.take_while(|(message, _)| message.sent_by < event);
-        let own = earlier.filter(|(_, content)| match content {
+        causes::messages(self.run, event.saturating_sub(1), &|_, content| match content {
             Message::Prepare { tx, .. }
             | Message::Yes { tx, .. }
             | Message::No { tx }
@@ -47,13 +39,13 @@ impl<'r> Transaction<'r> {
             | Message::Refused { tx }
             | Message::Compensate { tx, .. } => *tx == self.tx,
             _ => false,
-        });
-        own.collect()
+        })
     }
 
     fn title(&self, (message, content): Sent) -> String {
         let names = Names::Words(self.run.settings, self.run.end.world.history());
-        let is_balance = self.history.task == Task::Audit && matches!(content, Message::Moved { .. });
+        let is_balance =
+            self.history.task == Task::Audit && matches!(content, Message::Moved { .. });
         let title = match names.message_label(content) {
             // A bare balance would read like money that is on its way.
             _ if is_balance => format!("“{}”", names.message(content)),
@@ -66,106 +58,82 @@ impl<'r> Transaction<'r> {
         }
     }
 
-    /// Says why `message` has not arrived by `event`, unless it has.
+    /// Names the fault that keeps a message from arriving by `event`, if one does.
     fn mishap(&self, sent @ (message, _): Sent, event: u32) -> Option<String> {
+        self.run.obstacle_of(message, event)?;
         let title = self.title(sent);
         let to = node(message.name.to);
-        Some(match self.run.obstacle_of(message, event)? {
+        Some(match hindrance(self.run, message, event)? {
             Obstacle::Down(_) => format!("{title} is lost, because {to} is down."),
             Obstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
-            Obstacle::Cut(..) => format!("{title} does not reach {to} across the cut."),
+            Obstacle::Cut(..) => format!("The cut blocks {title} on its way to {to}."),
             Obstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
-            Obstacle::Late(..) if message.held.is_some() => {
-                format!("{title} is held back on its way to {to}.")
-            }
-            Obstacle::SlowDisk(_) | Obstacle::Late(..) => {
-                format!("{title} does not reach {to} in time.")
-            }
+            _ if message.held.is_some() => format!("{title} is held back on its way to {to}."),
+            _ => format!("{title} is delayed on its way to {to}."),
         })
     }
 
-    /// Explains a reply that is missing at `event`: by the first message of which no copy has
-    /// arrived, or else by a node that has stopped.
+    /// Explains the replies that are missing at `event`, for up to two nodes.
     pub(super) fn silence(&self, event: u32) -> Option<String> {
-        let all = self.messages(event);
-        let is_cut =
-            |message| matches!(self.run.obstacle_of(message, event), Some(Obstacle::Cut(..)));
-        let mut prepares =
-            all.iter().filter(|(_, it)| matches!(it, Message::Prepare { .. })).peekable();
-        if prepares.peek().is_some() && prepares.all(|(message, _)| is_cut(message)) {
-            return Some("No PREPARE gets across the cut.".to_string());
-        }
-        let votes =
-            all.iter().filter(|(_, it)| matches!(it, Message::Yes { .. } | Message::No { .. }));
-        if votes.clone().count() > 1 && votes.clone().all(|(message, _)| is_cut(message)) {
-            return Some("No vote gets across the cut to the coordinator.".to_string());
-        }
-        let missing = all.iter().find_map(|(message, content)| {
-            self.run.obstacle_of(message, event)?;
-            let way = (message.name.from, message.name.to);
-            let copies = all
-                .iter()
-                .filter(|(other, same)| (other.name.from, other.name.to) == way && same == content);
-            let mut mishaps = copies.map(|copy| self.mishap(*copy, event));
-            let first = mishaps.next()?;
-            first.filter(|_| mishaps.all(|it| it.is_some()))
-        });
-        missing.or_else(|| self.stop_before_reply(event))
+        let all = self.participants().into_iter().filter_map(|id| self.why_silent(id, event));
+        all.take(2).reduce(|first, second| sentences(&first, &second))
     }
 
-    fn stop_before_reply(&self, event: u32) -> Option<String> {
-        let all = self.messages(event);
-        let stretches = self.run.trace.stretches.iter();
-        stretches.filter(|it| (self.begun..event).contains(&it.from)).find_map(|stretch| {
-            let (id, verb) = match stretch.kind {
-                StretchKind::Down(id) => (id, "crashes"),
-                StretchKind::Paused(id) => (id, "pauses"),
-                _ => return None,
-            };
-            let is_asked = all.iter().any(|(message, _)| message.name.to == id);
-            let is_silent = all.iter().all(|(message, _)| message.name.from != id);
-            (is_asked && is_silent).then(|| format!("{} {verb} before it can reply.", node(id)))
-        })
-    }
-
-    /// Says how the transaction gets past a fault by `event`, if one has held it up.
-    pub(super) fn holdup(&self, event: u32) -> Option<String> {
+    /// Explains a missing reply of the node `id`: by the first message of which no copy has
+    /// arrived, or else by the node's own fault.
+    pub(super) fn why_silent(&self, id: NodeId, event: u32) -> Option<String> {
         let run = self.run;
-        let repaired = run.trace.stretches.iter().filter_map(|stretch| {
-            let end = stretch.to.filter(|end| *end < event)?;
-            let is_during = run.trace.record(end).time > self.ordered;
-            Some((end, self.recovery(&stretch.kind).filter(|_| is_during)?))
-        });
-        if let Some((_, recovery)) = repaired.max_by_key(|(end, _)| *end) {
-            return Some(recovery);
+        let mut all = self.messages(event);
+        all.retain(|(message, _)| message.name.from == id || message.name.to == id);
+        let has_arrived = |content: &Message| {
+            all.iter()
+                .any(|(copy, same)| *same == content && run.obstacle_of(copy, event).is_none())
+        };
+        let mut missing = all.iter().filter(|(_, content)| !has_arrived(content));
+        let mishap = missing.find_map(|sent| self.mishap(*sent, event));
+        let (latest, _) = all.last()?;
+        if mishap.is_some() || latest.name.from == id {
+            return mishap;
         }
-        self.messages(event).iter().rev().find_map(|&sent @ (message, _)| match message.ending {
-            Ending::Arrived(at) if at <= event => {
-                let span = run.span(message.sent_by, at);
-                let is_slow = span > run.settings.delay.times(4);
-                is_slow.then(|| format!("{} takes {}.", self.title(sent), duration(span)))
-            }
-            _ if self.silence(event).is_some() => self.silence(event),
-            _ => Some(format!("{} A later try gets through.", self.mishap(sent, event)?)),
-        })
+        let obstacle = outage(run.trace, id, latest.sent_by, event).or(run.slow_disk(id, event))?;
+        Some(format!("{}, so its reply is missing.", capitalize(&clause(run, obstacle, event))))
     }
 
-    fn recovery(&self, fault: &StretchKind) -> Option<String> {
-        let has_votes = self.run.settings.has_voting_phase();
-        let takes_part = |id| id == COORDINATOR || self.history.changes.contains_key(&id);
-        Some(match *fault {
-            StretchKind::Paused(id) if takes_part(id) => {
-                format!("{} resumes and goes on where it stopped.", capitalize(&node(id)))
+    /// Returns the faults that `event` has waited for, earliest first. If its chain of causes has
+    /// none, returns the first that has hit one of the transaction's messages or nodes.
+    fn obstacles(&self, event: u32) -> Vec<Obstacle> {
+        let run = self.run;
+        let waits = holdups(run, self.ordered, event);
+        if !waits.is_empty() {
+            return waits.iter().take(3).rev().map(|it| it.obstacle).collect();
+        }
+        let hit = self.messages(event).iter().find_map(|(it, _)| hindrance(run, it, event));
+        let slow_disk = || self.notes().find_map(|(at, by, _)| run.slow_disk(*by, event.min(*at)));
+        Vec::from_iter(hit.or_else(slow_disk))
+    }
+
+    /// Lists those faults in a sentence.
+    pub(super) fn setbacks(&self, event: u32) -> Option<String> {
+        let all = self.obstacles(event);
+        let clauses: Vec<_> = all.iter().map(|it| clause(self.run, *it, event)).collect();
+        (!all.is_empty()).then(|| format!("{}.", capitalize(&listed(&clauses))))
+    }
+
+    /// Says how the transaction gets past its faults by `event`, if it has met any.
+    pub(super) fn holdup(&self, event: u32) -> Option<String> {
+        let setbacks = self.setbacks(event)?;
+        let recovery = match *self.obstacles(event).last()? {
+            _ if self.silence(event).is_some() => "",
+            Obstacle::Down(id) | Obstacle::Paused(id) if self.run.stoppage(id, event).is_some() => {
+                ""
             }
-            StretchKind::Down(COORDINATOR) if has_votes || saves_plan(self.run.settings) => {
-                "The coordinator restarts, finds the transaction in its log and finishes it.".into()
-            }
-            StretchKind::Down(id) if id != COORDINATOR && takes_part(id) => format!(
-                "{} restarts from its log, and any message that it has missed is sent again.",
-                node(id)
-            ),
-            _ => return None,
-        })
+            Obstacle::Down(_) => "It restarts from its log, and missed messages are sent again.",
+            Obstacle::Paused(_) => "It resumes and goes on where it stopped.",
+            Obstacle::Cut(..) | Obstacle::Lost(..) => "A later try gets through.",
+            Obstacle::Late(..) => "That costs only time.",
+            Obstacle::SlowDisk(_) => "The next step waits until the record is on that disk.",
+        };
+        Some(sentences(&setbacks, recovery))
     }
 
     /// Returns the event and the cause of a transaction that never finishes.
@@ -281,18 +249,38 @@ pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
     let mut all = Vec::new();
     let mut cut_off = Vec::new();
     for id in [COORDINATOR].iter().chain(others).copied() {
-        let is_cut = run.is_cut_off(COORDINATOR, id, last) || run.is_cut_off(id, COORDINATOR, last);
-        match run.stoppage(id, last) {
+        match run.stoppage(id, last).or(cut(run, id)) {
+            Some(Obstacle::Down(COORDINATOR)) if missed_restart(run, last).is_some() => {
+                all.push("the coordinator stays down (its restart came too early)".to_string());
+            }
             Some(Obstacle::Down(_)) => all.push(format!("{} stays down", node(id))),
-            Some(_) => all.push(format!("{} stays paused", node(id))),
-            None if is_cut => cut_off.push(id),
-            None => {}
+            Some(Obstacle::Cut(from, to)) if !is_one_way(run.trace, from, to, last) => {
+                cut_off.push(id)
+            }
+            obstacle => all.extend(obstacle.map(|it| clause(run, it, last))),
         }
     }
     if !cut_off.is_empty() {
         all.push(format!("the cut separates the coordinator from {}", nodes(&cut_off)));
     }
     (!all.is_empty()).then(|| capitalize(&format!("{}.", listed(&all))))
+}
+
+/// Returns a cut between the coordinator and the node `id` that lasts to the end of the run.
+pub(super) fn cut(run: &Run, id: NodeId) -> Option<Obstacle> {
+    let mut ways = [(COORDINATOR, id), (id, COORDINATOR)].into_iter();
+    let (from, to) = ways.find(|(from, to)| run.is_cut_off(*from, *to, run.trace.last()))?;
+    Some(Obstacle::Cut(from, to))
+}
+
+/// Explains a coordinator that is down at `event`, because its restart came before its crash.
+pub(super) fn missed_restart(run: &Run, event: u32) -> Option<String> {
+    let crash = Outage::find(run, 0).filter(|it| (it.crash..it.end()).contains(&event))?.crash;
+    let mut void = run.trace.acts.iter().filter_map(|act| act.void.and(act.event));
+    void.find(|at| *at < crash && run.trace.record(*at).node == Some(COORDINATOR))?;
+    let obstacle = holdups(run, Time(0), crash - 1).first().map(|it| it.obstacle);
+    let why = because(run, obstacle, event);
+    Some(format!("Its planned restart came too early: the crash was postponed{why}."))
 }
 
 pub(super) fn skipped_line(run: &Run) -> Option<Line> {

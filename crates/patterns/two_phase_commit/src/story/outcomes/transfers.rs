@@ -20,8 +20,6 @@ pub(super) enum Fate {
     /// No node has applied or rejected it.
     Dropped,
     Canceled,
-    /// It goes through after a fault has held it up.
-    Late,
     Done,
 }
 
@@ -36,7 +34,6 @@ impl Fate {
             }
             Fate::Dropped => ["Never happens", "is never carried out", "never happen"],
             Fate::Canceled => ["Canceled", "is canceled", "are canceled"],
-            Fate::Late => ["Goes through late", "goes through after a wait", "go through late"],
             Fate::Done => ["Goes through", "goes through", "go through"],
         }
     }
@@ -53,15 +50,14 @@ pub(super) fn single(run: &Run, order: &Order, number: usize) -> Outcome {
     } else {
         format!("{name} {predicate}.")
     };
-    let outcome = Outcome::new(event, result).because(cause);
-    let outcome = match order.fate() {
-        Fate::HalfDone => outcome.failures(2),
-        Fate::Stuck | Fate::Unapplied | Fate::Dropped => outcome.failed(),
-        Fate::Canceled => outcome.costing(2),
-        Fate::Late => outcome.costing(1),
-        Fate::Done => outcome,
-    };
-    outcome.row(&format!("transfer-{number}"), &name, cell)
+    let key = format!("transfer-{number}");
+    let outcome = Outcome::new(event, result).because(cause).row(&key, &name, cell);
+    match (order.fate(), &order.taken) {
+        (Fate::Done, Some(transfer)) => transfer.timed(outcome),
+        (Fate::Canceled, _) => outcome.costing(2),
+        (Fate::HalfDone, _) => outcome.failures(2),
+        _ => outcome.failed(),
+    }
 }
 
 /// Sums up the script's identical transfers, and explains one with the worst fate.
@@ -72,7 +68,7 @@ pub(super) fn scripted(run: &Run, orders: &[&Order]) -> Option<Outcome> {
     let fates: Vec<Fate> = orders.iter().map(|order| order.fate()).collect();
     let (worst, example) = fates.iter().zip(orders).min_by_key(|(fate, _)| **fate)?;
     let count = fates.iter().filter(|fate| *fate == worst).count();
-    let done = fates.iter().filter(|fate| **fate >= Fate::Late).count();
+    let done = fates.iter().filter(|fate| **fate == Fate::Done).count();
     let [_, singular, plural] = worst.words();
     let predicate = if count == 1 { singular } else { plural };
     let subject = capitalize(&counted(count, "transfer"));
@@ -95,9 +91,7 @@ impl Order<'_> {
         let Some(transfer) = &self.taken else { return self.refusal(run) };
         let end = transfer.last_change();
         match transfer.fate() {
-            Fate::Done | Fate::Late => {
-                (end, sentences(&transfer.why_done(), transfer.why_harmless()))
-            }
+            Fate::Done => (end, sentences(&transfer.why_done(), transfer.why_harmless())),
             Fate::Canceled => (end, sentences(&transfer.why_aborted(), transfer.why_harmless())),
             Fate::HalfDone if run.settings.has_voting_phase() => (end, transfer.why_divided()),
             Fate::Unapplied => {
@@ -132,8 +126,7 @@ impl Transaction<'_> {
         if !self.in_doubt().is_empty() && !history.is_aborted() {
             if history.is_committed() { Fate::Unapplied } else { Fate::Stuck }
         } else if results.iter().all(|it| *it == Some(Decision::Commit)) {
-            let end = self.last_change();
-            if self.is_late(end) && self.holdup(end).is_some() { Fate::Late } else { Fate::Done }
+            Fate::Done
         } else if results.contains(&Some(Decision::Commit)) {
             Fate::HalfDone
         } else if results.contains(&Some(Decision::Abort)) || history.is_aborted() || is_undone {

@@ -5,15 +5,16 @@ mod setbacks;
 
 use super::Run;
 use super::facts::{Payment, unshipped};
+use crate::Idempotency;
 use crate::engine::message::{Note, Pay, RUSH};
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD, SERVICE, WAREHOUSE};
-use crate::kit::words::{listed, pluralize};
+use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::telling::{Order, Outcome};
-use crate::Idempotency;
 use crate::sim::{NodeId, OpId};
+use pieces::causes::{clause, one_way_barrier};
 use purchase::PurchaseRows;
-use setbacks::{outage, stopped};
+use setbacks::stopped;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();
@@ -105,10 +106,9 @@ fn group(run: &Run, node: NodeId, first: u32, size: u32) -> (Outcome, String) {
         None => "Each purchase gets “Paid” before its attempts run out.".to_string(),
     };
     let outcome = Outcome::new(*event, format!("{subject} with {}.", listed(&totals)));
-    (
-        outcome.because(cause).failures(purchases.len()),
-        format!("{} of {size} go wrong", purchases.len()),
-    )
+    let flawed = purchases.len();
+    let go = if flawed == 1 { "goes" } else { "go" };
+    (outcome.because(cause).failures(flawed), format!("{flawed} of {size} {go} wrong"))
 }
 
 /// Whether `purchase` has exactly one charge and one parcel.
@@ -123,16 +123,22 @@ fn has_one_effect(run: &Run, purchase: OpId) -> bool {
 
 fn next_purchase(run: &Run) -> Outcome {
     let end = run.trace.last();
-    let (failures, fate, cell, cause) = if let Some(cause) = stopped(run, ANA, end) {
-        (1, "could not even start", "Cannot start", cause)
-    } else if let Some(cause) = outage(run, ANA, SERVICE).or_else(|| outage(run, SERVICE, ANA)) {
-        (1, "would get no reply", "Gets no reply", cause)
-    } else if let Some(cause) = outage(run, SERVICE, WAREHOUSE) {
-        (1, "would be charged, but its parcel would have to wait", "Paid, not shipped", cause)
-    } else {
-        let cause = "In the end, the phone reaches the service, which reaches the warehouse.";
-        (0, "would get through", "Gets through", cause.to_string())
+    let ways = [(ANA, SERVICE), (SERVICE, ANA), (SERVICE, WAREHOUSE)];
+    let obstacles = ways.map(|(from, to)| one_way_barrier(run, from, to, end));
+    let (fate, cell) = match obstacles {
+        _ if run.stoppage(ANA, end).is_some() => ("could not even start", "Cannot start"),
+        [Some(_), ..] => ("would get no charge and no reply", "No charge, no reply"),
+        [_, Some(_), Some(_)] => ("would be charged, with no reply or parcel", "Only charged"),
+        [_, Some(_), None] => ("would be charged and shipped, with no reply", "Shipped, no reply"),
+        [_, None, Some(_)] => ("would be paid, but its parcel would wait", "Paid, not shipped"),
+        [None, None, None] => ("would get through, unless a new fault hits it", "Gets through"),
     };
+    let deciding = if obstacles[0].is_some() { &obstacles[..1] } else { &obstacles[1..] };
+    let clauses: Vec<_> = deciding.iter().flatten().map(|it| clause(run, *it, end)).collect();
     let outcome = Outcome::new(end, format!("A later purchase by Ana {fate}."));
-    outcome.because(cause).row("later", "A later purchase", cell).failures(failures).lasting()
+    let outcome = outcome.row("later", "A later purchase", cell).lasting();
+    if clauses.is_empty() {
+        return outcome.because("In the end, requests, replies and orders all have an open path.");
+    }
+    outcome.because(format!("{}.", capitalize(&listed(&clauses)))).failed()
 }

@@ -11,13 +11,10 @@ use crate::run::trace::Ending;
 use crate::sim::{Span, Status, Time};
 use crate::story::facts::{Charge, Payment, Repeat, messages, unshipped};
 use crate::story::{Run, second_charge};
+use pieces::causes::holdups;
 
-/// The time after its charge from which a parcel counts as late.
-const LATE: Span = Span::ms(900);
-/// The step in which the waits for “Paid” are compared.
-const WAIT_STEP: Span = Span::seconds(1);
-/// The most words in a cause that leaves its result room to tell that the phone gives up.
-const BRIEF_CAUSE_MAX: usize = 34;
+/// The largest change in a wait that Ana does not notice.
+const TOLERANCE: Span = Span::ms(400);
 
 /// Writes the rows about a command to pay once.
 pub(super) struct PurchaseRows {
@@ -54,14 +51,9 @@ impl PurchaseRows {
 
     fn deal(&self, run: &Run, payment: &Payment) -> Outcome {
         let total = payment.total();
-        let is_late = payment.charges.iter().any(|charge| is_late(run, *charge));
         let (deal, cell) = match (payment.charges.len(), payment.parcels.len()) {
             (0, _) => ("nothing and gets no parcel".into(), "$0, no parcel".into()),
             (_, 0) => (format!("{total} but gets no parcel"), format!("{total}, no parcel")),
-            (1 | 2, parcels @ (1 | 2)) if is_late => (
-                format!("{total} and gets {}, with a delay", counted(parcels, "parcel")),
-                format!("{total}, {}, late", pluralize(parcels as u64, "parcel")),
-            ),
             (_, parcels) => (
                 format!("{total} and gets {}", counted(parcels, "parcel")),
                 format!("{total}, {}", pluralize(parcels as u64, "parcel")),
@@ -75,18 +67,14 @@ impl PurchaseRows {
         };
         let is_open = !has_ended || payment.charges.iter().any(is_awaited);
         let event = if is_open { run.trace.last() } else { payment.settled() };
-        let cause = why_deal(run, payment);
-        // The phone's outcome gets no part of its own at the same event.
-        let gives_up = payment.gave_up == Some(event) && payment.confirmed.is_none();
-        let result = if gives_up && cause.split(' ').count() <= BRIEF_CAUSE_MAX {
-            let attempts = counted(payment.retries.len() + 1, "attempt");
-            format!("Ana's phone gives up after {attempts}, and she pays {deal}.")
-        } else {
-            format!("Ana pays {deal}.")
-        };
         let is_wrong = payment.charges.len() != 1 || payment.parcels.len() != 1;
-        let outcome = self.row("purchase", event, &result, &cell).because(cause);
-        outcome.failures(usize::from(is_wrong)).costing(u64::from(is_late))
+        let mut outcome = self
+            .row("purchase", event, &format!("Ana pays {deal}."), &cell)
+            .because(why_deal(run, payment))
+            .failures(usize::from(is_wrong));
+        let Some(&shipped) = payment.parcels.last() else { return outcome };
+        outcome.holdups = holdups(run, self.due, shipped);
+        outcome.waited(run.trace.record(shipped).time.since(self.due), TOLERANCE)
     }
 
     fn screen(&self, run: &Run, payment: &Payment) -> Outcome {
@@ -100,18 +88,13 @@ impl PurchaseRows {
         match (payment.confirmed, payment.gave_up) {
             (Some(event), _) => {
                 let wait = run.trace.record(event).time.since(self.due);
-                let steps = (wait.0 + WAIT_STEP.0 / 2) / WAIT_STEP.0;
                 let cell = format!("“Paid” after {}", duration(wait));
-                shows(event, "“Paid”", &cell).compared_as(&steps.to_string()).costing(steps)
+                shows(event, "“Paid”", &cell).measured(wait.0, TOLERANCE.0)
             }
             (None, Some(event)) => shows(event, "“Result unknown”", "“Result unknown”").failed(),
             (None, None) => shows(run.trace.last(), "no result", "No result").failed(),
         }
     }
-}
-
-fn is_late(run: &Run, charge: Charge) -> bool {
-    charge.parcels(run).first().is_some_and(|parcel| run.span(charge.at, *parcel) > LATE)
 }
 
 /// Explains a purchase that lacks its “Paid”, its one charge or its one parcel.
@@ -158,7 +141,8 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
 fn has_missed_restart(run: &Run) -> bool {
     let void = run.trace.acts.iter().filter(|act| act.void.is_some());
     let is_early = |event| {
-        run.trace.record(event).node == Some(SERVICE) && run.stoppage(SERVICE, event).is_none()
+        run.trace.record(event).node == Some(SERVICE)
+            && run.stoppage(SERVICE, event) != Some(Obstacle::Down(SERVICE))
     };
     run.end.status(SERVICE) == Status::Down && void.filter_map(|act| act.event).any(is_early)
 }
@@ -205,7 +189,9 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
     match payment.repeat(run) {
         // Chapter 1 has not introduced keys.
         Some(Repeat::NoKeys) if payment.charges.len() > 2 => {
-            return "Each missing “Paid” causes a retry, which counts as a new purchase.".into();
+            let setbacks = of_requests(run, payment, 0, payment.settled());
+            let after = setbacks.map(|it| format!(" after {it}")).unwrap_or_default();
+            return format!("The phone retries{after}, and each retry counts as a new purchase.");
         }
         Some(Repeat::NoKeys) => return "The service takes each retry for a new purchase.".into(),
         Some(repeat) => return second_charge::cause(repeat).to_string(),
@@ -214,7 +200,7 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
         }
         None => {}
     }
-    let end = run.trace.last();
+    let end = payment.gave_up.map_or(run.trace.last(), |_| payment.settled());
     let Some(charge) = payment.charges.first() else {
         let setbacks = of_requests(run, payment, 0, end);
         return setbacks
@@ -235,19 +221,17 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
              {setbacks}."
         ),
         None if !run.settings.has_retries() => "Without a retry, there is no second charge.".into(),
-        None => "The service completes only one request for this purchase.".to_string(),
+        None => {
+            let setbacks =
+                of_requests(run, payment, 0, charge.at).map(|it| format!(", after {it}"));
+            format!("The service completes only one request{}.", setbacks.unwrap_or_default())
+        }
     }
 }
 
 fn deliveries(run: &Run, charge: Charge) -> usize {
     let orders = messages(run, &|it| it == Message::OrderPaid(charge.id));
     orders.iter().filter(|it| matches!(it.ending, Ending::Arrived(_))).count()
-}
-
-/// Whether the OrderPaid that leaves with `charge` is the one that arrives at the event `shipped`.
-fn needs_no_retry(run: &Run, charge: Charge, shipped: u32) -> bool {
-    let orders = messages(run, &|it| it == Message::OrderPaid(charge.id));
-    orders.iter().any(|it| it.sent_by == charge.at && it.ending == Ending::Arrived(shipped))
 }
 
 /// Explains a missing, extra, late or lucky parcel.
@@ -268,10 +252,7 @@ fn why_parcels(run: &Run, charge: Charge) -> Option<String> {
             &format!("The order for {which} missing parcel {fate}, because of {setbacks}.")
         }
         [shipped] => match of_order(run, charge, shipped) {
-            Some(it) if needs_no_retry(run, charge, shipped) => {
-                &format!("The parcel is delayed by {it}, but OrderPaid is not lost.")
-            }
-            Some(it) => &format!("The parcel is delayed by {it}, but the service keeps trying."),
+            Some(it) => &format!("OrderPaid gets through after {it}."),
             None if deliveries(run, charge) > 1 => {
                 "OrderPaid arrives again, but the warehouse knows its ID and ignores the repeat."
             }

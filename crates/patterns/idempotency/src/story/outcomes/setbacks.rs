@@ -1,39 +1,21 @@
 //! Traces what has gone wrong for a purchase from its messages, and names the outages of a run.
 
 use crate::engine::message::{Answer, Message};
-use crate::engine::protocol::{SERVICE, WAREHOUSE};
+use crate::engine::protocol::SERVICE;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, Ending, StretchKind};
-use crate::sim::{NodeId, Span};
+use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Charge, Payment, messages};
+use pieces::causes::{clause, hindrance, is_one_way, noun};
 
-/// The transit time from which a message counts as slow.
-const SLOW: Span = Span::ms(200);
 /// The most setbacks that a sentence lists.
 const LISTED_MAX: usize = 3;
 
-fn noun(node: NodeId) -> &'static str {
-    match node {
-        SERVICE => "the service",
-        WAREHOUSE => "the warehouse",
-        _ => "the phone",
-    }
-}
-
 /// Says that `node` is down or paused after `event`, if it is.
 pub(super) fn stopped(run: &Run, node: NodeId, event: u32) -> Option<String> {
-    let state = if run.stoppage(node, event)? == Obstacle::Down(node) { "down" } else { "paused" };
-    Some(capitalize(&format!("{} is {state}.", noun(node))))
-}
-
-/// Says why a message from `from` would not be handled by `to` when the run ends.
-pub(super) fn outage(run: &Run, from: NodeId, to: NodeId) -> Option<String> {
-    let end = run.trace.last();
-    let cut = || capitalize(&format!("{} is cut off from {}.", noun(from), noun(to)));
-    let stopped = stopped(run, from, end).or_else(|| stopped(run, to, end));
-    stopped.or_else(|| run.is_cut_off(from, to, end).then(cut))
+    Some(capitalize(&format!("{}.", clause(run, run.stoppage(node, event)?, event))))
 }
 
 /// Lists the setbacks of the requests and replies that are sent from the event `from` to `until`,
@@ -95,9 +77,14 @@ impl Setbacks<'_, '_> {
     }
 
     fn add_obstacle(&mut self, obstacle: Obstacle, message: &str) {
-        self.add(match obstacle {
-            Obstacle::Down(node) => format!("{}'s crash", noun(node)),
-            Obstacle::Paused(node) => format!("{}'s pause", noun(node)),
+        let noun = |node| noun(self.run, node);
+        let setback = match obstacle {
+            Obstacle::Down(node) => format!("the crash of {}", noun(node)),
+            Obstacle::Paused(node) => format!("the pause of {}", noun(node)),
+            Obstacle::SlowDisk(node) => format!("{}'s slow disk", noun(node)),
+            Obstacle::Cut(from, to) if is_one_way(self.run.trace, from, to, self.until) => {
+                format!("the cut from {} to {}", noun(from), noun(to))
+            }
             Obstacle::Cut(a, b) => {
                 format!("the cut between {} and {}", noun(a.min(b)), noun(a.max(b)))
             }
@@ -105,28 +92,19 @@ impl Setbacks<'_, '_> {
                 format!("another lost {message}")
             }
             Obstacle::Lost(..) => format!("a lost {message}"),
-            Obstacle::SlowDisk(_) | Obstacle::Late(..) => format!("a slow {message}"),
-        });
+            Obstacle::Late(..) => format!("a delayed {message}"),
+        };
+        self.add(setback);
     }
 
     /// Adds what loses or delays `message`, which the sentence calls `name`.
     fn follow(&mut self, message: &trace::Message, name: &str) {
-        let run = self.run;
-        let end = match (run.obstacle_of(message, self.until), message.ending) {
-            (None, Ending::Arrived(arrival)) => arrival,
-            (None | Some(Obstacle::Late(..)), _) | (Some(Obstacle::Down(_)), Ending::Open(_)) => {
-                self.until
+        match hindrance(self.run, message, self.until) {
+            Some(Obstacle::Late(..)) if message.held.is_some() => {
+                self.add(format!("a {name} that was held back"));
             }
-            (Some(obstacle), _) => return self.add_obstacle(obstacle, name),
-        };
-        let is_slow = run.span(message.sent_by, end) > SLOW;
-        if is_slow && message.held.is_some() {
-            self.add(format!("a held {name}"));
-        } else if is_slow {
-            let (from, to) = (message.name.from, message.name.to);
-            let pause = Obstacle::Paused(to);
-            let has_paused = (message.sent_by..end).any(|at| run.stoppage(to, at) == Some(pause));
-            self.add_obstacle(if has_paused { pause } else { Obstacle::Late(from, to) }, name);
+            Some(obstacle) => self.add_obstacle(obstacle, name),
+            None => {}
         }
     }
 

@@ -1,5 +1,8 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod cards;
+mod forecasts;
+
 use lesson::lesson::telling::AnyStory;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -96,6 +99,9 @@ const OTHER_RUNS: &[&str] = &[
     "do=300ms.pause.S~5s.resume.S&note=chapter.2",
     "do=0.delay.Ana-S.1.600ms&note=chapter.2",
     "keys=off&do=1s.crash.S&note=chapter.1",
+    "do=0.cut.S-Ana&note=chapter.2",
+    "do=0.cut.S-Ana~0.crash.W&note=chapter.2",
+    "do=0.hold.Ana-S.1&note=chapter.2",
     // Faults of single messages
     "do=0.dup.Ana-S.1&note=chapter.2",
     "do=0.dup.S-W.1&note=chapter.2",
@@ -113,7 +119,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -257,27 +263,33 @@ fn a_purchase_that_never_begins_has_an_outcome() {
 #[test]
 fn a_row_shows_the_result_and_names_its_cause() {
     for (query, subject, cell, cause) in [
-        ("do=100ms.crash.W", "Ana's purchase", "$40, no parcel", "warehouse's crash"),
-        ("do=100ms.crash.W~3s.restart.W", "Ana's purchase", "$40, 1 parcel, late", "keeps trying"),
+        ("do=100ms.crash.W", "Ana's purchase", "$40, no parcel", "crash of the warehouse"),
+        ("do=100ms.crash.W~3s.restart.W", "Ana's purchase", "$40, 1 parcel", "gets through after"),
         ("keys=off&do=1s.crash.S", "Ana's purchase", "$40, 1 parcel", "By luck"),
         ("keys=off&do=450ms.pause.S", "Ana's purchase", "$40, 1 parcel", "so far"),
         ("do=500ms.drop.W-S.1", "Ana's purchase", "$40, 1 parcel", "ignores the repeat"),
-        ("do=450ms.delay.S-W.1.710ms", "Ana's purchase", "$40, 1 parcel", "not lost"),
+        ("do=450ms.delay.S-W.1.710ms", "Ana's purchase", "$40, 1 parcel", "delayed"),
         ("do=2.078889s.dup.S-Ana.2", "Ana's phone", "“Paid”", "second “Paid”"),
         (EARLY_CRASH, "Ana's purchase", "$40, 1 parcel", "already down"),
         ("keys=off&do=0.dup.Ana-S.1", "Ana's phone", "“Paid”", "Each copy"),
         ("keys=off&off=ship-once", "Ana's purchase", "$80, 2 parcels", "no repeat"),
-        ("keys=off&off=outbox&do=1s.crash.W", "Ana's purchase", "$80, 1 parcel", "warehouse's"),
+        ("keys=off&off=outbox&do=1s.crash.W", "Ana's purchase", "$80, 1 parcel", "the warehouse"),
         (LATE_CRASH, "Ana's phone", "“Result unknown”", "planned restart"),
         ("do=0.drop.S-Ana.2", "Ana's phone", "“Paid”", "another lost reply"),
-        ("do=0.hold.Ana-S.1", "Ana's phone", "“Paid”", "a held request"),
+        ("do=0.hold.Ana-S.1", "Ana's phone", "“Paid”", "held back"),
         ("do=0.dup.Ana-S.1", "Ana's phone", "“Paid”", "after a lost reply."),
         ("do=150ms.crash.Ana", "Ana's purchase", "$40, 1 parcel", "depends on the phone"),
         ("keys=off&do=0.split.W", "Ana's purchase", "$80, no parcel", "each missing parcel"),
         ("off=retry", "Ana's phone", "“Result unknown”", "never retries"),
         ("do=1s.split.Ana", "Ana's phone", "“Result unknown”", "the cut"),
         ("do=0.pause.Ana", "Ana's purchase", "Never starts", "paused"),
-        ("do=3s.crash.S", "A later purchase", "Gets no reply", "service is down"),
+        ("do=3s.crash.S", "A later purchase", "No charge", "service is down"),
+        (
+            "customers=2&do=450ms.drop.S-W.1~550ms.crash.S",
+            "Other customers",
+            "1 of 1 goes",
+            "crash",
+        ),
     ] {
         let outcomes = story().outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));

@@ -1,12 +1,12 @@
 //! The commands that a script or a link orders, whether or not their server takes them.
 
 use super::requests::{Visit, Write, visits, writes};
+use crate::Caching;
 use crate::engine::commands::Command;
 use crate::engine::protocol::{SERVER_A, SERVER_B};
+use crate::lesson::telling;
 use crate::sim::{NodeId, Time};
 use crate::story::Run;
-use crate::Caching;
-use crate::lesson::telling;
 
 pub(crate) struct Order {
     /// Its description and time, which no fault or other request changes.

@@ -6,9 +6,9 @@ use crate::run::trace::{self, StretchKind};
 use crate::sim::{NodeId, Span, Time};
 use crate::story::Run;
 use crate::story::facts::order::Order;
-use pieces::causes;
+use pieces::causes::{self, hindrance, messages};
 
-/// The shortest pause or transit time that counts as a cause.
+/// The change in a wait above which a shopper notices it.
 pub(super) const NOTICEABLE: Span = Span::ms(100);
 
 /// Words `obstacle`, in the past tense if it is repaired by `event`.
@@ -40,12 +40,9 @@ pub(super) fn undelivered(
     event: u32,
     is_wanted: &dyn Fn(Message) -> bool,
 ) -> Option<String> {
-    let now = run.trace.record(event).time;
-    messages(run, event, is_wanted).into_iter().find_map(|message| {
-        let obstacle = run.obstacle_of(message, event)?;
-        let is_punctual =
-            matches!(obstacle, Obstacle::Late(..)) && now.since(message.sent) < NOTICEABLE;
-        (!is_punctual).then(|| clause(run, obstacle, message, event))
+    messages(run, event, &|_, it| is_wanted(*it)).into_iter().find_map(|(message, _)| {
+        let obstacle = run.obstacle_of(message, event).and(hindrance(run, message, event))?;
+        Some(clause(run, obstacle, message, event))
     })
 }
 
@@ -56,25 +53,20 @@ pub(super) fn delay(
     event: u32,
     is_wanted: &dyn Fn(Message) -> bool,
 ) -> Option<String> {
-    let messages = messages(run, event, is_wanted);
+    let messages = messages(run, event, &|_, it| is_wanted(*it));
     for pause in &run.trace.stretches {
         let (StretchKind::Paused(node), Some(end)) = (&pause.kind, pause.to) else { continue };
-        let is_needed = messages.iter().any(|it| it.name.from == *node || it.name.to == *node);
+        let is_needed = messages.iter().any(|(it, _)| it.name.from == *node || it.name.to == *node);
         if is_needed && end <= event && run.trace.record(end).time > due {
             return Some(causes::clause(run, Obstacle::Paused(*node), end));
         }
     }
-    let slow = messages.into_iter().find(|message| {
-        run.trace.end_time(message).is_some_and(|end| end.since(message.sent) >= NOTICEABLE)
-    })?;
+    let (slow, _) = messages.into_iter().find(|(it, _)| run.is_slowed(it, event))?;
     Some(clause(run, Obstacle::Late(slow.name.from, slow.name.to), slow, event))
 }
 
-fn messages<'r>(
-    run: &Run<'r>,
-    event: u32,
-    is_wanted: &dyn Fn(Message) -> bool,
-) -> Vec<&'r trace::Message> {
-    let all = run.trace.letters.iter().zip(run.end.payloads);
-    all.filter(|(it, payload)| it.sent_by <= event && is_wanted(**payload)).map(|it| it.0).collect()
+/// Returns ", because" with the fault that has slowed a fill by `event`, or nothing.
+pub(super) fn because_of_slow_fill(run: &Run, event: u32) -> String {
+    let delay = delay(run, Time(0), event, &|it| matches!(it, Message::Row(..) | Message::Set(..)));
+    delay.map(|it| format!(", because {it}")).unwrap_or_default()
 }

@@ -1,6 +1,8 @@
 //! Explains why a read fails, shows a stale price, or gets its price where and when it does.
 
-use super::obstacles::{NOTICEABLE, delay, outage, stopped_server, undelivered};
+use super::obstacles::{
+    NOTICEABLE, because_of_slow_fill, delay, outage, stopped_server, undelivered,
+};
 use super::sale;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Source};
@@ -37,7 +39,7 @@ fn stuck_query(run: &Run, read: &Read, event: u32) -> Option<String> {
     }
     let queued = during(run, read, &|it| matches!(it, Note::Queued(id, _) if id == read.id))?;
     if first_crash(run.end, DATABASE, queued).is_some_and(|crash| crash < event) {
-        return Some("the database loses its queries in a crash".to_string());
+        return Some("the database crashes and loses its queries".to_string());
     }
     outage(run, read.id.at, DATABASE, event)
 }
@@ -61,7 +63,7 @@ pub(super) fn why_timed_out(run: &Run, read: &Read) -> String {
     let cause = capitalize(&format!("{obstacle}, so the server gives up after {READ_TIMEOUT}."));
     match (bypass, miss.map(|miss| last_removal(run, miss))) {
         (Some(at), _) if run.is_cut_off(read.id.at, CACHE, at) => {
-            format!("The cache is across the cut. {cause}")
+            format!("The cut blocks the way to the cache. {cause}")
         }
         (Some(_), _) => format!("No reply comes from the cache. {cause}"),
         (None, Some((1.., removal))) => format!("{removal} {cause}"),
@@ -102,7 +104,7 @@ fn why_uninformed(run: &Run, orders: &[Order], read: &Read, page: &Page) -> Opti
     let price = page.price;
     let is_store = |it| matches!(it, Note::Stored(old, _) | Note::Updated(_, old) if old == price);
     let stored_again = write.told.and_then(|told| first_event(run.end, told, &is_store));
-    if stored_again.is_some_and(|event| event < read.ended) {
+    if let Some(event) = stored_again.filter(|event| *event < read.ended) {
         let opening = if run.settings.leases && !run.settings.is_on(Line::CheckToken) {
             "The cache checks no lease, so"
         } else if run.settings.leases && !run.settings.is_on(Line::Revoke) {
@@ -110,7 +112,8 @@ fn why_uninformed(run: &Run, orders: &[Order], read: &Read, page: &Page) -> Opti
         } else {
             "The cache hears of the sale, but"
         };
-        return Some(format!("{opening} a late message puts ${price} back."));
+        let why = because_of_slow_fill(run, event);
+        return Some(format!("{opening} a late message puts ${price} back{why}."));
     }
     let saved = write.saved?;
     let stored = first_event(run.end, saved, &is_store).filter(|event| *event < read.ended);
@@ -145,50 +148,14 @@ pub(super) fn why_served(run: &Run, orders: &[Order], order: &Order, read: &Read
                 && !is_shown(sale)
                 && saved_before(sale, read.began).is_none() =>
         {
-            format!("{route} The sale has not taken effect.")
+            let why = sale::why_stuck(run, sale, read.began).map(|it| format!(", because {it}"));
+            format!("{route} The sale has not taken effect{}.", why.unwrap_or_default())
         }
         _ => route,
     }
 }
 
-/// Names the fault that holds up only `read`, if the line of its crowd is still there afterward.
-fn harmless_holdup(run: &Run, order: &Order, read: &Read) -> Option<String> {
-    during(run, read, &|it| matches!(it, Note::Queued(id, 2..) if id == read.id))?;
-    let holdup = |read: &Read| {
-        let is_own = |it| is_lookup(read, it) || is_query(read, it);
-        undelivered(run, read.ended, &is_own).or_else(|| delay(run, order.due, read.ended, &is_own))
-    };
-    let obstacle = holdup(read).filter(|_| order.size > 1)?;
-    let is_row = |it| matches!(it, Message::Row(..));
-    let is_ordinary = |other: &Read| {
-        other.result.is_ok_and(|page| page.source == Source::Database) && holdup(other).is_none()
-    };
-    let mut others = order.visit.as_ref()?.reads.iter().filter(|other| other.id != read.id);
-    let is_harmless =
-        others.all(is_ordinary) && delay(run, order.due, read.ended, &is_row).is_none();
-    is_harmless.then_some(obstacle)
-}
-
-/// Whether duplicates join the database's line while `read` is open, and all behind its query.
-fn is_ahead_of_duplicates(run: &Run, read: &Read) -> bool {
-    let mut queued = Vec::new();
-    for (.., note) in run.notes(0).iter().take_while(|(event, ..)| *event < read.ended) {
-        let Note::Queued(id, _) = note else { continue };
-        if queued.contains(id) {
-            return queued.contains(&read.id);
-        }
-        queued.push(*id);
-    }
-    false
-}
-
 fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
-    if let Some(obstacle) = harmless_holdup(run, order, read) {
-        return capitalize(&format!(
-            "{obstacle}, so one query comes late. But the database is still busy with the others, \
-             so the line ends no later."
-        ));
-    }
     let event_of = |wanted: Note| during(run, read, &|note| note == wanted);
     let line = during(run, read, &|it| matches!(it, Note::Queued(id, 3..) if id == read.id));
     let bypass = event_of(Note::Bypasses(read.id));
@@ -206,8 +173,11 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
     }
     let is_own = |it| is_lookup(read, it) || is_query(read, it);
     if let Some(delay) = delay(run, order.due, read.ended, &is_own) {
+        if line.is_some() {
+            return capitalize(&format!("{delay}. The queries also wait in line."));
+        }
         let read = if order.size > 1 { "slowest read" } else { "read" };
-        return format!("The {read} is held up, because {delay}.");
+        return format!("The {read} waits, because {delay}.");
     }
     let wait = event_of(Note::Waits(read.id));
     if let Some(obstacle) = wait.and_then(|wait| stuck_holder(run, orders, read, wait)) {
@@ -233,9 +203,6 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
     };
     let is_stampede = order.size > 1 && event_of(Note::Missed(read.id)).is_some();
     match line {
-        Some(_) if order.size > 1 && is_ahead_of_duplicates(run, read) => {
-            format!("{sentence} Their queries line up ahead of the duplicate, so it delays none.")
-        }
         Some(_) if is_stampede && !run.settings.leases => {
             format!("{sentence} The misses cause a stampede, so the queries wait in line.")
         }

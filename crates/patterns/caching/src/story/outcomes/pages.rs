@@ -1,6 +1,6 @@
 //! Tells the pages that one shopper or a crowd gets.
 
-use super::obstacles::stopped_server;
+use super::obstacles::{NOTICEABLE, stopped_server};
 use super::page_causes::{has_late_copy, why_served, why_stale, why_timed_out};
 use crate::engine::message::Source;
 use crate::engine::protocol::shopper;
@@ -12,9 +12,7 @@ use crate::sim::Span;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::facts::requests::{Page, Read, ReadFailure, first_crash};
-
-/// The step in which slow waits are compared.
-const WAIT_STEP: Span = Span::ms(300);
+use pieces::causes::holdups;
 
 pub(super) fn outcome(run: &Run, orders: &[Order], order: &Order) -> Outcome {
     let reads = order.visit.as_ref().map_or(&[][..], |visit| &visit.reads);
@@ -84,12 +82,10 @@ fn served(run: &Run, orders: &[Order], order: &Order, pages: &[(&Read, Page)]) -
     };
     let brief = if pages.len() < order.size { format!("{} stale", pages.len()) } else { brief };
     // A paused server starts its reads late.
-    let wait = Span(slowest.wait.0 + run.trace.record(order.event).time.since(order.due).0);
-    // Only a wait that a shopper complains about makes a difference.
-    let steps = if wait >= SLOW { wait.0 / WAIT_STEP.0 } else { 0 };
-    let wait = duration(wait);
+    let span = Span(slowest.wait.0 + run.trace.record(order.event).time.since(order.due).0);
+    let wait = duration(span);
     let bound = if pages.len() > 1 { "up to " } else { "" };
-    let delay = if steps > 0 { format!(" after {bound}{wait}") } else { String::new() };
+    let delay = if span >= SLOW { format!(" after {bound}{wait}") } else { String::new() };
     let result = match pages.iter().filter(|(_, page)| page.source == Source::Cache).count() {
         0 => format!("{who_gets} {price} from the database{delay}."),
         hits if hits == pages.len() => format!("{who_gets} {price} from the cache{delay}."),
@@ -101,12 +97,15 @@ fn served(run: &Run, orders: &[Order], order: &Order, pages: &[(&Read, Page)]) -
         why_served(run, orders, order, read)
     };
     let event = pages.iter().map(|(read, _)| read.ended).max()?;
-    let outcome = Outcome::new(event, result).because(cause);
+    let mut outcome = Outcome::new(event, result).because(cause).costing(span.0);
+    if slowest.is_stale {
+        outcome.holdups = holdups(run, order.due, event);
+    }
     let within = if pages.len() > 1 && !slowest.is_stale { "within" } else { "in" };
     let outcome =
         outcome.row(&order.key, &subject(orders, order), &format!("{brief} {within} {wait}"));
     let stale = if slowest.is_stale { pages.len() } else { 0 };
-    Some(outcome.failures(stale).costing(steps).compared_as(&format!("{brief} {steps}")))
+    Some(outcome.failures(stale).measured(span.0, NOTICEABLE.0).compared_as(&brief))
 }
 
 /// Returns the event and the cause of the last failure among the reads of `order`.

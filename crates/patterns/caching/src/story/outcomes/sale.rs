@@ -1,22 +1,20 @@
 //! Tells whether a change of the price is saved and confirmed.
 
-use super::obstacles::{delay, stopped_server, undelivered};
+use super::obstacles::{NOTICEABLE, stopped_server, undelivered};
 use crate::engine::message::Message;
 use crate::lesson::telling::Outcome;
-use crate::live::duration;
 use crate::run::trace::Ending;
-use crate::scene::SLOW;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::facts::requests::Write;
+use pieces::causes::timed;
 
 const SUBJECT: &str = "The sale";
 
 pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
+    let server = run.trace.name(order.server);
     let Some(Write { saved: Some(saved), confirmed, dollars, told, .. }) = order.write else {
-        let event = loss(run, order).unwrap_or(order.event);
-        let obstacle = why_stuck(run, order, loss(run, order).unwrap_or(run.trace.last()));
-        let server = run.trace.name(order.server);
+        let (event, obstacle) = failure(run, order, order.event);
         let result = format!("{server} is asked to start a sale. The new price is not saved.");
         return Outcome::new(event, result)
             .because(format!("The write does not get through, because {obstacle}."))
@@ -24,36 +22,39 @@ pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
             .failed();
     };
     let Some(confirmed) = confirmed else {
-        let obstacle = why_stuck(run, order, loss(run, order).unwrap_or(run.trace.last()));
+        let (event, obstacle) = failure(run, order, saved);
         let result = format!("The price changes to ${dollars}, but that is never confirmed.");
-        return Outcome::new(loss(run, order).unwrap_or(saved), result)
+        return Outcome::new(event, result)
             .because(format!("The server misses the database's reply, because {obstacle}."))
             .row(&order.key, SUBJECT, "Saved, unconfirmed")
             .failed();
     };
-    let outcome = Outcome::new(confirmed, format!("The price changes to ${dollars}."));
-    let wait = run.trace.record(confirmed).time.since(order.due);
-    match delay(run, order.due, confirmed, &|it| is_of(order, it)).filter(|_| wait >= SLOW) {
-        Some(delay) => outcome
-            .because(format!("The write takes longer, because {delay}."))
-            .row(&order.key, SUBJECT, &format!("Saved in {}", duration(wait)))
-            .costing(1),
-        None => {
-            let server = run.trace.name(order.server);
-            let mut cause = format!("Saving the price takes only {server} and the database.");
-            let obstacle = undelivered(run, run.trace.last(), &|it| is_notice(order, it));
-            if let Some(obstacle) = obstacle.filter(|_| told.is_none()) {
-                cause += &format!(" But the cache is not told, because {obstacle}.");
-            }
-            outcome.because(cause).row(&order.key, SUBJECT, "Saved")
-        }
+    let outcome = Outcome::new(confirmed, format!("The price changes to ${dollars}."))
+        .because(format!("Saving the price takes only {server} and the database."))
+        .row(&order.key, SUBJECT, "Saved");
+    let mut outcome = timed(run, outcome, order.due, NOTICEABLE);
+    let is_own_notice = |it| is_notice(order, it);
+    let event = loss(run, &is_own_notice).unwrap_or(confirmed).max(confirmed);
+    if let Some(obstacle) = undelivered(run, event, &is_own_notice).filter(|_| told.is_none()) {
+        outcome.event = event;
+        outcome.cause += &format!(" But the cache is not told, because {obstacle}.");
     }
+    outcome
 }
 
-/// Says as a clause why the write of `order` has not taken its next step by `event`.
-fn why_stuck(run: &Run, order: &Order, event: u32) -> String {
-    let obstacle = undelivered(run, event, &|it| is_of(order, it));
-    obstacle.unwrap_or_else(|| stopped_server(run, order, event))
+/// Returns the event from `from` on that shows a write to be stuck, and the fault as a clause.
+fn failure(run: &Run, order: &Order, from: u32) -> (u32, String) {
+    let from = loss(run, &|it| is_of(order, it)).unwrap_or(from);
+    let found = (from..=run.trace.last()).find_map(|at| Some((at, why_stuck(run, order, at)?)));
+    found.unwrap_or_else(|| (from, stopped_server(run, order, from)))
+}
+
+/// Says as a clause which fault keeps the write of `order` from its next step at `event`.
+pub(super) fn why_stuck(run: &Run, order: &Order, event: u32) -> Option<String> {
+    if order.write.is_none_or(|write| write.began > event) {
+        return Some(stopped_server(run, order, event));
+    }
+    undelivered(run, event, &|it| is_of(order, it))
 }
 
 /// Whether `message` is the Write of `order`, or the reply to it.
@@ -68,10 +69,10 @@ pub(super) fn is_notice(order: &Order, message: Message) -> bool {
     order.write.is_some_and(|write| write.id == id)
 }
 
-/// Returns the event at which the Write or its reply is lost.
-fn loss(run: &Run, order: &Order) -> Option<u32> {
+/// Returns the event at which a wanted message is first lost.
+fn loss(run: &Run, is_wanted: &dyn Fn(Message) -> bool) -> Option<u32> {
     run.trace.letters.iter().zip(run.end.payloads).find_map(|(it, payload)| match it.ending {
-        Ending::Lost(event, _) if is_of(order, *payload) => Some(event),
+        Ending::Lost(event, _) if is_wanted(*payload) => Some(event),
         _ => None,
     })
 }

@@ -1,81 +1,66 @@
 //! Tells what a shopper would get from each server in the state in which the run ends.
 
-use super::obstacles::outage;
-use crate::engine::message::{Note, Price};
+use super::obstacles::{because_of_slow_fill, outage, undelivered};
+use crate::engine::message::{Message, Note, Price};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
-use crate::kit::words::capitalize;
+use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Outcome;
 use crate::sim::NodeId;
 use crate::story::Run;
 
-struct Harm {
-    server: NodeId,
-    /// The words for the cell, in at most 10 characters.
-    brief: &'static str,
-    pages: &'static str,
-    cause: String,
-    /// Whether shoppers get no page or a wrong one.
-    is_failure: bool,
+/// The pages that a server would show. The worst come last.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Pages {
+    Current,
+    Slow,
+    Stale,
+    Missing,
+}
+
+impl Pages {
+    /// Returns the words for one server in a cell, for both in a cell, and for a sentence.
+    fn words(self) -> [&'static str; 3] {
+        match self {
+            Pages::Current => ["fine", "Get their pages", "the current price"],
+            Pages::Slow => ["slow", "Slow pages", "pages only after a timeout"],
+            Pages::Stale => ["stale", "Old price", "a stale price"],
+            Pages::Missing => ["no page", "No pages", "no page"],
+        }
+    }
 }
 
 pub(super) fn outcome(run: &Run) -> Outcome {
-    let on_one = |harm: &Harm| {
-        format!("Later shoppers on {} would get {}.", run.trace.name(harm.server), harm.pages)
+    let row = |result: &str, cell: &str| {
+        let outcome = Outcome::new(run.trace.last(), format!("Later shoppers would get {result}."));
+        outcome.row("shop", "Later shoppers", cell).lasting()
     };
-    let harms = [SERVER_A, SERVER_B].map(|server| harm(run, server));
-    let harmed = harms.iter().flatten().count();
-    let stale = stale_until_expiry(run);
-    let fails = stale.is_some() || harms.iter().flatten().any(|harm| harm.is_failure);
-    let (result, mut cause, cell) = match harms {
-        [None, None] => match stale {
-            Some(cause) => (
-                "Later shoppers would get a stale price until the copy expires.".to_string(),
-                cause,
-                "Stale until expiry".to_string(),
-            ),
-            None => (
-                "Later shoppers would get the current price.".to_string(),
-                "In the end, both servers reach everything that they need.".to_string(),
-                "Get their pages".to_string(),
-            ),
-        },
-        [Some(harm), None] | [None, Some(harm)] => {
-            let cell = format!("{}: {}", run.trace.name(harm.server), harm.brief);
-            (on_one(&harm), harm.cause, cell)
-        }
-        [Some(a), Some(b)] => {
-            let (result, cell) = if a.brief == b.brief {
-                (format!("Later shoppers would get {}.", a.pages), capitalize(a.brief))
-            } else {
-                (
-                    format!("{} Those on Server B would get {}.", on_one(&a), b.pages),
-                    mixed_cell([a.brief, b.brief]).to_string(),
-                )
-            };
-            (result, joint_cause(&a.cause, &b.cause), cell)
-        }
+    let (a, mut clauses) = pages(run, SERVER_A);
+    let (b, mut others) = pages(run, SERVER_B);
+    others.retain(|it| !clauses.contains(it));
+    clauses.append(&mut others);
+    if let Some(cause) = stale_until_expiry(run).filter(|_| clauses.is_empty()) {
+        let outcome = row("a stale price until the copy expires", "Stale until expiry");
+        return outcome.because(cause).failed();
+    }
+    let [brief_a, both, on_a] = a.words();
+    let [brief_b, _, on_b] = b.words();
+    let outcome = if a == b {
+        row(on_a, both)
+    } else {
+        let result = format!("{on_a} on Server A, and {on_b} on Server B");
+        row(&result, &format!("A: {brief_a}, B: {brief_b}"))
     };
+    if clauses.is_empty() {
+        return outcome
+            .because("In the end, both servers reach a machine that has the current price.");
+    }
+    let mut cause = capitalize(&format!("{}.", listed(&clauses)));
     if lacks_copy(run, SERVER_A) || lacks_copy(run, SERVER_B) {
-        cause += match final_expiry(run) {
-            Some(_) => " After the expiry, the cache has no copy to fall back on.",
-            None => " The cache has no copy to fall back on.",
-        };
+        cause += " By then, the cache has no copy to fall back on.";
     }
-    Outcome::new(run.trace.last(), result)
-        .because(cause)
-        .row("shop", "Later shoppers", &cell)
-        .failures(usize::from(fails))
-        .costing(harmed as u64)
-        .lasting()
-}
-
-/// Joins the causes of the two servers, and says only once what they share.
-fn joint_cause(a: &str, b: &str) -> String {
-    match (a.strip_prefix("Server A is "), b.strip_prefix("Server B is ")) {
-        (Some(state), Some(other)) if state == other => format!("Both servers are {state}"),
-        _ if a == b => a.to_string(),
-        _ => format!("{a} {b}"),
-    }
+    let failures = [a, b].into_iter().filter(|it| *it >= Pages::Stale).count();
+    let slow = [a, b].into_iter().filter(|it| *it == Pages::Slow).count();
+    outcome.because(cause).failures(failures).costing(slow as u64)
 }
 
 /// Returns the event and the price of an expiry that follows all requests.
@@ -95,9 +80,13 @@ fn stale_until_expiry(run: &Run) -> Option<String> {
     let mut since_sale =
         run.notes(0).iter().rev().take_while(|it| !matches!(it.2, Note::Saved(..)));
     Some(if since_sale.any(|it| matches!(it.2, Note::Stored(stored, _) if stored == price)) {
-        format!("A late Set stores the old ${price} after the sale, and only expiry removes it.")
+        let why = because_of_slow_fill(run, event);
+        format!("A late Set stores the old ${price} after the sale{why}. Only expiry removes it.")
     } else {
-        format!("Nothing else removes the old ${price} from the cache after the sale.")
+        let is_news =
+            |it| matches!(it, Message::Saved(..) | Message::Delete(_) | Message::Update(..));
+        let why = undelivered(run, event, &is_news).map(|it| format!(", because {it}"));
+        format!("Nothing else removes the old ${price} after the sale{}.", why.unwrap_or_default())
     })
 }
 
@@ -108,34 +97,23 @@ fn lacks_copy(run: &Run, server: NodeId) -> bool {
     run.settings.cache && is_empty && reaches(CACHE) && !reaches(DATABASE)
 }
 
-/// Returns the cell for two servers that suffer in different ways.
-fn mixed_cell(briefs: [&str; 2]) -> &'static str {
-    match (briefs.contains(&"old price"), briefs.contains(&"no pages")) {
-        (true, true) => "Stale or no pages",
-        (true, false) => "Stale or slow pages",
-        (false, true) if briefs.contains(&"slow pages") => "Slow or no pages",
-        (false, true) => "Some get nothing",
-        (false, false) => "Some pages slow",
-    }
-}
-
-fn harm(run: &Run, server: NodeId) -> Option<Harm> {
+/// Returns the pages of `server`, and a clause for each fault that harms them.
+fn pages(run: &Run, server: NodeId) -> (Pages, Vec<String>) {
     let (end, world) = (run.trace.last(), run.end.world);
     let no_cache = outage(run, server, CACHE, end).filter(|_| run.settings.cache);
     let cache = cache(world).filter(|_| no_cache.is_none());
     let copy = cache.and_then(|cache| cache.entry);
     let is_leased = run.settings.leases && cache.is_some_and(|cache| !cache.tokens.is_empty());
     let no_database = outage(run, server, DATABASE, end);
-    let is_stale = copy.is_some_and(|copy| copy != database(world).price);
-    let is_failure = is_stale || if no_database.is_some() { copy.is_none() } else { is_leased };
-    let (brief, pages, cause) = match no_database {
-        _ if is_stale => {
-            ("old price", "a stale price", "the cache's old copy never expires".to_string())
+    match (copy, no_database) {
+        (Some(copy), _) if copy == database(world).price => (Pages::Current, Vec::new()),
+        (Some(_), _) => (Pages::Stale, vec!["the cache's old copy never expires".into()]),
+        (None, Some(outage)) => {
+            let no_cache = no_cache.filter(|_| run.stoppage(server, end).is_none());
+            (Pages::Missing, no_cache.into_iter().chain([outage]).collect())
         }
-        Some(outage) if copy.is_some() => ("read-only", "a price that cannot be changed", outage),
-        Some(outage) => ("no pages", "no page", outage),
-        None if is_leased => ("no pages", "no page", "an unused lease blocks every fill".into()),
-        None => ("slow pages", "pages only after a timeout", no_cache?),
-    };
-    Some(Harm { server, brief, pages, is_failure, cause: capitalize(&format!("{cause}.")) })
+        _ if is_leased => (Pages::Missing, vec!["an unused lease blocks every fill".into()]),
+        _ if no_cache.is_some() => (Pages::Slow, Vec::from_iter(no_cache)),
+        _ => (Pages::Current, Vec::new()),
+    }
 }

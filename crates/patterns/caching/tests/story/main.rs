@@ -1,5 +1,8 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod cards;
+mod forecasts;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::PropertyStatus::Broken;
@@ -122,7 +125,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -263,31 +266,35 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("do=520ms.crash.A", "Ana's second look", "No page", "Server A is down"),
         ("do=0.drop.B-C.9", "Ana's second look", "Stale $40", "loses “Delete”"),
         ("do=1.015s.crash.B", "Ana's second look", "Stale $40", "Server B is down"),
-        ("do=900ms.pause.B~2s.resume.B", "The sale", "Saved in 1", "Server B was paused"),
         ("leases=on&do=130ms.crash.A", "The 8 shoppers", "$30", "Server A is down"),
         ("do=100ms.dup.A-C.1", "Ana's first look", "$40", "Both copies"),
         ("do=0.drop.B-C.9", "The sale", "Saved", "cache is not told"),
-        ("do=250ms.split.A,D", "Later shoppers", "Slow or no pages", "cut off from the cache"),
-        ("ttl=off&do=520ms.split.B,D", "Later shoppers", "Stale or slow pages", "old copy"),
-        ("ttl=off&do=1.015s.crash.B", "Later shoppers", "Stale or no pages", "Server B is down"),
+        ("do=250ms.split.A,D", "Later shoppers", "A: slow, B: no page", "cut off from the cache"),
+        ("ttl=off&do=520ms.split.B,D", "Later shoppers", "A: stale, B: slow", "old copy"),
+        ("ttl=off&do=1.015s.crash.B", "Later shoppers", "A: stale, B: no page", "Server B is down"),
         ("do=250ms.crash.D", "Later shoppers", "No pages", "no copy"),
         ("do=0.drop.B-C.9", "Later shoppers", "Stale until expiry", "Nothing else"),
         ("do=0.delay.A-C.2.2s", "Later shoppers", "Stale until expiry", "late Set"),
         ("do=0.delay.A-C.2.2s", "Ana's second look", "$30", "earlier read"),
-        (changed!(1, "cache=off", "~0.delay.A-D.8.307ms"), "The 8 shoppers", "$40", "no later"),
-        (changed!(1, "cache=off", "~0.delay.D-A.8.307ms"), "The 8 shoppers", "$40", "held up"),
-        (changed!(3, "ttl=5s", "~7s.drop.A-C.9"), "The 8 shoppers", "$30 within 840", "no later"),
+        (changed!(1, "cache=off", "~0.delay.A-D.8.307ms"), "The 8 shoppers", "$40", "wait in line"),
+        (changed!(1, "cache=off", "~0.delay.D-A.8.307ms"), "The 8 shoppers", "$40", "delays"),
+        (
+            changed!(3, "ttl=5s", "~7s.drop.A-C.9"),
+            "The 8 shoppers",
+            "$30 within 840",
+            "wait in line",
+        ),
         (changed!(3, "ttl=5s", "~0.drop.B-C.1"), "Ben's page", "Stale", "not have helped"),
         (changed!(3, "leases=on&off=revoke", ""), "Ben's page", "Stale", "revokes no lease"),
         (changed!(3, "leases=on&off=check-token", ""), "Ben's page", "Stale", "checks no lease"),
         (changed!(3, "leases=on&off=wait", ""), "The 8 shoppers", "$30", "told to wait"),
         (changed!(3, "ttl=5s", "~430ms.crash.B"), "Ben's page", "No page", "late Set"),
         (changed!(3, "ttl=5s", "~2s.crash.D"), "The 8 shoppers", "No page", "has expired"),
-        (changed!(1, "cache=off", "~100ms.dup.A-D.1"), "The 8 shoppers", "$40", "delays none"),
-        ("do=0.split.B", "The 8 shoppers", "No page", "cache is across the cut"),
+        (changed!(1, "cache=off", "~100ms.dup.A-D.1"), "The 8 shoppers", "$40", "wait in line"),
+        ("do=0.split.B", "The 8 shoppers", "No page", "way to the cache"),
         ("do=0.crash.C~0.crash.D", "The 8 shoppers", "No page", "No reply comes"),
         ("do=0.crash.C", "The 8 shoppers", "Pages", "wait in line"),
-        ("do=0.split.D", "Later shoppers", "No pages", "Both servers are cut off"),
+        ("do=0.split.D", "Later shoppers", "No pages", "Server B is cut off"),
         (changed!(3, "ttl=5s", "~430ms.split.B,C"), "Ben's page", "No page", "earlier Set"),
         ("do=2s.crash.C", "Later shoppers", "Slow pages", "cache is down"),
         ("do=0.hold.A-D.1", "Ana's first look", "No page", "holds back “Query”"),

@@ -9,6 +9,8 @@ use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Bar, PlannedIntervention, RecordKind, Source};
 use crate::settings::change::Before;
 use crate::story::changed::additions::Addition;
+use crate::story::origin::Origin;
+use crate::story::scripts::script_in;
 use crate::{NodeId, Session, Time};
 
 impl Session {
@@ -20,25 +22,33 @@ impl Session {
         if before.has_adapted || has_moved(&before.trace) || has_moved(compared) {
             return false;
         }
+        let script = self.scripted_acts().unwrap_or_default();
         let mut due = self.trace.acts.iter().filter(|act| is_due(act, until));
         victims(compared, until) == victims(&self.trace, until)
-            && due.all(|act| self.hits_the_same(act, compared).unwrap_or(true))
+            && due.all(|act| self.hits_the_same(act, &script, compared).unwrap_or(true))
+    }
+
+    /// Returns the interventions that the link has from its chapter or experiment.
+    fn scripted_acts(&self) -> Option<Vec<String>> {
+        let script = match self.place.origin()? {
+            Origin::Chapter(index, part) => script_in(self.lesson?, (index, part), &self.link),
+            experiment => experiment.link(self.lesson?),
+        };
+        Some(script?.acts)
     }
 
     /// Whether a fault of the reader hits the same message or role in `compared`. Returns `None`
     /// for any other intervention.
-    fn hits_the_same(&self, planned: &PlannedIntervention, compared: &Trace) -> Option<bool> {
+    fn hits_the_same(&self, planned: &PlannedIntervention, script: &[String], compared: &Trace) -> Option<bool> {
         let Source::Link(index) = planned.source else { return None };
         let index = index as usize;
-        let is_added = self.place.edits().map_or(!self.is_prepared(), |edits| {
-            edits.faults.iter().any(|fault| fault.index == index)
-        });
-        let text = self.link.acts.get(index).filter(|_| is_added)?;
+        let text = self.link.acts.get(index).filter(|text| !script.contains(text))?;
         let (_, act) = Act::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
         let counterpart = compared.acts.iter().find(|other| other.source == planned.source)?;
         let fault = Addition::new(&self.trace, index, act, planned);
         match fault.act {
             Act::Command(..) => None,
+            _ if planned.void.is_some() != counterpart.void.is_some() => Some(false),
             Act::Message(..) => Some(label_of(&fault, &self.trace) == label_of(&fault, compared)),
             _ => {
                 let node = self.trace.record(fault.injected).node;

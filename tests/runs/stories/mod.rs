@@ -9,6 +9,7 @@ mod fast_forward;
 mod federated_query;
 mod idempotency;
 mod inserted_parts;
+mod kept_lesson;
 mod kept_place;
 mod leader_follower;
 mod lease;

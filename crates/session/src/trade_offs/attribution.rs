@@ -39,7 +39,12 @@ impl Session {
 
     /// Whether a fault of the reader hits the same message or role in `compared`. Returns `None`
     /// for any other intervention.
-    fn hits_the_same(&self, planned: &PlannedIntervention, script: &[String], compared: &Trace) -> Option<bool> {
+    fn hits_the_same(
+        &self,
+        planned: &PlannedIntervention,
+        script: &[String],
+        compared: &Trace,
+    ) -> Option<bool> {
         let Source::Link(index) = planned.source else { return None };
         let index = index as usize;
         let text = self.link.acts.get(index).filter(|text| !script.contains(text))?;

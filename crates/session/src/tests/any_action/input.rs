@@ -193,7 +193,7 @@ impl Input<'_> {
         (param.name, if self.dice.one_in(8) { "NaN".to_string() } else { text })
     }
 
-    fn act(&mut self) -> String {
+    pub fn act(&mut self) -> String {
         let Session { trace, declared, .. } = self.source;
         let verb = self.dice.pick(&declared.commands).map_or("none", |command| command.verb);
         let Some(message) = self.dice.pick(&trace.letters) else { return "heal".to_string() };

@@ -2,6 +2,7 @@
 //! run has. Nothing may panic, and the session may refer only to what its run has. Each step has
 //! only the chunks that the page would have loaded for it.
 
+mod edits;
 mod input;
 mod render;
 
@@ -10,6 +11,7 @@ use crate::draw::Room;
 use crate::link::Link;
 use crate::live::Dice;
 use crate::patterns::catalog;
+use crate::rehearsal::Reducer;
 use crate::{Action, Session, Undo};
 use challenges::Challenge;
 use course::catalog::Catalog;
@@ -31,11 +33,41 @@ struct Walk {
     chunks: Vec<String>,
     /// The view of a walk that has the pace of the page.
     viewing: Option<Viewing>,
+    reducer: Reducer,
     /// The actions so far, for the message of a failure.
     log: Vec<String>,
 }
 
 impl Walk {
+    fn new(session: Session, seed: u64) -> Walk {
+        let catalog = catalog();
+        let mut dice = Dice::new(seed, 0, 0);
+        let other = dice.pick(catalog.listed()).expect("a pattern").about.name;
+        let mut undo = Undo::default();
+        undo.visit(None, &session, None);
+        Walk {
+            earlier: vec![super::open(other)],
+            chunks: chunks_to_open(&catalog, &session.link),
+            viewing: None,
+            reducer: Session::update,
+            log: vec![format!("seed {seed}, from {}", session.link)],
+            catalog,
+            session,
+            undo,
+            dice,
+        }
+    }
+
+    fn paced(self) -> Walk {
+        Walk { viewing: Some(Viewing { room: Some(Room::Wide), ..Viewing::default() }), ..self }
+    }
+
+    /// Uses the reducer that the page has once the code for edits has loaded.
+    fn with_reducer_of_page(mut self) -> Walk {
+        self.chunks.extend(Action::Reset.chunks());
+        Walk { reducer: Session::update_keeping_chapter, ..self.paced() }
+    }
+
     /// Sends each kind of action once, in a random order and among other input.
     fn run(&mut self) {
         let mut kinds: Vec<usize> = (0..self.input().actions().len()).collect();
@@ -76,9 +108,9 @@ impl Walk {
             self.session.leads_to(&action);
             let next = match self.viewing {
                 Some(it) => {
-                    self.session.update_paced(&self.catalog, action.clone(), it, Session::update)
+                    self.session.update_paced(&self.catalog, action.clone(), it, self.reducer)
                 }
-                None => self.session.update(&self.catalog, action.clone()),
+                None => (self.reducer)(&self.session, &self.catalog, action.clone()),
             };
             self.undo.follow((&self.session, &next), &action, 0.0);
             next
@@ -89,6 +121,7 @@ impl Walk {
             self.earlier.insert(1, before);
         }
         with_only(chunks, || render::render(&mut self.input()));
+        render::cards(&self.session);
     }
 }
 
@@ -96,27 +129,21 @@ fn chunks_to_open(catalog: &Catalog, link: &Link) -> Vec<String> {
     [Session::chunks_for(link), Session::story_chunks_for(catalog, link)].concat()
 }
 
-/// Walks from `start`, and returns the actions up to the first panic, if there is one.
-fn failure(start: Session, seed: u64, viewing: Option<Viewing>) -> Option<String> {
-    let (catalog, mut dice) = (catalog(), Dice::new(seed, 0, 0));
-    let other = dice.pick(catalog.listed()).expect("a pattern").about.name;
-    let (earlier, log) = (vec![super::open(other)], vec![start.link.to_string()]);
-    let mut undo = Undo::default();
-    undo.visit(None, &start, None);
-    let chunks = chunks_to_open(&catalog, &start.link);
-    let mut walk = Walk { catalog, session: start, earlier, undo, dice, chunks, viewing, log };
-    catch_unwind(AssertUnwindSafe(|| walk.run())).err()?;
-    Some(format!("seed {seed}, at {}: {}", walk.session.link, walk.log.join("; ")))
+/// Takes the `steps`, and returns the actions up to the first panic, if there is one.
+fn failure(mut walk: Walk, steps: impl FnOnce(&mut Walk)) -> Option<String> {
+    catch_unwind(AssertUnwindSafe(|| steps(&mut walk))).err()?;
+    Some(format!("at {}: {}", walk.session.link, walk.log.join("; ")))
 }
 
 /// Walks once or more from each of `starts`.
 fn check(starts: &[Session]) {
     let rounds = effort::by_level(1, 1, 20);
     let all = (0..).zip(starts.iter().cycle().take(rounds * starts.len()));
-    let viewings = [None, Some(Viewing { room: Some(Room::Wide), ..Viewing::default() })];
-    let walks =
-        all.flat_map(|(seed, it)| viewings.map(|viewing| failure(it.clone(), seed, viewing)));
-    let failures: Vec<String> = walks.flatten().collect();
+    let walks = all.flat_map(|(seed, start)| {
+        let walk = || Walk::new(start.clone(), seed);
+        [walk(), walk().paced(), walk().with_reducer_of_page()]
+    });
+    let failures: Vec<String> = walks.filter_map(|walk| failure(walk, Walk::run)).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 

@@ -17,6 +17,17 @@ pub(super) fn render(input: &mut Input<'_>) {
     show_me(input);
 }
 
+/// Reads the cards about the reader's changes, which wait for their own chunks.
+pub(super) fn cards(session: &Session) {
+    if session.has_what_if() && session.missing_chunks().is_empty() {
+        assert!(session.what_if().is_some());
+        session.printed_story();
+    }
+    if let Some(run) = session.own_run(crate::patterns::trade_offs(&session.link.pattern)) {
+        run.sentence(session);
+    }
+}
+
 /// Asserts that the ids which the page uses as indexes are those of the session's run.
 fn assert_own_ids(session: &Session) {
     let events = [Some(session.cursor), session.compared, session.until()];

@@ -1,0 +1,83 @@
+//! Edits chapters that have faults, through the page's reducer. The other walks soon leave their
+//! chapter, so they rarely reach the code that keeps it.
+
+use super::{Walk, failure};
+use crate::link::Link;
+use crate::patterns::catalog;
+use crate::{Action, Session};
+use std::mem::{Discriminant, discriminant};
+
+/// Number of kinds of actions for which [`is_edit`] holds.
+const KINDS: usize = 7;
+
+fn is_edit(action: &Action) -> bool {
+    use Action::{AddAct, Arrive, EditAct, Insert, RemoveAct, SetClock, Switch};
+    matches!(
+        action,
+        AddAct(_) | SetClock(..) | Insert(_) | Arrive(..) | EditAct(..) | RemoveAct(_) | Switch(..)
+    )
+}
+
+impl Walk {
+    /// Makes each kind of edit to the first session, and then a second step. Adds the kinds that
+    /// get a link of their own to `reached`.
+    fn edit(&mut self, reached: &mut Vec<Discriminant<Action>>) {
+        let start = self.session.link.clone();
+        self.earlier = vec![self.session.clone()];
+        for action in self.input().actions().into_iter().filter(is_edit) {
+            let event = self.input().event();
+            self.apply(Action::Open(start.clone().into()));
+            self.apply(Action::Go(event));
+            let kind = discriminant(&action);
+            if !reached.contains(&kind) {
+                reached.extend(self.session.link_with_fault(&self.catalog, &action).map(|_| kind));
+            }
+            self.apply(action);
+            let steps = self.second_steps();
+            let step = self.input().any(&steps);
+            self.apply(step);
+        }
+    }
+
+    /// Returns the actions of the card's buttons, a change of a setting, and a further fault.
+    fn second_steps(&mut self) -> Vec<Action> {
+        let mut all = vec![self.input().setting(), Action::AddAct(self.input().act())];
+        let Walk { session, catalog, .. } = &*self;
+        let Some(card) = session.what_if() else { return all };
+        let links = [card.repaired(catalog, session), card.moved_earlier(catalog, session)];
+        all.extend(links.into_iter().flatten().map(|link| Action::Open(link.into())));
+        all.extend(card.undo(session));
+        all
+    }
+}
+
+/// Returns each chapter of each pattern, with its first node down.
+fn crashed_chapters() -> Vec<Session> {
+    let catalog = catalog();
+    let mut links = Vec::new();
+    for lesson in catalog.iter() {
+        let chapters = lesson.storyboard().map_or(&[][..], |it| it.chapters);
+        links.extend(chapters.iter().map(|chapter| chapter.link(lesson.about().name)));
+    }
+    let crashed = |link: Link| {
+        let start = Session::open(&catalog, link).expect("a session");
+        start.update(&catalog, Action::AddAct(format!("crash.{}", start.trace.cast[0].code)))
+    };
+    effort::thin(15, links).into_iter().map(crashed).collect()
+}
+
+#[test]
+fn in_a_chapter_with_faults() {
+    // This link does not keep its stalled read yet, so any edit has to.
+    let stalled = crate::tests::open("quorum?do=0.crash.A~0.pause.B~0.pause.C&note=chapter.2");
+    let starts = [vec![stalled; 12], crashed_chapters()].concat();
+    let count = effort::by_level(1, 1, 10) * starts.len();
+    let mut reached = Vec::new();
+    let mut failures = Vec::new();
+    for (seed, start) in (0..).zip(starts.iter().cycle().take(count)) {
+        let walk = Walk::new(start.clone(), seed).with_reducer_of_page();
+        failures.extend(failure(walk, |walk| walk.edit(&mut reached)));
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+    assert_eq!(reached.len(), KINDS, "{reached:?}");
+}

@@ -1,0 +1,74 @@
+//! Counts how often the edits of a chapter simulate its baseline.
+
+use crate::check::{Check, Checking};
+use crate::lesson::storyboard::Storyboard;
+use crate::lesson::telling::AnyStory;
+use crate::lesson::{About, AnyLesson, CommandSpec, Params, Preset, Study, Sweep, Theory, Values};
+use crate::link::Link;
+use crate::patterns::quorum::Quorum;
+use crate::run::trace::Verdict;
+use crate::run::{IncrementalRun, Trace};
+use crate::{Action, Session};
+use course::catalog::{Catalog, CatalogEntry};
+use std::cell::Cell;
+
+thread_local! {
+    /// Number of simulations of a link without interventions.
+    static BASELINES: Cell<usize> = const { Cell::new(0) };
+}
+
+/// The quorum pattern, with a counter.
+struct Counting;
+
+fn quorum() -> &'static dyn AnyLesson {
+    crate::patterns::catalog().get("quorum").unwrap()
+}
+
+macro_rules! forward {
+    ($($name:ident($($argument:ident: $kind:ty),*) -> $result:ty;)*) => {
+        $(fn $name(&self, $($argument: $kind),*) -> $result { quorum().$name($($argument),*) })*
+    };
+}
+
+impl AnyLesson for Counting {
+    forward! {
+        about() -> About;
+        params() -> Params;
+        presets() -> &'static [Preset];
+        storyboard() -> Option<&'static Storyboard>;
+        story() -> Option<&'static dyn AnyStory>;
+        study() -> Study;
+        commands(values: &Values) -> Vec<CommandSpec>;
+        theory(values: &Values) -> Vec<Theory>;
+        sweeps() -> &'static [Sweep];
+        checks() -> &'static [Check];
+        asked(check: &Check) -> Vec<String>;
+        check(check: &Check) -> Box<dyn Checking>;
+        derive(link: &Link) -> IncrementalRun;
+        run_within(link: &Link, events: u32) -> Trace;
+        guarantees(values: &Values) -> Vec<Verdict>;
+    }
+
+    fn run(&self, link: &Link) -> Trace {
+        BASELINES.set(BASELINES.get() + usize::from(link.acts.is_empty()));
+        quorum().run(link)
+    }
+}
+
+#[test]
+fn the_first_fault_simulates_the_baseline_once_and_later_edits_reuse_it() {
+    let catalog = Catalog::new(vec![CatalogEntry::lazy::<Quorum>(|| &Counting)]);
+    let mut session = Session::open(&catalog, Link::of("quorum")).unwrap();
+    BASELINES.set(0);
+    for (fault, expected) in [("crash.A", 1), ("pause.C", 0)] {
+        session = session.update_keeping_chapter(&catalog, Action::AddAct(fault.into()));
+        assert!(session.what_if().is_some());
+        assert_eq!(BASELINES.take(), expected, "{fault}");
+    }
+    let card = session.what_if().unwrap();
+    let repair = Action::Open(card.repaired(&catalog, &session).unwrap().into());
+    for action in [repair, card.undo(&session).unwrap()] {
+        assert!(session.update_keeping_chapter(&catalog, action).what_if().is_some());
+    }
+    assert_eq!(BASELINES.take(), 0);
+}

@@ -19,7 +19,7 @@ const MARKS_MAX: usize = 24;
 const MARK_PX: f64 = 21.0;
 /// Number of positions on the timeline.
 const STEPS: u64 = 1_000;
-const REPLAY_RULE: &str = "Changing a setting replays your actions from the start.";
+const REPLAY_RULE: &str = "Changing a setting replays your actions.";
 
 /// A state of the clock other than "Live" and "Paused", with its label and its CSS class.
 #[derive(Copy, Clone)]

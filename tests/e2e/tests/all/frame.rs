@@ -200,3 +200,21 @@ fn undo_appears_once_there_is_something_to_undo() {
     page.wait_gone("[data-test=undo]");
     page.wait_until("the first run", "!location.hash.includes('crash')");
 }
+
+#[test]
+fn above_the_diagram_an_action_bar_leaves_the_scene_as_large_as_in_a_story() {
+    let page = Page::open_sized("#/quorum?at=20&tab=diagram", 1366, 650);
+    page.wait_for(".divided [data-test=stage] .node");
+    let in_story = page.rect("[data-test=stage]").3;
+    for link in ["quorum?live=on&at=1s", "isolation?live=on&at=1s", "raft?exercise=deposed"] {
+        page.visit(&format!("#/{link}&tab=diagram"));
+        page.wait_for(".divided .live-action");
+        let (_, _, width, height) = page.rect("[data-test=stage]");
+        assert!(width > 700.0 && height >= in_story, "{link}: {width}×{height}");
+        assert!(is_in_view(&page, ".live-action"), "{link}");
+    }
+    page.click(".live-action[aria-expanded]");
+    page.wait_for("[data-test=picks]");
+    assert!(is_in_view(&page, ".pick-submit"));
+    assert_eq!(page.axe(), [""; 0]);
+}

@@ -1,4 +1,4 @@
-// Returns one line for each piece of the settings' row that overlaps another, or leaves the row.
+// Returns one line for each piece of the settings' row that is cut off, overlaps or leaves it.
 const row = document.querySelector("[data-test=key-settings]");
 const pieces = [...row.querySelectorAll("label, button, input, select, output, strong > *")];
 const shown = pieces.filter((one) => one.checkVisibility());
@@ -10,6 +10,7 @@ shown.forEach((one, at) => {
   // Allow one pixel for rounding.
   const beyond = [outer.left - a.left, a.right - outer.right, outer.top - a.top, a.bottom - outer.bottom];
   if (Math.max(...beyond) > 1) wrong.push(`${name(one)} leaves the row`);
+  if (one.matches("label") && one.scrollWidth > one.clientWidth) wrong.push(`${name(one)} is cut off`);
   for (const other of shown.slice(at + 1)) {
     const b = other.getBoundingClientRect();
     const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);

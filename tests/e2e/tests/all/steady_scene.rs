@@ -130,3 +130,13 @@ fn no_settings_overlap_in_any_chapter_on_a_phone() {
         }
     }
 }
+
+#[test]
+fn the_fullest_rows_of_settings_stay_whole_in_free_play_on_a_phone() {
+    let page = Page::open_sized("#/", 390, 750);
+    for pattern in ["lease", "version-vector", "paxos"] {
+        page.visit(&format!("#/{pattern}?live=on&at=1s"));
+        page.wait_for(".free-play .key-setting");
+        assert_eq!(page.exec(FIND_OVERLAPS), json!([]), "{pattern}");
+    }
+}

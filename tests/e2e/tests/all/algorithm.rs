@@ -176,3 +176,14 @@ fn a_switched_line_stays_in_view_and_only_the_card_reports_the_violation() {
     page.wait_for("[data-test=compare-rule]");
     assert_eq!(page.count("[data-test=without-broken]"), 0);
 }
+
+#[test]
+fn the_legend_is_in_view_beside_and_over_the_scene() {
+    let page = Page::open("#/two-phase-commit?at=14&tab=algorithm");
+    for (width, height) in [(1366, 650), (1024, 768), (390, 750)] {
+        page.set_viewport(width, height);
+        page.wait_count(".side-panel", usize::from(width >= 1340));
+        page.wait_text("[data-test=code-legend]", "has run");
+        assert!(crate::frame::is_in_view(&page, "[data-test=code-legend]"), "{width}");
+    }
+}

@@ -118,3 +118,15 @@ fn a_search_that_finds_nothing_ends_within_ten_seconds() {
     assert!(start.elapsed().as_secs() <= 10);
     page.wait_for("[data-test=break-it]:focus");
 }
+
+#[test]
+fn the_card_of_a_threshold_leads_to_a_false_alarm() {
+    let page = Page::open("#/failure-detector?phi=4&note=chapter.2");
+    page.click("[data-test=change] [data-test=break-it]");
+    page.wait_text("[data-test=found]", "suspected a live service");
+    panels::open(&page, "guarantees");
+    page.wait_text("[data-test=not-promised]", "No false alarm");
+    page.click("[aria-label*=accuracy] [data-test=break-it]");
+    page.wait_text("[data-test=found-shown]", "In this run");
+    assert_eq!(page.count("[data-test=show-found]"), 0);
+}

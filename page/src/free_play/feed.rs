@@ -20,7 +20,7 @@ const ENTRIES_MAX: usize = 30;
 const REWOUND: &str =
     "This is the past. Acting now discards the later actions, and Undo restores them.";
 const HINT: &str =
-    "Press a button under the scene, or click anything in it. What you do appears here.";
+    "Press a button by the scene, or click anything in it. What you do appears here.";
 
 /// The column.
 pub fn column(panel: &Panel, ticks: &[bool]) -> Html {

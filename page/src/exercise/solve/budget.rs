@@ -47,7 +47,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
         "" => "Everything else is locked.".to_string(),
         gestures => {
             let has_bar = !panel.session.embedded();
-            let how = if has_bar { "Press a button under the scene to act." } else { gestures };
+            let how = if has_bar { "Press a button by the scene to act." } else { gestures };
             let first = if panel.session.trace.last() > 0 {
                 "Play the run once, to see what happens by itself. Then go to a moment of it."
             } else {

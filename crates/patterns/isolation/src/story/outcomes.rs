@@ -47,9 +47,9 @@ fn with_row(outcome: Outcome, clerk: NodeId, number: u32, cell: &str) -> Outcome
     outcome.row(&subject, &subject, cell)
 }
 
-/// Returns the commands for `clerk`. Of one that it never saw, the run has only the description.
+/// Returns the commands for `clerk`, including those that it never saw.
 fn commands<'r>(run: &Run<'r>, clerk: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
-    let all = pieces::causes::Order::all(run.trace).into_iter();
+    let all = run.orders().into_iter();
     all.filter(move |order| order.node == clerk).map(|order| order.act)
 }
 

@@ -89,11 +89,10 @@ fn delay(run: &Run, request: &Request) -> String {
     if is_late { ", but late".into() } else { String::new() }
 }
 
-/// Returns the commands for `robot`. Of one that it never saw, the run has only the description.
+/// Returns the commands for `robot`, including those that it never saw.
 fn commands<'r>(run: &Run<'r>, robot: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
-    let all = pieces::causes::Order::all(run.trace).into_iter();
-    all.filter(move |order| order.node == robot && order.command.starts_with("propose"))
-        .map(|order| order.act)
+    let all = run.orders().into_iter();
+    all.filter(move |order| order.node == robot).map(|order| order.act)
 }
 
 /// Tells a command that its robot never saw, because it was down or stayed paused.

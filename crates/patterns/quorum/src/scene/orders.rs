@@ -6,7 +6,9 @@ use crate::engine::message::{Command, OpKind};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use crate::{Quorum, live};
-use pieces::causes::{Order, outage};
+use pieces::causes::outage;
+
+type Order<'t> = crate::lesson::telling::Order<'t, Quorum>;
 
 /// A request that has found its clinic down or paused.
 #[derive(Copy, Clone)]
@@ -20,9 +22,8 @@ fn orders<'s>(shot: &Shot<'s, Quorum>, side: OpKind) -> Vec<Order<'s>> {
     if shot.has_cue(live::CUE) || shot.trace.stretches.is_empty() {
         return Vec::new();
     }
-    let read = Command::Read.to_string();
     let mut all = Order::all(shot.trace);
-    all.retain(|order| order.command.starts_with(&read) == (side == OpKind::Read));
+    all.retain(|order| matches!(order.command, Command::Read) == (side == OpKind::Read));
     all
 }
 

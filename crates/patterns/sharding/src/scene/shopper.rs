@@ -10,9 +10,9 @@ use crate::engine::message::{BOOK, Items, Note, Origin, Request, contents};
 use crate::engine::placement::{APP, Key};
 use crate::engine::protocol::{app, shards};
 use crate::kit::words::capitalize;
+use crate::lesson::telling::Order;
 use crate::lesson::{Shot, pluralize};
 use crate::sim::{NodeId, Status};
-use pieces::causes::Order;
 
 const ANA: (Color, Outfit) = (Color::Id(3), Outfit::Casual);
 
@@ -68,7 +68,7 @@ fn find_request<'s>(
 
 /// Whether a request has come due after the event `asked`, and the app server has not taken it.
 fn has_untaken_request(shot: &Shot<'_, Sharding>, asked: u32) -> bool {
-    let is_later = |order: &Order| {
+    let is_later = |order: &Order<Sharding>| {
         order.node == APP && order.time.is_some() && (asked + 1..=shot.event).contains(&order.due)
     };
     !shot.world.is_up(APP)

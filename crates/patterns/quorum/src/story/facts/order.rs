@@ -1,11 +1,12 @@
 //! The requests that a script or a link orders, whether or not a clinic takes them.
 
 use super::Request;
+use crate::Quorum;
 use crate::engine::message::{Command, OpKind};
+use crate::lesson::telling;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Time};
 use crate::story::Run;
-use pieces::causes;
 
 pub(crate) struct Order<'r> {
     /// Its description and its number among equal ones, which no fault or later addition changes.
@@ -25,10 +26,10 @@ impl<'r> Order<'r> {
     /// Returns the orders of the script, and then those of the link.
     pub fn all(run: &Run, requests: &'r [Request]) -> Vec<Order<'r>> {
         let mut all = Vec::new();
-        for causes::Order { key, node, command, time, event, due, .. } in
-            causes::Order::listed(run.trace)
+        for telling::Order { key, node, command, time, event, due, .. } in
+            telling::Order::<Quorum>::listed(run.trace)
         {
-            let is_read = command.starts_with(&Command::Read.to_string());
+            let is_read = matches!(command, Command::Read);
             let kind = if is_read { OpKind::Read } else { OpKind::Write };
             let taken = requests.iter().find(|request| Some(request.begin) == event);
             all.push(Order { key, kind, clinic: node, time, event, due, taken });

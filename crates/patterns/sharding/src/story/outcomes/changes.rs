@@ -3,8 +3,8 @@
 use super::{WAIT_STEP, stopped, with_row};
 use crate::checks::guarantees::blocking_outage;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Change, Message, Note};
-use crate::engine::placement::{APP, COORDINATOR, Map};
+use crate::engine::message::{Change, Command, Message, Note};
+use crate::engine::placement::{APP, COORDINATOR, Map, name};
 use crate::engine::protocol::{coordinator, shards};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace;
@@ -18,9 +18,11 @@ use pieces::causes::{barrier, setbacks};
 /// The transit time from which a message without carts counts as delayed.
 const OVERDUE: Span = Span::ms(100);
 
-pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
-    let (verb, node) = order.command.split_once(' ').unwrap_or_default();
-    let (noun, verb) = if verb == "add" { ("join", "joining") } else { ("removal", "leaving") };
+pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
+    let (node, noun, verb) = match change {
+        Change::Join(node) => (name(node), "join", "joining"),
+        Change::Leave(node) => (name(node), "removal", "leaving"),
+    };
     let subject = format!("{node}’s {noun}");
     let unstarted = |event, cause: String| {
         let outcome = Outcome::new(event, format!("{node} never starts {verb}."));
@@ -90,7 +92,7 @@ fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
             Note::Rejected(change, why) => (change, Err(why)),
             _ => return None,
         };
-        (change.to_string() == order.command).then_some(result)
+        (Command::Change(change) == *order.command).then_some(result)
     })
 }
 

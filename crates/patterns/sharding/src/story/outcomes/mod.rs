@@ -9,6 +9,7 @@ mod store;
 use super::Run;
 use super::facts::order::Order;
 use super::obstacles::clause;
+use crate::engine::message::Command;
 use crate::engine::placement::COORDINATOR;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
@@ -23,7 +24,11 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     if run.settings.settings.traffic > 0 {
         all.push(crowd::outcome(run));
     }
-    all.extend(Order::all(run, COORDINATOR).iter().map(|order| changes::outcome(run, order)));
+    for order in Order::all(run, COORDINATOR) {
+        if let Command::Change(change) = *order.command {
+            all.push(changes::outcome(run, &order, change));
+        }
+    }
     all.extend([store::usable_carts(run), store::coordination(run)]);
     all
 }

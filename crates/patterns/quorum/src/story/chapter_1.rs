@@ -3,8 +3,8 @@
 use super::Run;
 use super::facts::{Clinics, Cluster, Request, takes_newest, waits_for_quorums};
 use super::phrases::{
-    all_clinics, back_again, counted, focus_on, form, named, r_and_w, replies, spelled, subject,
-    why_too_few,
+    all_clinics, back_again, counted, focus_on, form, moved_reader, named, r_and_w, replies,
+    spelled, subject, why_too_few,
 };
 use crate::Quorum;
 use crate::engine::message::OpKind;
@@ -49,13 +49,15 @@ fn five_charts(run: &Run, story: &mut Telling) {
     let Quorum { n, r, w, .. } = *run.settings;
     let gain = if r.max(w) < n { ", so one outage need not stop treatment" } else { "" };
     let title = label(format!("One patient, {}", counted(n, "chart")));
-    story.part("five-charts", 0, title).focus(focus_on(&[], "clinic", Clinics::all(run))).say(
-        format!(
+    story
+        .part("five-charts", 0, title)
+        .focus(focus_on(&[], "clinic", Clinics::all(run)))
+        .say(format!(
             "{} clinics each keep a copy of a patient’s chart{gain}. Every copy is at version 1 \
              (v1): no allergies.",
             capitalize(&spelled(n))
-        ),
-    );
+        ))
+        .say(moved_reader(run).unwrap_or_default());
 }
 
 fn records_allergy(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {

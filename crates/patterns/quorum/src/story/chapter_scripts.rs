@@ -15,7 +15,7 @@ pub(super) fn stale_read(quorum: &Quorum) -> Option<String> {
     if quorum.quorums_overlap() {
         return None;
     }
-    let reader = if n >= 5 { n - 2 } else { 1 };
+    let reader = scenario_reader(n);
     // The scenario crashes the last clinic if N ≥ 3, and slows the one before it if N ≥ 5.
     let already_old = (u16::from(n >= 3) + u16::from(n >= 5)).min(n - w);
     let holders = n - r.max(already_old);
@@ -98,8 +98,13 @@ pub(super) fn two_writes(quorum: &Quorum) -> Option<String> {
     (quorum.n < 4).then(|| format!("do={WRITE}~7ms.write.{last}.latex&skip=all"))
 }
 
+/// Returns the clinic of the read in chapters 1 and 2.
+pub(super) fn scenario_reader(n: u16) -> u16 {
+    if n >= 5 { n - 2 } else { 1 % n }
+}
+
 /// Returns the number of clinics that get the write in chapter 3, and the clinic of the reads.
-fn minority_and_reader(n: u16) -> (u16, u16) {
+pub(super) fn minority_and_reader(n: u16) -> (u16, u16) {
     let minority = ((n - 1) / 2).max(1);
     (minority, (minority + 1).min(n - 1))
 }

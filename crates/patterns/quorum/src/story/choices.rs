@@ -1,5 +1,7 @@
 //! The sentences that weigh a choice of N, R and W, with which the chapters and further runs end.
 
+use super::Run;
+use super::facts::would_succeed;
 use super::phrases::{form, r_and_w, setting, spelled};
 use crate::engine::message::OpKind;
 use crate::lesson::telling::{Telling, ToldPart};
@@ -7,6 +9,9 @@ use crate::scene::cue::{NO_OVERLAP, TRADE_OFF};
 use crate::{Handoff, Quorum};
 
 pub(super) const STAKES: &str = "Doctors must not miss an allergy in a patient’s chart.";
+
+pub(super) const NEEDS_CLINICS: &str =
+    "Larger quorums help only if both the write and the read can reach enough clinics.";
 
 pub(super) const CHOOSING: &str = "Choosing R and W";
 
@@ -77,12 +82,23 @@ pub(super) fn overlapping_r(quorum: &Quorum) -> u16 {
     quorum.n - quorum.w + 1
 }
 
-/// Advises how to make the quorums overlap. It never advises W = N, with which a write fails
-/// while a clinic is down.
-pub(super) fn how_to_overlap(quorum: &Quorum) -> String {
+/// Advises how to make the quorums overlap, as far as the faults of this run allow that.
+pub(super) fn how_to_overlap(run: &Run) -> String {
+    let quorum = run.settings;
+    let r = overlapping_r(quorum);
     let w = quorum.n - quorum.r + 1;
-    let other = if w < quorum.n { format!(" or W to {w}") } else { String::new() };
-    format!("To make the quorums overlap, raise R to {}{other}.", overlapping_r(quorum))
+    let mut changes = Vec::new();
+    if would_succeed(run, r, quorum.w) {
+        changes.push(format!("R to {r}"));
+    }
+    // With W = N, a write fails while any clinic is down.
+    if w < quorum.n && would_succeed(run, quorum.r, w) {
+        changes.push(format!("W to {w}"));
+    }
+    if changes.is_empty() {
+        return NEEDS_CLINICS.to_string();
+    }
+    format!("To make the quorums overlap, raise {}.", changes.join(" or "))
 }
 
 /// Opens a chapter in which a rule is off, so that requests do not wait for their quorums.

@@ -46,7 +46,7 @@ pub(super) fn choose_quorums(run: &Run, story: &mut Telling) -> Option<()> {
         ));
         if !quorum.quorums_overlap() {
             part.say(format!("However, with {}, a read can miss it.", r_and_w(quorum)));
-            part.say(how_to_overlap(quorum));
+            part.say(how_to_overlap(run));
         } else if r == majority(quorum) && w == r {
             part.say(usual_choice(quorum));
         } else {

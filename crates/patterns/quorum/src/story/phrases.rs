@@ -1,11 +1,13 @@
 //! Names, counts and clauses that several chapters share.
 
 use super::Run;
-use super::facts::{Clinics, Cluster, Obstacles, Request, crashed_before, takes_newest};
-use crate::Quorum;
+use super::chapter_scripts::{minority_and_reader, scenario_reader};
+use super::facts::{Clinics, Cluster, Obstacles, Order, Request, crashed_before, takes_newest};
+use crate::engine::message::OpKind;
 use crate::engine::record::letter;
 use crate::kit::words;
 use crate::lesson::telling::labels;
+use crate::{Handoff, Quorum, Workload};
 
 pub(super) const OVERLAP: &str = "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N";
 
@@ -98,18 +100,29 @@ pub(super) fn clauses(all: &[(Clinics, String)]) -> String {
 
 /// Returns a clause about what keeps `clinics` out of `request` up to `event`. It may be empty.
 pub(super) fn why_silent(run: &Run, request: &Request, clinics: Clinics, event: u32) -> String {
-    let Obstacles { down, paused, cut, lost, held, delayed, late, .. } =
+    let Obstacles { down, paused, cut, lost, held, delayed, late, senders, .. } =
         request.obstacles(run, clinics, event);
-    let back = down.among(Clinics::matching(run, &|id| run.stoppage(id, event).is_none()));
-    let down = down.without(back);
+    let running = Clinics::matching(run, &|id| run.stoppage(id, event).is_none());
+    let [back, resumed] = [down, paused].map(|stopped| stopped.among(running));
+    let [down, paused] = [down, paused].map(|stopped| stopped.without(running));
+    let way = |group: Clinics| match group.among(senders) {
+        replying if replying.is_empty() => format!("to {}", named(group)),
+        replying if replying == group => format!("from {}", named(group)),
+        _ => format!("to or from {}", named(group)),
+    };
+    let messages = |group: Clinics| match group.len() {
+        1 => format!("a message {} is", way(group)),
+        _ => format!("messages {} are", way(group)),
+    };
     clauses(&[
         (down, format!("{} [[crashed]]", subject(down, "has", "have"))),
-        (back, format!("{} down at the time", subject(back, "was", "were"))),
+        (back, format!("{} down", subject(back, "was", "were"))),
         (paused, format!("{} paused", subject(paused, "is", "are"))),
-        (cut, format!("the cut blocks messages to or from {}", named(cut))),
-        (lost, format!("a message to or from {} is lost", named(lost))),
-        (held, format!("a message to or from {} is held back", named(held))),
-        (delayed, format!("a message to or from {} is delayed", named(delayed))),
+        (resumed, format!("{} paused", subject(resumed, "was", "were"))),
+        (cut, format!("the cut blocks messages {}", way(cut))),
+        (lost, format!("{} lost", messages(lost))),
+        (held, format!("{} held back", messages(held))),
+        (delayed, format!("{} delayed", messages(delayed))),
         (late, format!("{} not reply in time", subject(late, "does", "do"))),
     ])
 }
@@ -134,7 +147,9 @@ pub(super) fn why_too_few(run: &Run, request: &Request) -> String {
 
 /// Returns the sentence that a `group` of this size is too small for a quorum, if it is.
 pub(super) fn no_quorum(run: &Run, group: u16) -> Option<String> {
-    let request = match (group < run.settings.r, group < run.settings.w) {
+    let quorum = run.settings;
+    let lacks_acks = group < quorum.acks_needed() && quorum.handoff != Handoff::Sloppy;
+    let request = match (group < quorum.replies_needed(), lacks_acks) {
         (true, true) => "any",
         (true, false) => "a read",
         (false, true) => "a write",
@@ -154,6 +169,18 @@ pub(super) fn back_again(run: &Run, read: &Request, cluster: &Cluster) -> Option
     let back = crashed_before(run, read.begin).among(cluster.old).without(cluster.down);
     let back = back.without(Clinics::only(read.op.at));
     (back.len() == 1).then(|| named(back))
+}
+
+/// Says that the script for this N has Doctor 2 read at another clinic than usual, if it does.
+/// A fault of either clinic then affects her differently, whatever the quorums are.
+pub(super) fn moved_reader(run: &Run) -> Option<String> {
+    let Quorum { n, workload, .. } = *run.settings;
+    let clinic = Order::all(run, &[]).iter().find(|it| it.kind == OpKind::Read)?.clinic.0;
+    let is_scripted = [scenario_reader(n), minority_and_reader(n).1].contains(&clinic);
+    let clinic = letter(clinic);
+    let n = setting('N', n);
+    (is_scripted && clinic != 'D' && workload == Workload::Scenario)
+        .then(|| format!("With {n}, [[Doctor 2]] has moved from Clinic D to Clinic {clinic}."))
 }
 
 /// Returns a focus on the items with these `keys`, and on the item `prefix` of each of `clinics`.

@@ -1,5 +1,6 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
 mod oracles;
 mod quorum_sizes;
 mod rows;
@@ -13,7 +14,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true: oracles::is_true,
     has_problem: oracles::has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);

@@ -148,3 +148,53 @@ fn no_quorums_keep_both_writes_but_siblings_do() {
         assert!(keeps_penicillin(&session.update(&catalog(), siblings)), "{}", session.link);
     }
 }
+
+/// Returns `start` with each of many faults, at each of `times`.
+fn with_faults(start: &Session, times: [&str; 3]) -> Vec<Session> {
+    let mut all = Vec::new();
+    for time in times {
+        for clinic in ["A", "B", "C", "D", "E"] {
+            for fault in ["crash.?", "split.?", "pause.?", "cut.?-D", "cut.A-?", "drop.?-D.1"] {
+                let mut link = start.link.clone();
+                link.acts.push(format!("{time}.{}", fault.replace('?', clinic)));
+                all.push(Session::open(&catalog(), link).expect("the pattern"));
+            }
+        }
+    }
+    all
+}
+
+#[test]
+fn following_the_advice_under_a_fault_shows_the_allergy() {
+    let mut followed = 0;
+    for (number, times) in [(2, ["0", "15ms", "45ms"]), (3, ["0", "125ms", "170ms"])] {
+        for (r, w) in [(3, 2), (2, 3), (2, 2), (3, 1)] {
+            for session in with_faults(&set(&set(&chapter(number), "r", r), "w", w), times) {
+                let parts = &session.chapter().expect("a chapter").1.parts;
+                for (name, value) in parts.iter().flat_map(advice) {
+                    let safer = set(&session, name, value);
+                    assert!(is_confirmed(&safer.trace), "{}", safer.link);
+                    assert_eq!(answers(&safer.trace), vec![true; number - 1], "{}", safer.link);
+                    followed += 1;
+                }
+            }
+        }
+    }
+    assert!(followed > 100, "{followed}");
+}
+
+#[test]
+fn no_larger_quorum_is_advised_while_the_writer_is_cut_off() {
+    let session = set(&open("do=0.split.A&note=chapter.2"), "w", 2);
+    assert!(advice(part(&session, "choose-quorums")).is_empty());
+}
+
+#[test]
+fn the_story_and_the_card_say_that_another_n_has_moved_the_reader() {
+    const MOVED: &str = "has moved from Clinic D to Clinic B";
+    let cut_off = open("do=20.411ms.split.D&note=chapter.2");
+    assert!(!cut_off.printed_story().contains("has moved"));
+    let smaller = set(&cut_off, "n", 4);
+    assert!(part(&smaller, "asks-every-clinic").text.contains(MOVED));
+    assert!(smaller.what_if().expect("a card").rows.iter().any(|row| row.cause.contains(MOVED)));
+}

@@ -22,7 +22,7 @@ const CASES: &[[&str; 4]] = &[
         "5 of 5, no quorum",
         "two clinics",
     ],
-    ["do=25ms.pause.D~1s.resume.D", "Doctor 2’s read", "Sees it late", "resumes"],
+    ["do=25ms.pause.D~1s.resume.D", "Doctor 2’s read", "Sees the allergy", "resumes"],
     ["do=0.split.B,C", "Doctor 2’s read", "Sees the allergy", "reply, because the cut"],
     ["read_repair=off&do=0.split.E", "Up-to-date charts", "4 of 5", "Clinic E was down"],
     ["do=0.dup.D-D.2", "Doctor 2’s read", "Sees the allergy", "no clinic counts twice"],
@@ -36,12 +36,20 @@ const CASES: &[[&str; 4]] = &[
         "Misses the allergy",
         "kept the write from Clinic B",
     ],
-    ["do=35.441ms.split.D", "Doctor 2’s read", "No chart", "Clinic A replied before the cut"],
-    ["do=0.crash.A", "Doctor 1’s write", "No answer", "Clinic E has crashed too"],
-    ["do=0.split.A", "Doctor 2’s read", "Misses the allergy", "Clinic E restarted"],
-    ["do=0.crash.D", "Up-to-date charts", "3 of 5", "Read repair means"],
+    ["do=35.441ms.split.D", "Doctor 2’s read", "No chart", "Clinic A replied earlier"],
+    ["do=0.crash.A", "Doctor 1’s write", "No answer", "Clinic A, which is down"],
+    ["do=0.split.A", "Doctor 2’s read", "Misses the allergy", "Clinic E was down"],
+    ["do=0.crash.D", "Up-to-date charts", "3 of 5", "none repairs"],
     ["off=save-first", "Doctor 1’s write", "Only in memory", "disk"],
-    ["do=27ms.crash.E", "Up-to-date charts", "4 of 5", "Clinic E is not running"],
+    ["do=27ms.crash.E", "Up-to-date charts", "4 of 5", "Clinic E has crashed"],
+    ["do=0.crash.B", "Doctor 1’s write", "Confirmed", "although Clinic B and Clinic E"],
+    ["r=5&do=0.cut.B-D", "Doctor 2’s read", "No chart", "blocks messages from Clinic B"],
+    [
+        "r=1&w=1&read_repair=off&seed=2&n=4&do=6ms.split.A",
+        "Doctor 2’s read",
+        "Misses the allergy",
+        "the cut blocks messages to Clinic A",
+    ],
 ];
 
 #[test]
@@ -54,4 +62,16 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         assert_eq!(row.cell, *cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
+}
+
+#[test]
+fn only_a_wait_that_is_much_longer_than_usual_changes_a_row() {
+    let row = |faults: &str| {
+        let rows = crate::SUBJECT.card(&format!("do={faults}&note=chapter.2")).rows;
+        rows.into_iter().find(|row| row.subject == "Doctor 2’s read")
+    };
+    assert!(row("25ms.pause.D~40ms.resume.D").is_none_or(|row| !row.is_changed));
+    let slow = row("25ms.pause.D~1s.resume.D").expect("a row");
+    assert!(slow.is_changed && slow.usual.contains(" after ") && slow.now.contains(" after "));
+    assert!(slow.cause.contains("Clinic D was paused"), "{}", slow.cause);
 }

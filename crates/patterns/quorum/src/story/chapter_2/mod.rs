@@ -106,7 +106,7 @@ fn choose_quorums(run: &Run, story: &mut Telling) {
             "Small quorums answer sooner and survive more crashes, but a missed allergy is too \
              high a price.",
         );
-        part.say(how_to_overlap(quorum));
+        part.say(how_to_overlap(run));
     } else if is_usual && quorum.handoff != Handoff::Sloppy {
         compare_with_fast_reads(part, quorum);
     } else {

@@ -7,10 +7,10 @@ use crate::lesson::telling::{Question, Telling, ToldPart, label};
 use crate::scene::cue::{APART, NO_OVERLAP, NO_REPAIR, REPAIR};
 use crate::story::Run;
 use crate::story::chapter_scripts::stale_read_query;
-use crate::story::facts::{Clinics, Cluster, Repair, Request, slowed_replies, takes_newest};
+use crate::story::facts::{Clinics, Cluster, Repair, Request, takes_newest};
 use crate::story::phrases::{
-    OVERLAP, all_clinics, back_again, counted, every, few_lack, focus_on, form, letters, named,
-    ordinal, replies, setting, spelled, subject,
+    OVERLAP, all_clinics, back_again, counted, every, few_lack, focus_on, form, letters,
+    moved_reader, named, ordinal, replies, setting, spelled, subject,
 };
 use crate::{Handoff, Quorum};
 
@@ -40,6 +40,7 @@ fn begins(run: &Run, story: &mut Telling, read: &Request, cluster: &Cluster) {
     if let Some(back) = &back {
         part.say(format!("{back} is back with its old chart."));
     }
+    part.say(moved_reader(run).unwrap_or_default());
     let own_copy = match back {
         _ if !cluster.old.has(read.op.at) => "",
         Some(_) => ", whose copy is old, too",
@@ -160,8 +161,9 @@ fn misses_allergy(
     cluster: &Cluster,
 ) {
     let quorum = run.settings;
-    let is_slowed = cluster.holders.without(slowed_replies(run, read)).is_empty();
-    if is_slowed && !cluster.holders.is_empty() {
+    let slow = read.obstacles(run, cluster.holders, read.end);
+    let is_slowed = cluster.holders == slow.delayed.with(slow.late);
+    if is_slowed && !slow.delayed.is_empty() {
         part.say("In this run, every reply with v2 is slow.");
     }
     part.say(format!(

@@ -10,9 +10,6 @@ use crate::story::phrases::{
     all_clinics, counted, focus_on, form, setting, spelled, subject, why_too_few,
 };
 
-/// The longest cause of a failure that leaves room in its part for the consequence.
-const SHORT_CAUSE_WORDS: usize = 19;
-
 pub(super) fn begins(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {
     let (sent, _) = write.sent?;
     let title =
@@ -62,7 +59,10 @@ pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()
         let why = why_too_few(run, write);
         part.focus(focus_on(&["writer", "write-row"], "clinic", cluster.down));
         part.say(format!("The write needs {acks} ({}), but {why}.", setting('W', w)));
-        part.say(if why.split(' ').count() > SHORT_CAUSE_WORDS {
+        let missing = Clinics::all(run).without(write.quorum());
+        let found = write.obstacles(run, missing, write.end);
+        // More kinds of obstacle leave no room for the consequence.
+        part.say(if missing != found.down.with(found.cut) {
             "So the write fails."
         } else {
             "So the write fails, and [[Doctor 1]] cannot tell whether the allergy was saved."
@@ -87,7 +87,8 @@ pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()
 fn waits_no_longer(run: &Run, write: &Request, cluster: &Cluster) -> String {
     let others = Clinics::all(run).without(write.quorum());
     let down = others.among(cluster.down);
-    let slow = write.obstacles(run, others.among(cluster.old).without(down), write.end).late;
+    let slow = write.obstacles(run, others.among(cluster.old).without(down), write.end);
+    let slow = slow.late.with(slow.delayed);
     let whom = match (others.len(), down.len(), slow.len()) {
         (0, ..) => return "is told that it is saved".to_string(),
         (1, 1, _) => "[[crashed]] clinic".to_string(),

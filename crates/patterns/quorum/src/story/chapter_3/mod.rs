@@ -6,7 +6,8 @@ mod second_read;
 use super::choices::{one_copy, without_waiting};
 use super::facts::{Clinics, Request, is_original, takes_newest, waits_for_quorums};
 use super::phrases::{
-    all_clinics, counted, every, focus_on, form, letters, named, replies, setting, spelled, subject,
+    all_clinics, counted, every, focus_on, form, letters, moved_reader, named, replies, setting,
+    spelled, subject,
 };
 use super::{Run, chapter_scripts, further_runs};
 use crate::Quorum;
@@ -98,12 +99,17 @@ fn same_quorums(run: &Run, story: &mut Telling) {
         let needs = format!(". A write needs {acks}, and a read needs {}", replies(r));
         (form(n, "One clinic", "A worse day"), needs)
     };
-    story.part("same-quorums", 0, title).focus(&["rules"]).cues(&[SETUP]).say(format!(
-        "{} {} “No allergies” again{needs}. Read repair is {} in this run.",
-        capitalize(&every(n)),
-        form(n, "chart says", "charts say"),
-        if run.settings.is_enabled(Line::ReadRepair) { "on" } else { "off" }
-    ));
+    story
+        .part("same-quorums", 0, title)
+        .focus(&["rules"])
+        .cues(&[SETUP])
+        .say(format!(
+            "{} {} “No allergies” again{needs}. Read repair is {} in this run.",
+            capitalize(&every(n)),
+            form(n, "chart says", "charts say"),
+            if run.settings.is_enabled(Line::ReadRepair) { "on" } else { "off" }
+        ))
+        .say(moved_reader(run).unwrap_or_default());
 }
 
 fn clinics_down(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {

@@ -7,8 +7,8 @@ use crate::engine::record::Copy;
 use crate::lesson::telling::{Question, Telling, ToldPart, label};
 use crate::story::Run;
 use crate::story::chapter_scripts::write_back_query;
-use crate::story::choices::{overlapping_r, survive};
-use crate::story::facts::{Clinics, Request, is_original, takes_newest};
+use crate::story::choices::{NEEDS_CLINICS, overlapping_r, survive};
+use crate::story::facts::{Clinics, Request, is_original, takes_newest, would_succeed};
 use crate::story::further_runs::{WRITE_BACK_TITLE, write_back_fixes};
 use crate::story::phrases::{
     OVERLAP, counted, few_lack, form, r_and_w, replies, setting, spelled, subject,
@@ -215,6 +215,9 @@ fn lesson(run: &Run, write: &Request, cause: Cause) -> (&'static str, String) {
                 counted(quorum.w, "clinic")
             );
             ("Two things to fix", text)
+        }
+        Cause::SmallQuorums if !would_succeed(run, overlapping_r(quorum), quorum.w) => {
+            ("Choosing R for this W", NEEDS_CLINICS.to_string())
         }
         Cause::SmallQuorums => {
             let text = format!(

@@ -3,18 +3,20 @@
 mod clinics;
 mod obstacles;
 mod order;
+mod other_sizes;
 mod request;
 
 pub(super) use clinics::{Clinics, Cluster};
 pub(super) use obstacles::{Obstacles, largest_group};
 pub(super) use order::{Order, follows_write};
+pub(super) use other_sizes::would_succeed;
 pub(super) use request::{Request, Status};
 
 use super::Run;
 use crate::Quorum;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
-use crate::run::trace::{Ending, StretchKind};
+use crate::run::trace::StretchKind;
 
 /// Whether N, R and W are those that the chapters open with.
 pub(super) fn is_original(quorum: &Quorum) -> bool {
@@ -35,24 +37,6 @@ pub(super) fn takes_newest(quorum: &Quorum) -> bool {
 pub(super) fn crashed_before(run: &Run, event: u32) -> Clinics {
     let earlier = || run.trace.stretches.iter().filter(|stretch| stretch.from < event);
     Clinics::matching(run, &|id| earlier().any(|stretch| stretch.kind == StretchKind::Down(id)))
-}
-
-/// Returns the clinics whose reply to `read` was slowed on purpose, and so came too late.
-pub(super) fn slowed_replies(run: &Run, read: &Request) -> Clinics {
-    let mut slowed = Clinics::default();
-    for (event, sent) in run.end.deliveries() {
-        if !matches!(sent.message, Message::Read { op, .. } if *op == read.op) {
-            continue;
-        }
-        let replies = run.trace.record(event).sent.iter();
-        for reply in replies.filter_map(|id| run.trace.letters.get(*id as usize)) {
-            let Ending::Arrived(arrival) = reply.ending else { continue };
-            if run.span(event, arrival) >= run.settings.delay.times(4) {
-                slowed.insert(sent.to);
-            }
-        }
-    }
-    slowed.without(read.quorum())
 }
 
 /// The read repair that follows one read.

@@ -3,10 +3,10 @@
 use super::Clinics;
 use crate::engine::message::Message;
 use crate::lesson::telling::Obstacle;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{self, Ending, Source};
+use crate::run::trace::{self, Ending};
 use crate::sim::NodeId;
 use crate::story::Run;
+use pieces::causes::{barrier, hindrance, messages};
 
 /// Clinics, grouped by the fate of their latest message to or from a coordinator.
 #[derive(Default)]
@@ -16,11 +16,12 @@ pub(crate) struct Obstacles {
     pub cut: Clinics,
     pub lost: Clinics,
     pub held: Clinics,
-    /// The reader has delayed the message on its way.
     pub delayed: Clinics,
-    /// The message is slow for any other reason.
+    /// The message is still on its way, without any fault.
     pub late: Clinics,
     pub unhindered: Clinics,
+    /// The clinics, of any group, that have sent the hindered message.
+    pub senders: Clinics,
 }
 
 impl Obstacles {
@@ -36,51 +37,47 @@ impl Obstacles {
         let mut all = Obstacles::default();
         for clinic in clinics.iter() {
             let ways = [(coordinator, clinic), (clinic, coordinator)];
-            let latest = run.trace.letters.iter().zip(run.end.payloads).rfind(|(it, content)| {
-                it.sent_by <= event && ways.contains(&(it.name.from, it.name.to)) && wanted(content)
+            let exchange = messages(run, event, &|it, content| {
+                ways.contains(&(it.name.from, it.name.to)) && wanted(content)
             });
-            // A cut makes no difference to a clinic that is down anyway.
-            let is_down = latest.is_some_and(|(message, _)| match message.ending {
-                Ending::Lost(at, _) if message.name.to == clinic => {
-                    run.stoppage(clinic, at) == Some(Obstacle::Down(clinic))
-                }
-                _ => false,
-            });
-            let is_held = latest.is_some_and(|(message, _)| message.held.is_some());
-            let is_delayed = latest.is_some_and(|(message, _)| is_slowed(run, message, event));
-            match latest.and_then(|(message, _)| run.obstacle_of(message, event)) {
-                Some(Obstacle::Down(id)) => all.down.insert(id),
-                Some(Obstacle::Paused(id)) => all.paused.insert(id),
-                Some(Obstacle::Cut(..)) if is_down => all.down.insert(clinic),
-                Some(Obstacle::Cut(..)) => all.cut.insert(clinic),
-                Some(Obstacle::Lost(..)) => all.lost.insert(clinic),
-                Some(Obstacle::Late(..)) if is_delayed && is_held => all.held.insert(clinic),
-                Some(Obstacle::Late(..)) if is_delayed => all.delayed.insert(clinic),
-                Some(Obstacle::SlowDisk(_) | Obstacle::Late(..)) => all.late.insert(clinic),
-                None => all.unhindered.insert(clinic),
+            let missing = exchange.last().filter(|(it, _)| run.obstacle_of(it, event).is_some());
+            let Some(&(latest, _)) = missing else {
+                all.unhindered.insert(clinic);
+                continue;
+            };
+            // A reply also suffers from whatever has hindered its request.
+            let request = run.trace.record(latest.sent_by).message;
+            let request = request.map(|id| &run.trace.letters[id as usize]);
+            let request = request.filter(|it| it.name.to == clinic);
+            let mut both = [latest].into_iter().chain(request);
+            match both.find_map(|it| Some((it, hindrance(run, it, event)?))) {
+                Some((message, obstacle)) => all.insert(run, clinic, message, obstacle),
+                None => all.late.insert(clinic),
             }
         }
         all
     }
-}
 
-/// Whether the link holds or delays `message` in flight by `event`. A chapter's own delays are in
-/// the script, or are planned before their messages exist.
-fn is_slowed(run: &Run, message: &trace::Message, event: u32) -> bool {
-    let is_hit = |id: u32| run.trace.letters[id as usize].name == message.name;
-    let added = run.trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
-    added.filter_map(|act| act.event).filter(|at| *at <= event).any(|at| {
-        run.trace.record(at).message.is_some_and(is_hit)
-            && run.trace.fault_kind(at) == Some(FaultKind::Delay)
-    })
+    fn insert(&mut self, run: &Run, clinic: NodeId, message: &trace::Message, obstacle: Obstacle) {
+        if message.name.to != clinic {
+            self.senders.insert(clinic);
+        }
+        // A cut makes no difference to a clinic that is down anyway.
+        let is_down = |at| run.stoppage(message.name.to, at) == Some(Obstacle::Down(clinic));
+        match (obstacle, message.ending) {
+            (Obstacle::Down(id), _) => self.down.insert(id),
+            (Obstacle::Paused(id), _) => self.paused.insert(id),
+            (Obstacle::Cut(..), Ending::Lost(at, _)) if is_down(at) => self.down.insert(clinic),
+            (Obstacle::Cut(..), _) => self.cut.insert(clinic),
+            (Obstacle::Lost(..), _) => self.lost.insert(clinic),
+            _ if message.held.is_some() => self.held.insert(clinic),
+            _ => self.delayed.insert(clinic),
+        }
+    }
 }
 
 /// Returns the most clinics that a running coordinator can exchange messages with after `event`.
 pub(crate) fn largest_group(run: &Run, event: u32) -> u16 {
-    let running = Clinics::matching(run, &|id| run.stoppage(id, event).is_none());
-    let group = |own: NodeId| {
-        let is_cut_off = |id| run.is_cut_off(own, id, event) || run.is_cut_off(id, own, event);
-        running.without(Clinics::matching(run, &is_cut_off)).len()
-    };
-    running.iter().map(group).max().unwrap_or(0)
+    let group = |own| Clinics::matching(run, &|id| barrier(run, own, id, event).is_none()).len();
+    run.settings.replicas().map(group).max().unwrap_or(0)
 }

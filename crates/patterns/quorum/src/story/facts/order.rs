@@ -4,7 +4,6 @@ use super::Request;
 use crate::Quorum;
 use crate::engine::message::{Command, OpKind};
 use crate::lesson::telling;
-use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Time};
 use crate::story::Run;
 
@@ -35,19 +34,6 @@ impl<'r> Order<'r> {
             all.push(Order { key, kind, clinic: node, time, event, due, taken });
         }
         all
-    }
-
-    /// Whether a pause of its clinic delays it by more than a round trip.
-    pub fn is_held_up(&self, run: &Run) -> bool {
-        let Some(request) = self.taken else { return false };
-        let start = self.due;
-        run.trace.stretches.iter().any(|pause| {
-            let Some(end) = pause.to.filter(|end| (start..=request.end).contains(end)) else {
-                return false;
-            };
-            pause.kind == StretchKind::Paused(self.clinic)
-                && run.span(start.max(pause.from), end) > run.settings.delay.times(2)
-        })
     }
 }
 

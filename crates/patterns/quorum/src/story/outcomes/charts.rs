@@ -1,6 +1,5 @@
 //! The state in which a run ends: how many charts are up to date, and whether a quorum is left.
 
-use super::has_room;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
@@ -14,8 +13,7 @@ use crate::story::facts::{
 use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
-
-const READ_REPAIR: &str = "Read repair means that a successful read updates old charts.";
+use pieces::causes::because;
 
 pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outcome {
     let n = run.settings.n;
@@ -34,10 +32,9 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
         ),
     };
     let mut cell = format!("{} of {n}", fresh.len());
-    let is_repair_on = run.settings.is_enabled(Line::ReadRepair);
     let mut causes = Vec::new();
     if !stale.is_empty() {
-        causes.push(why_stale(run, stale, requests));
+        causes.push(why_unwritten(run, stale, requests, last));
     } else if has_write {
         causes.push(how_spread(run));
     }
@@ -49,21 +46,12 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
     } else if !fresh.is_empty() {
         causes.extend(why_unrepaired(run, stale, requests));
         let stopped = Clinics::matching(run, &|id| run.stoppage(id, last).is_some()).among(fresh);
-        let is_brief = stale.is_empty() || !is_repair_on;
-        if !stopped.is_empty() && is_brief {
-            causes
-                .push(format!("{} the write, but cannot answer.", subject(stopped, "has", "have")));
+        if !stopped.is_empty() && stale.is_empty() {
+            causes.push(format!("{} stored it before stopping.", named(stopped)));
         }
     }
-    let mut outcome = Outcome::new(last, result).because(causes.join(" "));
-    // Without a repair, no written part has introduced the term.
-    let has_repair =
-        run.end.deliveries().any(|(_, it)| matches!(it.message, Message::Repair { .. }));
-    let has_term = outcome.cause.to_lowercase().contains("read repair");
-    if has_term && !has_repair && is_repair_on && has_room(&outcome, READ_REPAIR) {
-        outcome.cause = format!("{} {READ_REPAIR}", outcome.cause);
-    }
-    outcome
+    Outcome::new(last, result)
+        .because(causes.join(" "))
         .row("charts", "Up-to-date charts", &cell)
         .failures(failures)
         .costing(stale.len().into())
@@ -107,36 +95,26 @@ fn how_spread(run: &Run) -> String {
     format!("Read repair sends the write to {}.", named(repaired))
 }
 
-fn why_stale(run: &Run, stale: Clinics, requests: &[Request]) -> String {
-    let sent = requests.iter().filter(|request| request.sent.is_some());
+/// Says what has kept the latest write from the `stale` clinics by `event`.
+pub(super) fn why_unwritten(run: &Run, stale: Clinics, all: &[Request], event: u32) -> String {
+    let sent = all.iter().filter(|request| request.sent.is_some_and(|(at, _)| at < event));
     let Some(write) = sent.max_by_key(|request| request.sent.map(|(_, version)| version)) else {
-        return "The write is never sent to any clinic.".to_string();
+        let order = Order::all(run, all).into_iter().find(|it| it.kind == OpKind::Write);
+        let stoppage = order.and_then(|it| run.stoppage(it.clinic, it.due.min(event)));
+        return format!("No clinic has been sent the write{}.", because(run, stoppage, event));
     };
-    why_unwritten(&write_obstacles(run, write, stale, run.trace.last()))
-}
-
-/// Returns what has kept `write` from `clinics` by `event`.
-pub(super) fn write_obstacles(
-    run: &Run,
-    write: &Request,
-    clinics: Clinics,
-    event: u32,
-) -> Obstacles {
     let is_write = |it: &Message| matches!(it, Message::Write { op, .. } if *op == write.op);
-    Obstacles::find(run, write.op.at, clinics, event, &is_write)
-}
-
-pub(super) fn why_unwritten(obstacles: &Obstacles) -> String {
-    let Obstacles { down, paused, cut, lost, held, delayed, late, unhindered } = *obstacles;
+    let Obstacles { down, paused, cut, lost, held, delayed, late, unhindered, .. } =
+        Obstacles::find(run, write.op.at, stale, event, &is_write);
     let why = clauses(&[
         (cut, format!("the cut kept the write from {}", named(cut))),
-        (lost, format!("the write to {} was lost", named(lost))),
+        (lost, format!("the network lost the write to {}", named(lost))),
         (held, format!("the write to {} is held back", named(held))),
         (delayed, format!("the write to {} is delayed", named(delayed))),
         (late, format!("the write to {} is still underway", named(late))),
-        (paused, format!("{} paused with the write unread", subject(paused, "is", "are"))),
+        (paused, format!("{} paused", subject(paused, "is", "are"))),
         (unhindered, format!("{} did not keep the write", named(unhindered))),
-        (down, format!("{} down when the write arrived", subject(down, "was", "were"))),
+        (down, format!("{} down during the write", subject(down, "was", "were"))),
     ]);
     format!("{}.", capitalize(&why))
 }
@@ -150,18 +128,16 @@ fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<Str
     if !run.settings.is_enabled(Line::ReadRepair) {
         return Some("Read repair, which updates old charts, is off.".to_string());
     }
-    if stale.iter().all(|id| run.stoppage(id, last).is_some()) {
-        let stopped = subject(stale, "is", "are");
-        return Some(format!("{stopped} not running now, so read repair cannot help."));
-    }
     let mut later = requests.iter().rev().take_while(|request| request.sent.is_none());
     let Some(read) = later.find(|read| matches!(read.status, Status::Answered(_))) else {
-        return Some("Read repair does not help, because no later read succeeds.".to_string());
+        return Some("No later read succeeds, so none repairs the old charts.".to_string());
     };
     let why = why_silent(run, read, stale, last);
     let mut outages = run.trace.stretches.iter().filter(|it| it.from > read.begin);
     if why.is_empty() && outages.any(|it| it.kind == StretchKind::Down(read.op.at)) {
-        return Some("The read’s coordinator crashes and forgets its read repair.".to_string());
+        return Some(
+            "The read’s coordinator crashes and forgets to repair old charts.".to_string(),
+        );
     }
-    (!why.is_empty()).then(|| format!("Read repair fails, because {why}."))
+    (!why.is_empty()).then(|| format!("The read does not repair that, because {why}."))
 }

@@ -1,7 +1,6 @@
 //! The outcomes of any run: a row for each request, and one for the charts in the end. As in the
 //! scene, Doctor 1 writes and Doctor 2 reads.
 
-mod background;
 mod charts;
 mod requests;
 
@@ -13,8 +12,6 @@ use crate::sim::sorted::sort_by_key;
 
 /// The most requests that are told one by one.
 const LISTED_MAX: usize = 5;
-/// The most words in a result and its cause together.
-const WORDS_MAX: usize = 55;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let requests = Request::all(run);
@@ -34,10 +31,6 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
         outcome.cause = outcome.cause.replace("[[", "").replace("]]", "");
     }
     all
-}
-
-fn has_room(outcome: &Outcome, addition: &str) -> bool {
-    format!("{} {} {addition}", outcome.result, outcome.cause).split(' ').count() <= WORDS_MAX
 }
 
 fn failures(run: &Run, orders: &[Order]) -> Outcome {

@@ -1,24 +1,24 @@
 //! The result of one write or read, and its cause.
 
-use super::background;
-use super::charts::{why_unwritten, write_obstacles};
+use super::charts::why_unwritten;
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::Copy;
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::StretchKind;
 use crate::story::Run;
 use crate::story::facts::{
     Clinics, Order, Request, Status, follows_write, largest_group, takes_newest,
 };
 use crate::story::phrases::{
-    counted, form, named, ordinal, replies, spelled, subject, why_no_old_quorum, why_silent,
-    why_too_few,
+    counted, form, moved_reader, named, ordinal, replies, spelled, subject, why_no_old_quorum,
+    why_silent, why_too_few,
 };
 use crate::text::names::change_text;
+use pieces::causes::{outage, timed};
 
-const CONFIRMED: &str = "Confirmed";
-const SEES: &str = "Sees the allergy";
+/// The change in a wait that a doctor notices, in mean message delays.
+const NOTICED_DELAYS: u64 = 20;
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], all: &[Request]) -> Outcome {
@@ -31,22 +31,24 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], all: &[Request
         (OpKind::Write, Some(place)) => format!("The {place} write"),
         (OpKind::Read, Some(place)) => format!("The {place} read"),
     };
-    let (mut outcome, mut cell) = match order.kind {
+    let (mut outcome, cell) = match order.kind {
         OpKind::Write => write(run, order, &name, all),
         OpKind::Read => read(run, order, place, all),
     };
-    if order.is_held_up(run) {
+    let ended = order.taken.filter(|it| it.status != Status::Open);
+    let stoppage = ended.and_then(|it| outage(run.trace, order.clinic, order.due, it.end));
+    if stoppage == Some(Obstacle::Paused(order.clinic)) {
         let clinic = run.trace.name(order.clinic);
         outcome.cause = format!("The request waits until {clinic} resumes. {}", outcome.cause);
-        outcome.harm.cost += 1;
-        cell = match cell {
-            CONFIRMED => "Confirmed late",
-            SEES => "Sees it late",
-            other => other,
-        };
     }
-    background::add(run, order, all, &mut outcome);
-    outcome.row(&order.key, &name, cell)
+    if let Some(moved) = moved_reader(run).filter(|_| order.kind == OpKind::Read && earlier == 0) {
+        outcome.cause = format!("{moved} {}", outcome.cause);
+    }
+    let outcome = outcome.row(&order.key, &name, cell);
+    match order.time.filter(|_| outcome.harm.failures == 0) {
+        Some(due) => timed(run, outcome, due, run.settings.delay.times(NOTICED_DELAYS)),
+        None => outcome,
+    }
 }
 
 /// Returns the outcome of a write, and its cell.
@@ -62,7 +64,7 @@ fn write(run: &Run, order: &Order, name: &str, all: &[Request]) -> (Outcome, &'s
             } else if !run.settings.is_enabled(Line::SaveFirst) {
                 "Only in memory"
             } else {
-                CONFIRMED
+                "Confirmed"
             };
             let is_unsafe = write.replies.is_empty() || !run.settings.is_enabled(Line::SaveFirst);
             return (outcome.because(why_saved(run, write)).costing(u64::from(is_unsafe)), cell);
@@ -98,7 +100,7 @@ fn why_saved(run: &Run, write: &Request) -> String {
             counted(w, "ACK"),
             form(w, "it", "them"),
             named(write.quorum())
-        ) + duplicate(run, write)
+        ) + &despite(run, write)
     }
 }
 
@@ -141,7 +143,7 @@ fn read(run: &Run, order: &Order, place: Option<&str>, all: &[Request]) -> (Outc
     } else if is_old {
         ("“No allergies”", "Sees the chart")
     } else if value == "penicillin" {
-        ("the allergy", SEES)
+        ("the allergy", "Sees the allergy")
     } else if copy.items().len() > 1 {
         (quoted.as_str(), "Sees siblings")
     } else {
@@ -168,19 +170,26 @@ fn why_seen(run: &Run, read: &Request) -> String {
         format!("{source} That is luck: old charts alone could have answered, but {why}.")
     } else {
         let needed = replies(run.settings.replies_needed());
-        format!("{source} The read waits for no more than {needed}.{}", duplicate(run, read))
+        format!("{source} The read needs {needed}.{}", despite(run, read))
     }
 }
 
-/// Returns a further sentence if the network duplicates a message of `request`, or else nothing.
-fn duplicate(run: &Run, request: &Request) -> &'static str {
+/// Returns a further sentence about the faults that `request` has withstood, or else nothing.
+fn despite(run: &Run, request: &Request) -> String {
     let mut all = run.trace.letters.iter().zip(run.end.payloads);
     let has_copy = all.any(|(it, content)| it.copy_of.is_some() && request.owns(content));
     if has_copy && run.settings.is_enabled(Line::CountOnce) {
-        " Despite the duplicate, no clinic counts twice."
-    } else {
-        ""
+        return " Despite the duplicate, no clinic counts twice.".to_string();
     }
+    let why = faults_of(run, request, Clinics::all(run));
+    why.map(|why| format!(" So it succeeds although {why}.")).unwrap_or_default()
+}
+
+/// Returns a clause about the faults that keep any of `clinics` out of the quorum of `request`.
+fn faults_of(run: &Run, request: &Request, clinics: Clinics) -> Option<String> {
+    let unheard = clinics.without(request.quorum());
+    let hindered = unheard.without(request.obstacles(run, unheard, request.end).late);
+    Some(why_silent(run, request, hindered, request.end)).filter(|why| !why.is_empty())
 }
 
 fn why_missed(run: &Run, read: &Request, all: &[Request]) -> String {
@@ -189,38 +198,20 @@ fn why_missed(run: &Run, read: &Request, all: &[Request]) -> String {
         let reply = subject(new, "replies", "reply");
         return format!("{reply} with the allergy, but only the first reply is used.");
     }
-    let holders = read.at_end(run).holders;
-    if holders.is_empty() {
-        return "No clinic has the allergy at that time.".to_string();
+    let cluster = read.at_end(run);
+    let mut causes = Vec::new();
+    if all.iter().any(|it| it.status == Status::Confirmed && it.replies.is_empty()) {
+        causes.push("The write was confirmed without a quorum.".to_string());
     }
-    let source = format!("The read waits only for {}, with the old chart.", named(read.quorum()));
-    if let Some(fault) = why_few_holders(run, read, holders, all) {
-        return format!("{fault} Only {} it. {source}", subject(holders, "has", "have"));
+    if !cluster.old.is_empty() {
+        causes.push(why_unwritten(run, cluster.old, all, read.end));
     }
-    match why_silent(run, read, holders.without(read.quorum()), read.end).as_str() {
-        "" => source,
-        why => format!("{source} The allergy is stored elsewhere, but {why}."),
+    if !cluster.holders.is_empty() {
+        let why = faults_of(run, read, cluster.holders).map(|why| format!(", while {why}"));
+        let reply = subject(read.quorum(), "replies", "reply");
+        causes.push(format!("{reply} first, with the old chart{}.", why.unwrap_or_default()));
     }
-}
-
-/// Names the faults that have left a write without a quorum, unless they are all past outages.
-fn why_few_holders(run: &Run, read: &Request, holders: Clinics, all: &[Request]) -> Option<String> {
-    let write = all.iter().rfind(|it| it.sent.is_some() && it.begin < read.begin)?;
-    let is_unacknowledged = write.status == Status::Confirmed && write.replies.is_empty();
-    if is_unacknowledged && holders.len() < run.settings.w {
-        return Some("The write was confirmed without a quorum.".to_string());
-    }
-    let lacking = Clinics::all(run).without(holders);
-    let found = write_obstacles(run, write, lacking, read.end);
-    let running = Clinics::matching(run, &|id| run.stoppage(id, read.end).is_none());
-    let back = found.down.among(running);
-    let blocked = lacking.without(back).without(found.late).without(found.unhindered);
-    if blocked.is_empty() || write.status == Status::Confirmed {
-        return None;
-    }
-    // A sentence about outages alone names them all.
-    let told = if blocked.without(found.down).is_empty() { found.down } else { blocked };
-    Some(why_unwritten(&write_obstacles(run, write, told, read.end)))
+    causes.join(" ")
 }
 
 /// Returns the event and the cause of a request that does not succeed.
@@ -282,5 +273,8 @@ fn shortfall(run: &Run, request: &Request, had: u16, needs: u16) -> String {
     }
     let needed = if request.sent.is_some() { counted(needs, "ACK") } else { replies(needs) };
     let got = if had == 0 { "none".to_string() } else { spelled(had) };
-    format!("The request needs {needed} and gets {got}, because {why}.")
+    let cause = format!("The request needs {needed} and gets {got}, because {why}.");
+    let across = Clinics::matching(run, &|id| run.is_cut_off(id, request.op.at, request.end));
+    let early = across.among(request.quorum());
+    if early.is_empty() { cause } else { format!("{cause} {} replied earlier.", named(early)) }
 }

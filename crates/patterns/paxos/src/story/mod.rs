@@ -11,6 +11,7 @@ pub(crate) mod facts;
 mod further_runs;
 mod highest_ballot;
 mod mias_ballot;
+mod obstacles;
 mod one_phase;
 mod outcomes;
 pub(crate) mod script;

@@ -1,22 +1,24 @@
 //! Tells what Mia and Tom got in any run, and the state in which the car and the acceptors end.
 
 use super::Run;
-use super::causes::{usable_acceptors, why_given_up, why_painted};
+use super::causes::{order_of, why_given_up, why_painted};
 use super::facts::requests::{Fate, Request, requests};
 use super::facts::round::Round;
+use super::obstacles::Obstacles;
 use crate::engine::algorithm::Line;
 use crate::engine::ballot::{Car, FIRST_CAR, for_car};
 use crate::engine::cast::{ROBOTS, person};
 use crate::engine::message::Note;
-use crate::engine::proposer::TIMEOUT;
-use crate::kit::words::capitalize;
+use crate::kit::words::{capitalize, listed};
 use crate::lesson::algorithm::Named;
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Obstacle, Outcome};
 use crate::lesson::{Choice, pluralize};
-use crate::run::trace::PlannedIntervention;
-use crate::settings::Settings;
-use crate::sim::{NodeId, Status};
+use crate::sim::{NodeId, Span};
 use crate::text::rules_off::RULES_OFF;
+use pieces::causes::{clause, timed};
+
+/// The change in a wait that Mia or Tom notices.
+const NOTICED: Span = Span::ms(100);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let requests = requests(run.end);
@@ -51,14 +53,14 @@ fn half(run: &Run, request: &Request) -> Option<Outcome> {
     let unpainted = format!("{name} paints nothing{car}{choice}.");
     let (cell, result, cause) = match request.fate {
         Fate::Painted(color) => {
-            let delay = delay(run, request);
-            let cell = capitalize(&format!("{color}{delay}"));
-            let result = format!("{name} paints {color}{car}{delay}.");
+            let retry = if tries > 1 { format!(" on try {tries}") } else { String::new() };
+            let cell = capitalize(&format!("{color}{retry}"));
+            let result = format!("{name} paints {color}{car}{retry}.");
             (cell, result, why_painted(run, request, &round, color))
         }
         Fate::GaveUp => {
             let result = format!("{name} gives up after {tries} tries{car}{choice}.");
-            ("Bare, gives up".into(), result, why_given_up(run, &round))
+            ("Bare, gives up".into(), result, why_given_up(run, request, &round))
         }
         Fate::Crashed => {
             let cause = format!("{name}'s robot crashes and forgets its proposal.");
@@ -70,35 +72,28 @@ fn half(run: &Run, request: &Request) -> Option<Outcome> {
         }
     };
     let outcome = Outcome::new(request.ended, result).because(cause);
-    let outcome = match request.fate {
-        Fate::Painted(_) if delay(run, request).is_empty() => outcome,
-        Fate::Painted(_) => outcome.costing(u64::from(tries)),
-        _ => outcome.failed(),
-    };
-    Some(with_row(outcome, request.id.at, request.id.number, &cell))
-}
-
-fn delay(run: &Run, request: &Request) -> String {
-    if request.tries > 1 {
-        return format!(" on try {}", request.tries);
+    let outcome = with_row(outcome, request.id.at, request.id.number, &cell);
+    if request.painted().is_none() {
+        return Some(outcome.failed());
     }
-    let painted = run.trace.record(request.ended).time;
-    let times = commands(run, request.id.at).filter_map(|command| command.time);
-    let ordered = times.filter(|time| *time < painted).max();
-    let is_late = ordered.is_some_and(|time| painted.since(time) > TIMEOUT);
-    if is_late { ", but late".into() } else { String::new() }
-}
-
-/// Returns the commands for `robot`, including those that it never saw.
-fn commands<'r>(run: &Run<'r>, robot: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
-    let all = run.orders().into_iter();
-    all.filter(move |order| order.node == robot).map(|order| order.act)
+    let due = order_of(run, request.id, request.ended)?.time?;
+    let mut outcome = timed(run, outcome.costing(u64::from(tries - 1)), due, NOTICED);
+    // A robot waits for a slow acceptor only because the others are hindered too.
+    let faults = Obstacles::of_request(run, request.id, request.ended).clause(run, request.ended);
+    for holdup in &mut outcome.holdups {
+        if let Some(faults) = &faults
+            && holdup.obstacle != Obstacle::Paused(request.id.at)
+        {
+            holdup.sentence = format!("{name} waits longer for a quorum, because {faults}.");
+        }
+    }
+    Some(outcome)
 }
 
 /// Tells a command that its robot never saw, because it was down or stayed paused.
 fn missed_command(run: &Run, robot: NodeId) -> Option<Outcome> {
     let name = person(robot);
-    let event = commands(run, robot).next()?.event.unwrap_or(run.trace.last());
+    let event = run.orders().iter().find(|it| it.node == robot)?.event.unwrap_or(run.trace.last());
     let down = format!("{name}'s robot is down when its turn comes.");
     let cause = lasting_pause(run, robot).unwrap_or(down);
     let outcome = Outcome::new(event, format!("{name} cannot propose.")).because(cause);
@@ -106,7 +101,7 @@ fn missed_command(run: &Run, robot: NodeId) -> Option<Outcome> {
 }
 
 fn lasting_pause(run: &Run, robot: NodeId) -> Option<String> {
-    let is_paused = run.end.status(robot) == Status::Paused;
+    let is_paused = run.stoppage(robot, run.trace.last()) == Some(Obstacle::Paused(robot));
     is_paused.then(|| format!("{}'s robot stays paused, so it takes no step.", person(robot)))
 }
 
@@ -149,43 +144,30 @@ fn why_ruined(run: &Run) -> String {
     format!("Both colors get a quorum, because {reason}.")
 }
 
-/// Says why unsafe settings do not guarantee that a car gets painted in one color.
-fn weakness(settings: &Settings) -> &'static str {
-    if !settings.is_paxos() {
-        "one phase cannot ensure that they both paint the same color"
-    } else if settings.quorums_overlap() {
-        "with a rule off, Paxos no longer guarantees a single color"
-    } else {
-        "their quorums need not overlap"
-    }
-}
-
 /// Tells whether the nodes that are left could paint another car.
 fn next_car(run: &Run) -> Outcome {
     let last = run.trace.last();
     let needed = run.settings.0.largest_quorum();
-    let worst = ROBOTS.into_iter().min_by_key(|robot| usable_acceptors(run, *robot).0);
-    let robot = worst.unwrap_or(ROBOTS[0]);
-    let (count, faults) = usable_acceptors(run, robot);
-    let stopped = ROBOTS.into_iter().find(|robot| !run.end.world.is_up(*robot));
-    let is_alike = usable_acceptors(run, ROBOTS[0]) == usable_acceptors(run, ROBOTS[1]);
-    let who = if is_alike { "each robot" } else { person(robot) };
-    let reach = format!("{who} reaches {}", pluralize(count, "acceptor"));
-    let cause = match (stopped, faults) {
-        (Some(robot), _) => {
-            let state = if run.end.status(robot) == Status::Down { "down" } else { "paused" };
-            format!(
-                "{}'s robot stays {state}, and each robot paints only its own half.",
-                person(robot)
-            )
-        }
-        (None, Some(faults)) => format!("{faults}, so {reach} and needs {needed}."),
-        (None, None) if !run.settings.0.is_safe() => {
-            format!("Both robots reach every acceptor, but {}.", weakness(&run.settings.0))
-        }
-        (None, None) => "Both robots reach every acceptor.".to_string(),
+    let stops = ROBOTS.into_iter().filter_map(|robot| run.stoppage(robot, last));
+    let stops: Vec<String> = stops.map(|stop| clause(run, stop, last)).collect();
+    let [hers, his] = ROBOTS.map(|robot| Obstacles::at_end(run, robot));
+    let (who, worst) = if hers.clause(run, last) == his.clause(run, last) {
+        ("each robot", hers)
+    } else if hers.spared(run) <= his.spared(run) {
+        ("Mia", hers)
+    } else {
+        ("Tom", his)
     };
-    let is_blocked = stopped.is_some() || count < needed;
+    let count = worst.spared(run);
+    let usable = pluralize(count, "acceptor");
+    let cause = match worst.clause(run, last) {
+        _ if !stops.is_empty() => {
+            format!("{}, and each robot paints only its own half.", listed(&stops))
+        }
+        Some(faults) => capitalize(&format!("{faults}, so {who} has {usable} and needs {needed}.")),
+        None => "Both robots reach every acceptor.".to_string(),
+    };
+    let is_blocked = count < needed;
     let is_tight = count == needed && count < run.settings.0.n;
     let (cell, result) = if is_blocked {
         ("Cannot be finished", "The robots could not finish another car.")

@@ -1,5 +1,6 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
 mod rows;
 
 use lesson::link::Link;
@@ -72,6 +73,8 @@ const OTHER_RUNS: &[&str] = &[
     "q1=1&do=0.dup.M-A.1&note=chapter.2",
     changed!("1", "300ms", "protocol=latest", "~100ms.drop.M-A.1"),
     changed!("3", "130ms", "n=3", "~151ms.drop.C-M.2"),
+    "do=0.cut.C-T&note=chapter.2",
+    "do=0.split.B~0.split.M,A,B,C&note=chapter.2",
     "off=adopt,highest&note=chapter.2",
 ];
 
@@ -81,7 +84,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);

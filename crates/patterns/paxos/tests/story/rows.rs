@@ -7,22 +7,23 @@ const CASES: &[[&str; 4]] = &[
     ["do=110ms.split.C", "Tom's half", "Gold on try 2", "C is across the cut"],
     ["do=110ms.crash.A", "Mia's half", "Bare, gives up", "A is down"],
     ["do=110ms.pause.M", "Tom's half", "Purple", "Mia's robot is paused"],
-    ["do=200ms.pause.T~1s.resume.T", "Tom's half", "Gold, but late", "pause"],
+    ["do=200ms.pause.T~1s.resume.T", "Tom's half", "Gold", "pause"],
     ["do=0.crash.T", "The car", "Half gold", "Tom never paints"],
     ["do=1s.crash.A", "The next car", "No acceptor to spare", "A is down"],
-    ["do=1s.split.M", "The next car", "Cannot be finished", "Mia reaches 0"],
+    ["do=1s.split.M", "The next car", "Cannot be finished", "Mia has 0"],
     ["off=adopt", "Tom's half", "Purple", "instead of adopting"],
-    ["do=310ms.crash.C", "Tom's half", "Gold", "Phase 2 uses A and B"],
-    ["do=110ms.split.B", "Mia's half", "Gold on try 2", "a message to C is held up"],
+    ["do=310ms.crash.C", "Tom's half", "Gold", "C is down"],
+    ["do=110ms.split.B", "Mia's half", "Gold on try 2", "a message to C is delayed"],
     ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "until Mia gives up"],
-    ["do=180ms.pause.M", "The next car", "Cannot be finished", "stays paused"],
+    ["do=180ms.pause.M", "The next car", "Cannot be finished", "is paused"],
     ["off=adopt", "The car", "Ruined", "ignores reported colors"],
     ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "A is down"],
-    ["do=0.crash.A", "Tom's half", "Gold on try 6", "in case it is already chosen"],
-    ["do=0.crash.A", "The next car", "No acceptor to spare", "each robot reaches 2"],
-    ["do=110ms.split.T,B", "Mia's half", "Gold", "leaves Tom too few acceptors"],
-    ["do=0.drop.M-A.1~0.drop.M-B.1", "Tom's half", "Purple", "Mia is held up"],
-    ["off=highest", "The next car", "Can be painted", "with a rule off"],
+    ["do=0.crash.A", "Tom's half", "Gold on try 6", "must adopt"],
+    ["do=0.crash.A", "The next car", "No acceptor to spare", "each robot has 2"],
+    ["do=110ms.split.T,B", "Mia's half", "Gold", "Tom does not finish first"],
+    ["do=0.drop.M-A.1~0.drop.M-B.1", "Tom's half", "Purple", "A and B are lost"],
+    ["off=highest", "The next car", "Can be painted", "every acceptor"],
+    ["do=0.cut.C-T", "Tom's half", "Gold on try 2", "from C is stopped by the cut"],
 ];
 
 #[test]
@@ -36,4 +37,23 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         assert_eq!(row.cell, *cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
+}
+
+#[test]
+fn only_a_wait_that_is_much_longer_than_usual_changes_a_row() {
+    let row = |faults: &str| {
+        let rows = crate::SUBJECT.card(&format!("do={faults}&note=chapter.2")).rows;
+        rows.into_iter().find(|row| row.subject == "Tom's half")
+    };
+    assert!(row("200ms.pause.T~330ms.resume.T").is_none_or(|row| !row.is_changed));
+    let slow = row("200ms.pause.T~1s.resume.T").expect("a row");
+    assert!(slow.is_changed && slow.usual.contains(" after ") && slow.now.contains(" after "));
+    assert!(slow.cause.contains("robot was paused"), "{}", slow.cause);
+}
+
+#[test]
+fn a_cause_begins_with_its_own_robot_and_names_its_own_fault() {
+    let card = crate::SUBJECT.card("do=0.split.B~0.split.M,A,B,C&note=chapter.2");
+    let cause = &card.rows.iter().find(|row| row.subject == "Mia's half").expect("a row").cause;
+    assert!(cause.starts_with("Mia") && cause.contains("B is across the cut"), "{cause}");
 }

@@ -1,0 +1,94 @@
+//! Finds the faults between a robot and the acceptors, and words them: "A and B are down".
+
+use super::Run;
+use super::facts::round::Round;
+use crate::engine::cast::{acceptors, codes, is_robot};
+use crate::engine::message::Message;
+use crate::kit::words::listed;
+use crate::lesson::telling::Obstacle;
+use crate::run::trace;
+use crate::sim::{NodeId, OpId, SortedSet};
+use pieces::causes::{barrier, hindrance, is_one_way, messages};
+
+/// Acceptors, each with its latest obstacle.
+pub(super) struct Obstacles(Vec<(NodeId, Obstacle)>);
+
+impl Obstacles {
+    /// Returns the faults that have hit any try of `request` by `event`.
+    pub fn of_request(run: &Run, request: OpId, event: u32) -> Obstacles {
+        Obstacles::find(run, event, &|_, content| content.ballot().request() == request)
+    }
+
+    /// Returns the faults that have hit the phase in which `round` is at `event`.
+    pub fn of_phase(run: &Run, round: &Round, event: u32) -> Obstacles {
+        let phase = round.asked.filter(|asked| *asked < event).unwrap_or(0)..event;
+        Obstacles::find(run, event, &|it, content| {
+            content.ballot() == round.ballot && phase.contains(&it.sent_by)
+        })
+    }
+
+    pub fn at_end(run: &Run, robot: NodeId) -> Obstacles {
+        let obstacle = |id| Some((id, barrier(run, id, robot, run.trace.last())?));
+        Obstacles(acceptors(run.settings.0.n).filter_map(obstacle).collect())
+    }
+
+    fn find(run: &Run, event: u32, wanted: &dyn Fn(&trace::Message, &Message) -> bool) -> Self {
+        let all = messages(run, event, wanted);
+        let latest = |id: NodeId| {
+            let own = all.iter().filter(|(it, _)| it.name.from == id || it.name.to == id);
+            let mut hits = own.filter_map(|(it, _)| match hindrance(run, it, event)? {
+                Obstacle::Down(node) | Obstacle::Paused(node) if node != id => None,
+                // The loss makes no difference if the message could not have crossed anyway.
+                Obstacle::Lost(from, to) if run.is_cut_off(from, to, it.sent_by) => {
+                    Some(Obstacle::Cut(from, to))
+                }
+                obstacle => Some(obstacle),
+            });
+            Some((id, hits.next_back()?))
+        };
+        Obstacles(acceptors(run.settings.0.n).filter_map(latest).collect())
+    }
+
+    /// Number of the other acceptors.
+    pub fn spared(&self, run: &Run) -> u16 {
+        run.settings.0.n - self.0.len() as u16
+    }
+
+    /// Lists the acceptors by their obstacles: "A and B are down and C is paused".
+    pub fn clause(&self, run: &Run, event: u32) -> Option<String> {
+        let mut clauses = Vec::new();
+        for (acceptor, obstacle) in &self.0 {
+            let words = wording(run, *obstacle, event);
+            let alike = self.0.iter().filter(|(_, it)| wording(run, *it, event) == words);
+            let group: SortedSet<NodeId> = alike.map(|(id, _)| *id).collect();
+            if group.iter().next() != Some(acceptor) {
+                continue;
+            }
+            let (way, verbs, state) = words;
+            let number = usize::from(group.len() > 1);
+            let noun = way.map(|way| format!("{} {way} ", ["a message", "messages"][number]));
+            let subject = noun.unwrap_or_default() + &codes(&group);
+            clauses.push(format!("{subject} {} {state}", verbs[number]));
+        }
+        (!clauses.is_empty()).then(|| listed(&clauses))
+    }
+}
+
+/// The direction if messages are the subject, the verb for one and for several, and the state.
+type Wording = (Option<&'static str>, [&'static str; 2], &'static str);
+
+fn wording(run: &Run, obstacle: Obstacle, event: u32) -> Wording {
+    let way = |to| Some(if is_robot(to) { "from" } else { "to" });
+    let (way, lasts, state) = match obstacle {
+        Obstacle::Down(id) => (None, run.stoppage(id, event) == Some(obstacle), "down"),
+        Obstacle::Paused(id) => (None, run.stoppage(id, event) == Some(obstacle), "paused"),
+        Obstacle::SlowDisk(_) => (None, true, "slow"),
+        Obstacle::Cut(from, to) if is_one_way(run.trace, from, to, event) => {
+            (way(to), true, "stopped by the cut")
+        }
+        Obstacle::Cut(from, to) => (None, run.is_cut_off(from, to, event), "across the cut"),
+        Obstacle::Lost(_, to) => (way(to), true, "lost"),
+        Obstacle::Late(_, to) => (way(to), true, "delayed"),
+    };
+    (way, if lasts { ["is", "are"] } else { ["was", "were"] }, state)
+}

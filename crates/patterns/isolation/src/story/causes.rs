@@ -7,15 +7,14 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Reply, Statement, TxId};
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
+use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending, StretchKind};
+use crate::run::trace::{self, StretchKind};
 use crate::settings::Level;
-use crate::sim::{NodeId, Span};
+use crate::sim::{NodeId, Status, Time};
+use pieces::causes::{hindrance, holdups, messages};
 
-/// A message that takes longer than this has been held up.
-const OVERDUE: Span = Span::ms(50);
-
-/// Explains the result that `request` has at `event`: the first fault and the effect, in order.
+/// Explains the result that `request` has at `event`: the faults and their effect, in order.
 pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
     let clerk = request.tx.clerk;
     let own = trouble(run, clerk, event);
@@ -31,6 +30,9 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
             let is_affected =
                 wait.is_some() || (has_seats && !is_overbooked && !sells_beside_ana(run, request));
             let fault = own.or_else(|| theirs().filter(|_| is_affected));
+            let is_held = !holdups(run, Time(0), event).is_empty();
+            let lock = || Some(format!("{} {} waits for the lock.", theirs()?, name(clerk)));
+            let fault = fault.or_else(|| lock().filter(|_| is_held));
             let fault = fault.or_else(|| earlier_crash(run, request));
             let effect = wait.or_else(|| abort(request));
             (fault, effect.unwrap_or_else(|| count(run, request)))
@@ -42,7 +44,7 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
     };
     let fault = fault.unwrap_or_default();
     if is_troubled_afterward(run, request, event) {
-        return format!("{effect} {fault} That only makes the transaction end later.");
+        return format!("{effect} {fault} The COMMIT still succeeds.");
     }
     format!("{fault} {effect}").trim().to_string()
 }
@@ -57,12 +59,14 @@ fn is_troubled_afterward(run: &Run, request: &Request, event: u32) -> bool {
         && steps.pop().is_some_and(|last| trouble(run, tx.clerk, last).is_none())
 }
 
-/// Tells the first fault up to `event` that stops `clerk` or one of its messages.
+/// Tells the faults up to `event` that stop `clerk` or one of its messages.
 pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
     let is_end =
         |note: &Note| note.0.clerk == clerk && matches!(note.1, Step::Committed | Step::RolledBack);
     let event = run.events(is_end).pop().map_or(event, |end| end.min(event));
-    let stop = run.trace.stretches.iter().filter(|it| it.from <= event).find_map(|stretch| {
+    let start = run.orders().iter().find(|it| it.node == clerk)?.due;
+    let begun = run.trace.stretches.iter().filter(|it| it.from <= event);
+    let stop = begun.rev().filter(|it| it.to.is_none_or(|end| end > start)).find_map(|stretch| {
         let verb = match stretch.kind {
             StretchKind::Down(id) if id == clerk => "crashed",
             StretchKind::Paused(id) if id == clerk => "paused",
@@ -70,13 +74,14 @@ pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
         };
         let is_back = stretch.to.is_some_and(|end| end <= event);
         let sequel = if is_back { " and come back" } else { "" };
-        Some((stretch.from, format!("{}'s computer has {verb}{sequel}.", name(clerk))))
+        Some(format!("{}'s computer has {verb}{sequel}.", name(clerk)))
     });
-    let until = stop.as_ref().map_or(event, |(from, _)| *from);
-    let messages = run.trace.letters.iter().zip(run.end.payloads);
-    let mut own = messages.filter(|(it, _)| [it.name.from, it.name.to].contains(&clerk));
-    let first = own.find_map(|(message, content)| mishap(run, message, *content, until));
-    first.or(stop.map(|(_, text)| text))
+    let own = messages(run, event, &|it, _| {
+        [it.name.from, it.name.to].contains(&clerk) && it.sent_by < event && it.copy_of.is_none()
+    });
+    let mishaps = own.into_iter().filter_map(|(it, content)| mishap(run, it, *content, event));
+    let all: Vec<String> = mishaps.chain(stop).collect();
+    (!all.is_empty()).then(|| all.join(" "))
 }
 
 fn undone_by_restart(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
@@ -97,41 +102,34 @@ fn earlier_crash(run: &Run, request: &Request) -> Option<String> {
 }
 
 fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> Option<String> {
-    if message.sent_by >= event || message.copy_of.is_some() {
-        return None;
-    }
     let what = match content {
         Message::Statement(id, Statement::Read(_)) if id.tx.attempt > 1 => {
-            format!("{} retries after the abort, but the new read", id.tx)
+            format!("the read of {}'s retry", id.tx)
         }
         Message::Statement(id, Statement::Read(_)) => format!("{}'s read", id.tx),
         Message::Statement(id, Statement::Write(..)) => format!("{}'s write", id.tx),
         Message::Statement(id, Statement::Commit) => format!("{}'s COMMIT", id.tx),
         Message::Statement(id, Statement::Rollback) => format!("{}'s ROLLBACK", id.tx),
         Message::Reply(id, Reply::Aborted) => {
-            format!("The reply that tells {} of the abort", id.tx)
+            format!("the reply that tells {} of the abort", id.tx)
         }
-        Message::Reply(id, _) => format!("A reply to {}", id.tx),
+        Message::Reply(id, _) => format!("a reply to {}", id.tx),
     };
-    let end = if let Ending::Arrived(at) = message.ending { at.min(event) } else { event };
-    let meets_pause = run.trace.stretches.iter().any(|it| {
-        let overlaps = it.from <= end && it.to.is_none_or(|to| to > message.sent_by);
-        overlaps && it.kind == StretchKind::Paused(DATABASE) && message.name.to == DATABASE
-    });
-    let fate = match run.obstacle_of(message, event) {
-        Some(Obstacle::Down(DATABASE)) => "is lost, because the database is down",
-        Some(Obstacle::Cut(..)) => "is lost at the cut",
-        Some(Obstacle::Lost(..)) => "is lost in the network",
-        _ if run.span(message.sent_by, end) <= OVERDUE => return None,
-        _ if message.held.is_some() => "is held back",
-        _ if meets_pause => "waits while the database is paused",
-        _ => "is delayed",
+    let fate = match hindrance(run, message, event)? {
+        Obstacle::Down(DATABASE) => "arrives while the database is down",
+        Obstacle::Paused(DATABASE) => "waits while the database is paused",
+        Obstacle::Cut(..) => "is lost at the cut",
+        Obstacle::Lost(..) => return Some(format!("The network loses {what}.")),
+        Obstacle::Late(..) if message.held.is_some() => "is held back",
+        Obstacle::Late(..) => "is delayed",
+        _ => return None,
     };
-    Some(format!("{what} {fate}."))
+    Some(capitalize(&format!("{what} {fate}.")))
 }
 
 /// Tells a wait for a lock whose holder neither commits nor rolls back.
 fn long_wait(run: &Run, request: &Request) -> Option<String> {
+    const CRASH: &str = "when the database crashes, so no reply comes";
     let tx = request.tx;
     let (since, holder) = run.first(0, |note| match note.1 {
         Step::Waits(_, holder) if note.0.request() == tx.request() => Some(holder),
@@ -141,9 +139,10 @@ fn long_wait(run: &Run, request: &Request) -> Option<String> {
         Some(End::Aborted(Cause::Idle)) => {
             "until the database's idle timeout aborts that transaction"
         }
-        Some(End::Aborted(Cause::Restart)) => "when the database crashes, so no reply comes",
+        Some(End::Aborted(Cause::Restart)) => CRASH,
         Some(_) => return None,
-        None if !run.end.world.is_up(DATABASE) => "when the database stops, so no reply comes",
+        None if run.end.status(DATABASE) == Status::Down => CRASH,
+        None if !run.end.world.is_up(DATABASE) => "when the database pauses, so no reply comes",
         None if run.notes(since).iter().any(|(.., note)| note.1 == Step::Deadlocked) => {
             "in a deadlock, which the database does not break"
         }

@@ -12,10 +12,11 @@ use crate::lesson::pluralize;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::{PlannedIntervention, StretchKind};
 use crate::settings::Level;
-use crate::sim::{NodeId, Span, Status};
+use crate::sim::{NodeId, Span};
+use pieces::causes::{barrier, clause};
 
-/// Customers notice a result that comes this long after the clerk's last command.
-const LATE: Span = Span::seconds(1);
+/// The change in a wait that customers notice.
+const NOTICED: Span = Span::ms(200);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();
@@ -65,12 +66,11 @@ fn transaction(run: &Run, request: &Request, number: u32) -> Outcome {
     let event = decided(run, request);
     let time = run.trace.record(event).time;
     let ordered = commands(run, tx.clerk).filter_map(|it| it.time).filter(|it| *it <= time).max();
-    let late = if ordered.is_some_and(|it| time.since(it) > LATE) { ", late" } else { "" };
     let retry = if tx.attempt > 1 { " on a retry" } else { "" };
     let (brief, work) = work(request);
     let (cell, predicate) = match request.progress {
-        Progress::Committed => (format!("{brief}{late}"), format!("{work}{retry}{late}")),
-        Progress::RolledBack => (format!("Rolls back{late}"), "rolls back".into()),
+        Progress::Committed => (brief, format!("{work}{retry}")),
+        Progress::RolledBack => ("Rolls back".into(), "rolls back".into()),
         _ if request.is_committed => {
             ("Commits, unconfirmed".into(), format!("{work}, but gets no confirmation"))
         }
@@ -87,9 +87,9 @@ fn transaction(run: &Run, request: &Request, number: u32) -> Outcome {
     let refusal = if has_refused { "has turned customers away, and " } else { "" };
     let outcome = Outcome::new(event, format!("{tx} {refusal}{predicate}."));
     let has_ended = matches!(request.progress, Progress::Committed | Progress::RolledBack);
-    let outcome =
-        if has_ended { outcome.costing(u64::from(!late.is_empty())) } else { outcome.failed() };
-    with_row(outcome.because(cause(run, request, event)), tx.clerk, number, &cell)
+    let outcome = with_row(outcome.because(cause(run, request, event)), tx.clerk, number, &cell);
+    let wait = time.since(ordered.unwrap_or(time));
+    if has_ended { outcome.waited(wait, NOTICED) } else { outcome.failed() }
 }
 
 /// Returns the last step of `request`, or the later fault that keeps its clerk from finishing it.
@@ -206,19 +206,8 @@ fn next_sale(run: &Run) -> Outcome {
 
 fn obstacle(run: &Run, clerk: NodeId) -> Option<String> {
     let world = run.end.world;
-    let state = |node| if run.end.status(node) == Status::Down { "down" } else { "paused" };
-    if !world.is_up(DATABASE) {
-        return Some(format!("the database stays {}", state(DATABASE)));
-    }
-    if !world.is_up(clerk) {
-        return Some(format!("{}'s computer stays {}", name(clerk), state(clerk)));
-    }
-    let is_cut_off = |it: &NodeId| !world.reaches(*it, DATABASE) || !world.reaches(DATABASE, *it);
-    if run.settings.0.clerk_ids().iter().all(is_cut_off) {
-        return Some("the database is cut off".to_string());
-    }
-    if is_cut_off(&clerk) {
-        return Some(format!("{} is cut off from the database", name(clerk)));
+    if let Some(barrier) = barrier(run, DATABASE, clerk, run.trace.last()) {
+        return Some(clause(run, barrier, run.trace.last()));
     }
     let holder = database(world).locks.holders.iter().flatten().find(|it| it.clerk != clerk)?;
     Some(format!("{holder}'s lock is never released"))

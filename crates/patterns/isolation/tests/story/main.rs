@@ -1,5 +1,6 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
 mod rows;
 
 use lesson::run::Trace;
@@ -59,6 +60,8 @@ const OTHER_RUNS: &[&str] = &[
     write_skew!("retry=on", "~420ms.split.A"),
     "level=read-uncommitted&skip=all&do=100ms.sell.A.kids.2~200ms.sell.B.adults.2~300ms.commit.B\
      ~400ms.rollback.A~140ms.split.A&note=chapter.1",
+    "do=0.delay.A-D.3.2s&note=chapter.2",
+    "do=420ms.pause.D&note=chapter.2",
     "do=0.dup.A-D.1&note=chapter.2",
     "do=0.dup.D-A.1&note=chapter.2",
 ];
@@ -69,7 +72,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);

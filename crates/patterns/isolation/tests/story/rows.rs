@@ -4,11 +4,11 @@ use lesson::link::Link;
 
 /// A query, the subject of a row, its cell, and a piece of its cause.
 const CASES: &[[&str; 4]] = &[
-    ["do=410ms.crash.A", "Ben's transaction", "Sells 2 seats, late", "idle timeout"],
+    ["do=410ms.crash.A", "Ben's transaction", "Sells 2 seats", "idle timeout"],
     ["do=410ms.crash.A", "Ana's transaction", "Never finishes", "idle timeout"],
     ["do=350ms.crash.D~360ms.restart.D", "Ana's transaction", "Turns 2 away", "crash"],
     ["do=520ms.crash.D", "Ben's transaction", "Times out", "database is down"],
-    ["do=0.drop.D-A.3", "Ana's transaction", "Commits, unconfirmed", "is lost"],
+    ["do=0.drop.D-A.3", "Ana's transaction", "Commits, unconfirmed", "network loses"],
     ["do=220ms.crash.A~250ms.restart.A", "Ana's transaction", "Sells 2 seats", "come back"],
     ["off=idle&do=410ms.crash.A", "Clerks able to work", "0 of 2", "Ana's lock"],
     ["do=0.drop.B-D.1", "The boat", "6 tickets, 6 seats", "the fault that stops Ben"],
@@ -18,7 +18,9 @@ const CASES: &[[&str; 4]] = &[
     ["do=0.delay.A-D.2.207ms", "Ben's transaction", "Sells 2 seats", "writes first"],
     ["do=0.split.D", "Ana's transaction", "Times out", "“Retry” applies only"],
     ["do=410ms.split.B", "Ben's transaction", "Times out", "tells Ben of the abort is lost"],
-    ["do=520ms.split.B", "Ben's transaction", "Times out", "Ben retries after the abort"],
+    ["do=520ms.split.B", "Ben's transaction", "Times out", "Ben's retry"],
+    ["do=0.cut.D-A", "Clerks able to work", "1 of 2", "from the database to Ana"],
+    ["do=0.delay.A-D.1.60ms~0.drop.A-D.3", "Ana's transaction", "Times out", "loses Ana's COMMIT"],
     ["off=first-wins", "The boat", "8 tickets, 6 seats", "lost update"],
     ["do=110ms.hold.D-A.1", "Ana's transaction", "Times out", "held back"],
     ["do=0.crash.A", "Ben's transaction", "Sells 2 seats", "Ana's computer has crashed"],
@@ -50,4 +52,16 @@ fn a_crash_after_a_conflict_is_not_said_to_prevent_the_second_sale() {
     let trace = lesson.run(&Link::parse("isolation?do=520ms.crash.B"));
     let outcomes = lesson.story().expect("a story").outcomes(&trace);
     assert!(outcomes.iter().any(|it| it.cause == "Only Ana commits a change to the tickets."));
+}
+
+#[test]
+fn only_a_wait_that_is_much_longer_than_usual_changes_a_row() {
+    let row = |faults: &str| {
+        let rows = crate::SUBJECT.card(&format!("do={faults}&note=chapter.2")).rows;
+        rows.into_iter().find(|row| row.subject == "Ben's transaction")
+    };
+    assert!(row("0.delay.A-D.3.50ms").is_none_or(|row| !row.is_changed));
+    let slow = row("0.delay.A-D.3.2s").expect("a row");
+    assert!(slow.is_changed && slow.usual.contains(" after ") && slow.now.contains(" after "));
+    assert!(slow.cause.contains("Ana's COMMIT is delayed"), "{}", slow.cause);
 }

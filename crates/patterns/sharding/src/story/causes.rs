@@ -4,14 +4,14 @@ use super::Run;
 use super::facts::join::Progress;
 use super::facts::shard_at;
 use super::facts::visits::Visit;
-use super::obstacles::{clause, of_messages};
+use super::obstacles::{clause, of_messages, reasons};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{BOOK, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
 use crate::sim::NodeId;
-use pieces::causes::{barrier, because, outage};
+use pieces::causes::{because, outage};
 
 pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> String {
     if let Some(obstacle) = run.stoppage(APP, visit.ended) {
@@ -20,20 +20,27 @@ pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> String {
     }
     let timeout = run.settings.settings.timeout;
     let node = last_asked(run, visit);
-    if let Some(obstacle) = obstacle(run, visit, node) {
-        let obstacle = clause(run, obstacle, visit.ended);
-        return format!("No reply comes within {timeout}, because {obstacle}.");
-    }
-    let wait = wait_at(run, visit, node, visit.ended);
-    wait.unwrap_or_else(|| format!("The reply takes longer than the timeout of {timeout}."))
+    let obstacle = obstacles(run, visit, node).pop();
+    let is_slowed = obstacle.is_none_or(|it| matches!(it, Obstacle::Late(..)));
+    let is_stuck = is_slowed && (obstacle.is_none() || visit.served(run).is_none());
+    wait_at(run, visit, node, visit.ended).filter(|_| is_stuck).unwrap_or_else(|| {
+        let why = reasons(run, "because", obstacle.as_slice(), visit.ended);
+        format!("No reply comes within {timeout}{why}.")
+    })
 }
 
+/// Says what an answered request has waited for, if anything.
 pub(super) fn why_slow(run: &Run, visit: &Visit) -> Option<String> {
     let (served, node) = visit.served(run)?;
-    let Some(obstacle) = obstacle(run, visit, node) else {
-        return wait_at(run, visit, node, served - 1);
-    };
-    Some(format!("The reply comes late, because {}.", clause(run, obstacle, visit.ended)))
+    let why = reasons(run, "although", &obstacles(run, visit, node), visit.ended);
+    let own = (!why.is_empty()).then(|| format!("The reply comes before the timeout{why}."));
+    own.or_else(|| wait_at(run, visit, node, served - 1))
+}
+
+/// Returns ", because" with what has kept a new map from the app server by `event`.
+pub(super) fn why_old_map(run: &Run, event: u32) -> String {
+    let lost = of_messages(run, event, &|it, _| (it.name.from, it.name.to) == (COORDINATOR, APP));
+    because(run, lost.last().copied().or(outage(run.trace, COORDINATOR, 0, event)), event)
 }
 
 pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
@@ -42,11 +49,12 @@ pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
     last.map_or(visit.asked, |(request, _)| request.name.to)
 }
 
-/// Returns the fault that hits the messages of `visit`, or `node` while it has the request.
-fn obstacle(run: &Run, visit: &Visit, node: NodeId) -> Option<Obstacle> {
+/// Returns the faults that hit the messages of `visit`, or `node` while it has the request.
+fn obstacles(run: &Run, visit: &Visit, node: NodeId) -> Vec<Obstacle> {
     let served = visit.served(run).map_or(visit.ended, |(event, _)| event.min(visit.ended));
-    let stoppage = visit.arrival(run, node).and_then(|at| outage(run.trace, node, at, served));
-    stoppage.or_else(|| of_messages(run, visit.ended, &|_, it| visit.has(it)))
+    let mut all = of_messages(run, visit.ended, &|_, it| visit.has(it));
+    all.extend(visit.arrival(run, node).and_then(|at| outage(run.trace, node, at, served)));
+    all
 }
 
 /// Says what the request waits for at `node` after `event`.
@@ -55,20 +63,18 @@ fn wait_at(run: &Run, visit: &Visit, node: NodeId, event: u32) -> Option<String>
     let owner = name(node);
     if shard.waiting.iter().all(|(_, message)| !visit.has(message)) {
         let queue = shard_at(run, node, visit.arrival(run, node)?)?.queue;
-        return (queue.len() > 1).then(|| format!("Requests have had to queue at {owner}."));
+        let pause = outage(run.trace, node, 0, event).filter(|it| *it == Obstacle::Paused(node));
+        let pause = reasons(run, "and", pause.as_slice(), event);
+        return (queue.len() > 1).then(|| format!("Requests have had to queue at {owner}{pause}."));
     }
-    let map_for = |to: NodeId| {
-        of_messages(run, event, &|it, sent| it.name.to == to && matches!(sent, Message::NewMap(_)))
-    };
-    let (awaited, obstacle) = match shard.awaited_from(run.settings, node, visit.request.key) {
-        Some(from) => {
-            let handoff =
-                of_messages(run, event, &|it, _| (it.name.from, it.name.to) == (from, node));
-            ("a handoff", barrier(run, from, node, event).or(map_for(from)).or(handoff))
-        }
-        None => ("the new map", barrier(run, COORDINATOR, node, event).or(map_for(node))),
-    };
-    Some(format!("{owner} has to wait for {awaited}{}.", because(run, obstacle, event)))
+    let sender = shard.awaited_from(run.settings, node, visit.request.key);
+    let hits = of_messages(run, event, &|it, sent| match sent {
+        Message::NewMap(_) => it.name.to == sender.unwrap_or(node),
+        Message::Handoff { .. } => Some(it.name.from) == sender && it.name.to == node,
+        _ => false,
+    });
+    let awaited = if sender.is_some() { "the cart" } else { "the new map" };
+    Some(format!("{owner} has to wait for {awaited}{}.", reasons(run, "because", &hits, event)))
 }
 
 pub(super) fn why_missing(run: &Run, visit: &Visit) -> Option<String> {

@@ -68,16 +68,17 @@ fn crowd_instead(run: &Run, story: &mut Telling) -> Option<()> {
 fn placement(run: &Run, story: &mut Telling, cart: Key) {
     let Settings { placement, nodes, .. } = run.settings.settings;
     let owner = marked(run.settings.hashing.owner(run.settings.first_map().nodes, cart));
+    let hers = if cart == 63 { String::new() } else { format!("Hers is now cart {cart}.") };
     if placement == Placement::Mod {
         let part = story.part(OPENING, 0, "Placement without a ring").focus(&["inset"]);
-        part.say(STAKES).say(format!(
+        part.say(STAKES).say(hers).say(format!(
             "With “Placement” set to Mod N, there is no ring. A cart’s hash mod {nodes} picks its \
              node, so cart {cart} goes to {owner}."
         ));
         part.detail(random_hashes(run));
         return;
     }
-    let part = story.part(OPENING, 0, "Carts and nodes on a ring").say(STAKES);
+    let part = story.part(OPENING, 0, "Carts and nodes on a ring").say(STAKES).say(hers);
     part.focus(&["inset"]).cues(&[TRACE_KEY]).detail(random_hashes(run)).say(format!(
         "Consistent hashing puts carts and nodes on a numbered ring. Each cart belongs to the \
          next node clockwise, so cart {cart} goes to {owner}."

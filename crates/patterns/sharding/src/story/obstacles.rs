@@ -2,19 +2,20 @@
 
 use super::Run;
 use crate::engine::message::Message;
-use crate::engine::placement::{APP, letter};
+use crate::engine::placement::{APP, COORDINATOR, letter};
 use crate::kit::words::listed;
 use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending};
-use crate::sim::{NodeId, Span};
+use crate::run::trace;
+use crate::sim::NodeId;
 use pieces::causes;
 
-/// The transit time from which a message counts as delayed.
-const DELAYED: Span = Span::ms(200);
+const REASONS_MAX: usize = 3;
 
 /// Returns the storage nodes that a cut separates from `server` after `event`.
 pub(super) fn cut_off_from(run: &Run, server: NodeId, event: u32) -> Vec<NodeId> {
-    run.settings.all_nodes().iter().filter(|it| run.is_cut_off(server, *it, event)).collect()
+    let is_apart =
+        |node| run.is_cut_off(server, node, event) && run.is_cut_off(node, server, event);
+    run.settings.all_nodes().iter().filter(|node| is_apart(*node)).collect()
 }
 
 /// Returns "Node A" or "Nodes A and B".
@@ -24,44 +25,46 @@ pub(super) fn named(nodes: &[NodeId]) -> String {
     format!("{noun} {}", listed(&letters))
 }
 
-/// Words `obstacle`. A lasting cut at the app server names every node behind it.
+/// Words `obstacle`. A lasting split at a server names every node behind it.
 pub(super) fn clause(run: &Run, obstacle: Obstacle, event: u32) -> String {
-    match obstacle {
-        Obstacle::Cut(APP, node) | Obstacle::Cut(node, APP) if run.is_cut_off(APP, node, event) => {
-            let nodes = cut_off_from(run, APP, event);
-            format!("the app server is cut off from {}", named(&nodes))
+    if let Obstacle::Cut(server @ (APP | COORDINATOR), node)
+    | Obstacle::Cut(node, server @ (APP | COORDINATOR)) = obstacle
+    {
+        let nodes = cut_off_from(run, server, event);
+        if nodes.contains(&node) {
+            return format!("{} is cut off from {}", causes::noun(run, server), named(&nodes));
         }
-        _ => causes::clause(run, obstacle, event),
+    }
+    causes::clause(run, obstacle, event)
+}
+
+/// Returns ", because" or another `conjunction` with the distinct `obstacles`, if there are any.
+/// One connection stands for all that a split cuts.
+pub(super) fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], event: u32) -> String {
+    let is_split = |obstacle: &Obstacle| match *obstacle {
+        Obstacle::Cut(from, to) => !causes::is_one_way(run.trace, from, to, event),
+        _ => false,
+    };
+    let mut clauses = Vec::new();
+    for (index, own) in obstacles.iter().enumerate() {
+        if !obstacles[..index].iter().any(|it| it == own || (is_split(it) && is_split(own))) {
+            clauses.push(clause(run, *own, event));
+        }
+    }
+    clauses.truncate(REASONS_MAX);
+    if clauses.is_empty() {
+        String::new()
+    } else {
+        format!(", {conjunction} {}", clauses.join(", and "))
     }
 }
 
-/// Returns what loses or delays the wanted messages that are sent by `event`. The latest loss or
-/// pause outranks the longest delay.
+/// Returns the faults that have hit the wanted messages by `event`, in the order of sending.
 pub(super) fn of_messages(
     run: &Run,
     event: u32,
     is_wanted: &dyn Fn(&trace::Message, &Message) -> bool,
-) -> Option<Obstacle> {
-    let mut longest = DELAYED;
-    let mut delay = None;
-    for (message, payload) in run.trace.letters.iter().zip(run.end.payloads).rev() {
-        if message.sent_by > event || !is_wanted(message, payload) {
-            continue;
-        }
-        let end = match (run.obstacle_of(message, event), message.ending) {
-            (None, Ending::Arrived(arrival)) => arrival,
-            (None | Some(Obstacle::Late(..)), _) => event,
-            (obstacle, _) => return obstacle,
-        };
-        let (from, to) = (message.name.from, message.name.to);
-        let pause = Some(Obstacle::Paused(to));
-        if causes::outage(run.trace, to, message.sent_by, end) == pause {
-            return pause;
-        }
-        if run.span(message.sent_by, end) > longest {
-            longest = run.span(message.sent_by, end);
-            delay = Some(Obstacle::Late(from, to));
-        }
-    }
-    delay
+) -> Vec<Obstacle> {
+    let all = causes::messages(run, event, is_wanted).into_iter();
+    all.filter_map(|(message, _)| causes::hindrance(run, message, event)).collect()
 }

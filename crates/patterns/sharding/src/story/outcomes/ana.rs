@@ -1,18 +1,19 @@
 //! Tells each request that Ana makes for a cart.
 
-use super::{WAIT_STEP, stopped, with_row};
+use super::{stopped, with_row};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, contents};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::kit::words::{capitalize, pluralize};
 use crate::lesson::telling::Outcome;
 use crate::story::Run;
-use crate::story::causes::{last_asked, why_missing, why_slow, why_unanswered};
+use crate::story::causes::{last_asked, why_missing, why_old_map, why_slow, why_unanswered};
 use crate::story::facts::join::{Move, Progress};
 use crate::story::facts::order::Order;
 use crate::story::facts::visits::{Answer, Visit, anas_visits};
+use crate::story::obstacles::{of_messages, reasons};
 use crate::story::phrases::the_items;
-use pieces::causes::barrier;
+use pieces::causes::{barrier, outage};
 
 pub(super) const APPS_ROLE: &str = "every request has to go through it";
 /// The most characters that a cell or a subject has for the names of items.
@@ -62,20 +63,7 @@ fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -
             None => format!("{cause} The {item} is never added."),
         };
     }
-    cause.push_str(later_request(run, visit).unwrap_or_default());
     Outcome::new(visit.ended, result).failed().because(cause)
-}
-
-/// Explains Ana's phone, if it shows a later request when the unanswered `visit` ends.
-fn later_request(run: &Run, visit: &Visit) -> Option<&'static str> {
-    let latest = anas_visits(run).into_iter().rfind(|it| it.began <= visit.ended)?;
-    if run.stoppage(APP, visit.ended).is_some() {
-        return None;
-    }
-    if latest.ended > visit.ended {
-        return Some(" Her phone is busy with a later request.");
-    }
-    latest.answer.map(|_| " Her phone shows a later request’s answer.")
 }
 
 fn add(run: &Run, order: &Order, visit: Option<&Visit>, item: &str) -> Outcome {
@@ -112,7 +100,14 @@ fn view(run: &Run, earlier: &[Order], order: &Order, visit: Option<&Visit>, nth:
     };
     let cause = match absent.filter(|_| answer.missing.is_none()) {
         Some(item) => {
-            format!("Her request to add {item} has not taken effect on {}.", name(answer.by))
+            let mut hits = of_messages(run, visit.ended, &|_, sent| {
+                sent.request().is_some_and(|it| it.item.as_deref() == Some(item))
+            });
+            let add = earlier.iter().find(|it| it.item() == Some(item)).unwrap_or(order);
+            let stop = |node| outage(run.trace, node, add.event, visit.ended);
+            hits.extend(stop(APP).or(stop(answer.by)));
+            let why = reasons(run, "because", &hits, visit.ended);
+            format!("Her request to add {item} has not taken effect on {}{why}.", name(answer.by))
         }
         None => why_answered(run, order, visit, answer),
     };
@@ -123,13 +118,12 @@ fn view(run: &Run, earlier: &[Order], order: &Order, visit: Option<&Visit>, nth:
 
 fn why_answered(run: &Run, order: &Order, visit: &Visit, answer: Answer) -> String {
     let node = name(answer.by);
-    let is_slow = order.wait_until(run, visit.ended) >= WAIT_STEP;
     let is_old_owner = Move::of(run, visit.request.key).is_some_and(|it| it.from == answer.by)
         && Order::all(run, COORDINATOR).iter().any(|change| change.due < order.due);
     let mut causes = Vec::new();
     if order.wait_until(run, visit.began).0 > 0 {
         causes.push("The request waits until the app server resumes.".to_string());
-    } else if is_slow {
+    } else {
         causes.extend(why_slow(run, visit));
     }
     if answer.missing.is_some() {
@@ -141,15 +135,8 @@ fn why_answered(run: &Run, order: &Order, visit: &Visit, answer: Answer) -> Stri
         }
         causes.extend(why_missing(run, visit));
     } else if is_old_owner && !run.settings.is_on(Line::HandOff) {
-        causes.push(format!(
-            "By luck, the app server has not heard of a new node, and still asks {node}."
-        ));
-    }
-    let was_held = run.notes(visit.began).iter().any(|(at, _, note)| {
-        *at < visit.ended && matches!(note, Note::Held { key, .. } if *key == visit.request.key)
-    });
-    if causes.is_empty() && was_held {
-        return format!("{node} holds the request until the cart arrives, and then answers.");
+        let why = why_old_map(run, visit.began);
+        causes.push(format!("By luck, the app server still asks the old owner, {node}{why}."));
     }
     if causes.is_empty() {
         return format!("{node} has the cart, so it can answer without any other node.");

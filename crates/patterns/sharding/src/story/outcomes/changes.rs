@@ -1,22 +1,16 @@
 //! Tells whether a node finishes joining or leaving.
 
-use super::{WAIT_STEP, stopped, with_row};
-use crate::checks::guarantees::blocking_outage;
+use super::{stopped, with_row};
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Change, Command, Message, Note};
+use crate::engine::message::{Change, Command, Note};
 use crate::engine::placement::{APP, COORDINATOR, Map, name};
 use crate::engine::protocol::{coordinator, shards};
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace;
-use crate::sim::Span;
 use crate::story::Run;
 use crate::story::facts::join::Progress;
 use crate::story::facts::order::Order;
-use crate::story::obstacles::{clause, cut_off_from, named, of_messages};
-use pieces::causes::{barrier, setbacks};
-
-/// The transit time from which a message without carts counts as delayed.
-const OVERDUE: Span = Span::ms(100);
+use crate::story::obstacles::{named, of_messages, reasons};
+use pieces::causes::barrier;
 
 pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
     let (node, noun, verb) = match change {
@@ -59,13 +53,11 @@ pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
         return outcome.because(risk).row(&order.key, &subject, "Finishes unsafely").failed();
     }
     let outcome = Outcome::new(event, format!("{node} finishes {verb}."));
-    with_row(
-        run,
-        outcome.because(why_finished(run, order, began, event)),
-        order,
-        &subject,
-        "Finishes",
-    )
+    let mut hits = obstacles(run, began, event);
+    if order.wait_until(run, order.event).0 > 0 {
+        hits.insert(0, Obstacle::Paused(COORDINATOR));
+    }
+    with_row(run, outcome.because(why_finished(run, &hits, event)), order, &subject, "Finishes")
 }
 
 /// Says how a missing rule endangers the carts that are handed over by `event`.
@@ -96,42 +88,41 @@ fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
     })
 }
 
-/// Returns the obstacle of the maps, handoffs and replies that are sent between two events.
-/// A handoff is slow even without a fault, so the delay of any other message outranks it.
-fn obstacle(run: &Run, from: u32, to: u32) -> Option<Obstacle> {
-    let is_part =
-        |it: &trace::Message| it.sent_by >= from && it.name.from != APP && it.name.to != APP;
-    let found = of_messages(run, to, &|it, _| is_part(it));
-    if !matches!(found, Some(Obstacle::Late(..))) {
-        return found;
-    }
-    let mut delays = setbacks(run, to, OVERDUE, &|it, sent| {
-        is_part(it) && !matches!(sent, Message::Handoff { .. })
-    });
-    delays.pop().or(found)
+/// Returns the obstacles of the maps, handoffs and replies that are sent between two events.
+fn obstacles(run: &Run, from: u32, to: u32) -> Vec<Obstacle> {
+    of_messages(run, to, &|it, _| it.sent_by >= from && it.name.from != APP && it.name.to != APP)
 }
 
-fn why_finished(run: &Run, order: &Order, began: u32, event: u32) -> String {
-    let is_late = order.wait_until(run, order.event).0 > 0;
-    let pause = is_late.then_some(Obstacle::Paused(COORDINATOR));
-    let is_slow = order.wait_until(run, event) >= WAIT_STEP;
-    let Some(obstacle) = pause.or(obstacle(run, began, event)).filter(|_| is_slow) else {
-        let cause = "Every node gets the new list of nodes, and reports back to the coordinator.";
-        if run.is_cut_off(COORDINATOR, APP, began) {
-            return format!("{cause} The app server’s copy is lost, but nobody waits for that.");
+/// Returns the obstacles from the event `began` on that leave a change unfinished.
+pub(super) fn blockages(run: &Run, began: u32) -> Vec<Obstacle> {
+    let end = run.trace.last();
+    let mut all = obstacles(run, began, end);
+    all.extend(run.stoppage(COORDINATOR, end));
+    all.retain(|obstacle| match *obstacle {
+        Obstacle::Down(id) | Obstacle::Paused(id) if run.stoppage(id, end) == Some(*obstacle) => {
+            true
         }
-        let nodes = coordinator(run.end.world).map.involved().iter();
-        let out: Vec<_> =
-            nodes.filter(|it| barrier(run, COORDINATOR, *it, event).is_some()).collect();
-        if !out.is_empty() && Order::all(run, COORDINATOR).len() == 1 {
-            return format!("{cause} {} did so before the fault.", named(&out));
-        }
-        return cause.into();
-    };
-    let cause = format!("The change takes longer, because {}.", clause(run, obstacle, event));
-    match obstacle {
-        Obstacle::Paused(_) | Obstacle::Late(..) => cause,
-        _ => format!("{cause} The servers resend their messages until those are acknowledged."),
+        Obstacle::Cut(from, to) if run.is_cut_off(from, to, end) => true,
+        Obstacle::Late(..) => false,
+        _ => !run.settings.is_on(Line::Resend),
+    });
+    all
+}
+
+fn why_finished(run: &Run, hits: &[Obstacle], event: u32) -> String {
+    let why = reasons(run, "and", hits, event);
+    let cause = format!("The coordinator waits until every node reports back{why}.");
+    let nodes = coordinator(run.end.world).map.involved().iter();
+    let out: Vec<_> = nodes.filter(|it| barrier(run, COORDINATOR, *it, event).is_some()).collect();
+    let has_loss = hits.iter().any(|it| !matches!(it, Obstacle::Paused(_) | Obstacle::Late(..)));
+    if has_loss && out.is_empty() && run.settings.is_on(Line::Resend) {
+        format!("{cause} The servers resend what is missing.")
+    } else if barrier(run, COORDINATOR, APP, event).is_some() {
+        format!("{cause} The app server need not report.")
+    } else if !out.is_empty() && Order::all(run, COORDINATOR).len() == 1 {
+        format!("{cause} The fault does not stop the report from {}.", named(&out))
+    } else {
+        cause
     }
 }
 
@@ -140,18 +131,7 @@ fn why_unfinished(run: &Run, began: u32) -> String {
     if run.notes(began + 1).iter().any(|(.., note)| matches!(note, Note::Published(_))) {
         return "The next change does not wait for this one, and overtakes it.".to_string();
     }
-    let mut silent = cut_off_from(run, COORDINATOR, end);
-    silent.retain(|node| coordinator(run.end.world).pending.contains(*node));
-    let obstacle = match obstacle(run, began, end) {
-        Some(it @ (Obstacle::Down(node) | Obstacle::Paused(node)))
-            if !run.end.world.is_up(node) =>
-        {
-            Some(clause(run, it, end))
-        }
-        _ if !silent.is_empty() => Some(format!("the coordinator cannot reach {}", named(&silent))),
-        other => blocking_outage(run.end.world).or(other.map(|it| clause(run, it, end))),
-    };
-    let obstacle = obstacle.map(|it| format!(", but {it}")).unwrap_or_default();
+    let obstacle = reasons(run, "but", &blockages(run, began), end);
     let rule = if !run.settings.is_on(Line::Resend) {
         " No lost message is sent again."
     } else if run.end.world.is_up(COORDINATOR) {

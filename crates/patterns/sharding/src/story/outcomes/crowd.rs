@@ -1,7 +1,7 @@
 //! Sums up the requests of the generated traffic in one row.
 
 use super::ana::APPS_ROLE;
-use super::{WAIT_STEP, first_causes, stopped};
+use super::{NOTICED, first_causes, stopped};
 use crate::engine::message::{Note, Origin};
 use crate::engine::placement::{APP, name};
 use crate::lesson::telling::Outcome;
@@ -11,7 +11,7 @@ use crate::story::causes::{why_missing, why_slow, why_unanswered};
 use crate::story::facts::visits::{Visit, visits};
 use crate::story::obstacles::named;
 use crate::story::phrases::shoppers_get;
-use pieces::causes::barrier;
+use pieces::causes::{barrier, because, outage};
 
 /// The number of requests whose causes stand for all.
 const SAMPLE: usize = 8;
@@ -26,11 +26,13 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     let failed = unsent + flawed.len() - incomplete;
     let no_answer = format!("{} no answer.", shoppers_get(run, failed));
     let no_item = format!("{} a cart with an item missing.", shoppers_get(run, incomplete));
-    let (result, cell) = match (failed, incomplete) {
-        (0, 0) => return all_answered(run, &visits),
-        (_, 0) => (no_answer, format!("No answer for {failed}")),
-        (0, _) => (no_item, format!("Wrong cart for {incomplete}")),
-        _ => (format!("{no_answer} {no_item}"), format!("{} go wrong", failed + incomplete)),
+    let total = run.settings.traffic_total() as usize;
+    let cell = format!("{} of {total} served", total - failed - incomplete);
+    let result = match (failed, incomplete) {
+        (0, 0) => return all_answered(run, &visits, &cell),
+        (_, 0) => no_answer,
+        (0, _) => no_item,
+        _ => format!("{no_answer} {no_item}"),
     };
     let last = flawed.iter().map(|visit| visit.ended).max().filter(|_| unsent == 0);
     let event = last.unwrap_or(run.trace.last());
@@ -42,7 +44,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     let cause = if unsent > 0 {
         stopped(run, APP, event, APPS_ROLE)
     } else {
-        fans_node(run, &flawed).unwrap_or_default() + &first_causes(causes)
+        fans_node(run, &flawed).unwrap_or_default() + &first_causes(causes, 2)
     };
     Outcome::new(event, result)
         .because(cause)
@@ -57,12 +59,10 @@ fn fans_node(run: &Run, flawed: &[&Visit]) -> Option<String> {
     Some(format!("Mia’s many fans all need {}. ", name(fan.asked)))
 }
 
-fn all_answered(run: &Run, visits: &[Visit]) -> Outcome {
+fn all_answered(run: &Run, visits: &[Visit], cell: &str) -> Outcome {
     let wait_of = |visit: &Visit| run.span(visit.began, visit.ended);
     let slowest = visits.iter().max_by_key(|visit| wait_of(visit));
-    let steps = slowest.map_or(1, |visit| wait_of(visit).0.div_ceil(WAIT_STEP.0));
-    let limit = Span(steps * WAIT_STEP.0);
-    let cause = slowest.filter(|_| steps > 1).and_then(|visit| why_slow(run, visit));
+    let cause = slowest.and_then(|visit| why_slow(run, visit));
     let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
     let mut cause = cause.unwrap_or("No request has to wait long for its cart’s owner.".into());
     let nodes = run.settings.all_nodes();
@@ -70,8 +70,11 @@ fn all_answered(run: &Run, visits: &[Visit]) -> Outcome {
     if !out.is_empty() {
         cause += &format!(" By luck, no remaining request needs {}.", named(&out));
     }
-    Outcome::new(event, format!("Every shopper in the crowd gets an answer within {limit}."))
+    if let stop @ Some(_) = outage(run.trace, APP, 0, event) {
+        cause += &format!(" For a while, no request came in{}.", because(run, stop, event));
+    }
+    Outcome::new(event, "Even the shopper who waits longest gets an answer.")
         .because(cause)
-        .row("crowd", "The crowd", &format!("Served within {limit}"))
-        .costing(steps)
+        .row("crowd", "The crowd", cell)
+        .waited(slowest.map_or(Span(0), wait_of), NOTICED)
 }

@@ -13,11 +13,10 @@ use crate::engine::message::Command;
 use crate::engine::placement::COORDINATOR;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::live::duration;
 use crate::sim::{NodeId, Span};
 
-/// The step in which waits are compared. A smaller difference does not count.
-const WAIT_STEP: Span = Span::ms(500);
+/// The change in a wait that a shopper notices.
+const NOTICED: Span = Span::ms(300);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = ana::outcomes(run);
@@ -33,15 +32,10 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     all
 }
 
-/// Gives `outcome` the row of `order`. The cell includes the wait, if that is long.
+/// Gives `outcome` the row of `order`, with its wait.
 fn with_row(run: &Run, outcome: Outcome, order: &Order, subject: &str, cell: &str) -> Outcome {
     let wait = order.wait_until(run, outcome.event);
-    if wait < WAIT_STEP {
-        return outcome.row(&order.key, subject, cell);
-    }
-    let outcome = outcome.row(&order.key, subject, &format!("{cell} in {}", duration(wait)));
-    let steps = wait.0 / WAIT_STEP.0;
-    outcome.compared_as(&format!("{cell} {steps}")).costing(steps)
+    outcome.row(&order.key, subject, cell).waited(wait, NOTICED)
 }
 
 /// Says that `node` is stopped at `event`, and what its `role` is.
@@ -50,11 +44,13 @@ fn stopped(run: &Run, node: NodeId, event: u32, role: &str) -> String {
     capitalize(&format!("{}, and {role}.", clause(run, obstacle, event)))
 }
 
-/// Joins the first two different `sentences`.
-fn first_causes(mut sentences: impl Iterator<Item = String>) -> String {
-    let first = sentences.next().unwrap_or_default();
-    match sentences.find(|other| *other != first) {
-        Some(second) => format!("{first} {second}"),
-        None => first,
+/// Joins the first different `sentences`, up to `most`.
+fn first_causes(sentences: impl Iterator<Item = String>, most: usize) -> String {
+    let mut all = Vec::new();
+    for sentence in sentences {
+        if all.len() < most && !all.contains(&sentence) {
+            all.push(sentence);
+        }
     }
+    all.join(" ")
 }

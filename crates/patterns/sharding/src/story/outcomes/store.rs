@@ -1,41 +1,41 @@
 //! Tells the state in which a run ends: the carts that shoppers could use, and the coordinator.
 
+use super::changes::blockages;
 use super::first_causes;
 use crate::checks::guarantees::lost_item;
 use crate::engine::algorithm::Line;
 use crate::engine::message::BOOK;
-use crate::engine::placement::{APP, COORDINATOR, Key, Map, name};
+use crate::engine::placement::{APP, COORDINATOR, Key, Map};
 use crate::engine::protocol::{app, coordinator, shards};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
-use crate::story::obstacles::{clause, cut_off_from};
+use crate::story::causes::why_old_map;
+use crate::story::obstacles::{clause, cut_off_from, reasons};
 use crate::story::phrases::of_the_carts;
 use pieces::causes::barrier;
 
 /// The reason why a view of a cart would fail.
 enum Flaw {
     Unreachable(Obstacle),
-    /// This owner lacks the new map or the handoff.
-    Held(NodeId),
+    /// The owner lacks the new map or the handoff.
+    Held,
     Incomplete,
 }
 
 pub(super) fn usable_carts(run: &Run) -> Outcome {
     let carts = &run.settings.hashing.carts;
-    let map = app(run.end.world).map;
+    let map = settled_map(run);
     let mut flaws: Vec<Flaw> = carts.iter().filter_map(|cart| flaw(run, *cart, map)).collect();
     sort_by_key(&mut flaws, |flaw| u32::from(!matches!(flaw, Flaw::Unreachable(_))));
     let usable = carts.len() - flaws.len();
     let lost = lost_item(run.settings, run.end.world);
     let is_lucky = !run.settings.is_on(Line::HandOff) && map.version == 1 && usable > 0;
-    let harm = first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost)));
+    let harm = first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost)), 3);
     let cause = if is_lucky {
-        let luck =
-            "By luck, requests still follow the old list of nodes, which fits where the carts are.";
-        format!("{harm} {luck}").trim_start().to_string()
+        let why = why_old_map(run, run.trace.last());
+        format!("{harm} By luck, requests still go to the old owners{why}.").trim().to_string()
     } else if !flaws.is_empty() {
         let lacks_owner = usable > 0 && matches!(flaws[0], Flaw::Unreachable(_));
         let rule = if lacks_owner { "Each cart has only one owner. " } else { "" };
@@ -43,9 +43,28 @@ pub(super) fn usable_carts(run: &Run) -> Outcome {
     } else {
         "The app server can reach the owner of every cart.".into()
     };
-    let result = format!("In the end, shoppers can use {}.", of_the_carts(run, usable));
+    let is_known = map == app(run.end.world).map;
+    let when = if is_known { "In the end" } else { "Once requests bring it the new map" };
+    let result = format!("{when}, the app server can serve {}.", of_the_carts(run, usable));
     let outcome = Outcome::new(run.trace.last(), result).because(cause).failures(flaws.len());
     outcome.row("carts", "Usable carts", &format!("{usable} of {}", carts.len())).lasting()
+}
+
+/// Returns the map that further requests would bring the app server. A node redirects one, or
+/// stays silent until the app server asks the coordinator.
+fn settled_map(run: &Run) -> Map {
+    let world = run.end.world;
+    let own = app(world).map;
+    let is_near = |node| barrier(run, APP, node, run.trace.last()).is_none();
+    let learned = run.settings.hashing.carts.iter().filter_map(|cart| {
+        let owner = |map: Map| run.settings.hashing.owner(map.nodes, *cart);
+        let (node, shard) = shards(world).find(|(id, _)| *id == owner(own))?;
+        if !is_near(node) {
+            return is_near(COORDINATOR).then_some(coordinator(world).map);
+        }
+        (owner(shard.map) != node && run.settings.is_on(Line::CheckOwner)).then_some(shard.map)
+    });
+    learned.chain([own]).max_by_key(|map| map.version).unwrap_or(own)
 }
 
 /// Follows a view of `cart` that the app server routes by `map` when the run has ended.
@@ -53,20 +72,12 @@ fn flaw(run: &Run, cart: Key, map: Map) -> Option<Flaw> {
     let (store, world, end) = (run.settings, run.end.world, run.trace.last());
     let node = store.hashing.owner(map.nodes, cart);
     if let Some(obstacle) = barrier(run, APP, node, end) {
-        // The app server fetches the newest map when a node stays silent.
-        let newest = coordinator(world).map;
-        if newest.version > map.version && barrier(run, APP, COORDINATOR, end).is_none() {
-            return flaw(run, cart, newest);
-        }
         return Some(Flaw::Unreachable(obstacle));
     }
     let (_, shard) = shards(world).find(|(id, _)| *id == node)?;
     let is_awaited = shard.awaited_from(store, node, cart).is_some();
     if shard.map.version < map.version || (is_awaited && store.is_on(Line::WaitForCart)) {
-        return Some(Flaw::Held(node));
-    }
-    if store.hashing.owner(shard.map.nodes, cart) != node && store.is_on(Line::CheckOwner) {
-        return flaw(run, cart, shard.map);
+        return Some(Flaw::Held);
     }
     let has = |item: &str| shard.carts.get(&cart).is_some_and(|items| items.contains(item));
     let mut added = world.history().confirmed.iter().filter(|(key, _)| *key == cart);
@@ -79,8 +90,8 @@ fn explain(run: &Run, flaw: &Flaw, lost: Option<(Key, &str)>) -> String {
         (Flaw::Unreachable(obstacle), _) => {
             capitalize(&format!("{}.", clause(run, *obstacle, end)))
         }
-        (Flaw::Held(node), _) => {
-            format!("{} cannot serve a cart whose move is stuck.", name(*node))
+        (Flaw::Held, _) => {
+            format!("A move is stuck{}.", reasons(run, "because", &blockages(run, 0), end))
         }
         (Flaw::Incomplete, Some((cart, item))) => {
             format!("The {item} in cart {cart} is lost for good.")
@@ -109,13 +120,9 @@ pub(super) fn coordination(run: &Run) -> Outcome {
     };
     let is_working =
         run.stoppage(COORDINATOR, end).is_none() && cut_off * 2 <= nodes.len() as usize;
-    let cause = if is_working || coordinator(run.end.world).pending.is_empty() {
-        "No node can join or leave without the coordinator, but shoppers do not need it."
-    } else {
-        "The change of nodes never finishes, because the coordinator has to hear from every node."
-    };
-    Outcome::new(end, format!("In the end, the coordinator is {state}."))
-        .because(cause)
+    let result = if is_working { "stays in service" } else { "ends up out of service" };
+    Outcome::new(end, format!("The coordinator {result}."))
+        .because(format!("It is {state}. Nodes need it to join or leave, but it serves no cart."))
         .row("coordinator", "The coordinator", cell)
         .costing(u64::from(!is_working))
         .lasting()

@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::PropertyStatus;
@@ -114,7 +116,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem: |trace, _| has_hot_key(trace),
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -226,41 +228,59 @@ fn a_row_shows_the_result_and_names_its_cause() {
             "9 of 12",
             "Node E is down",
         ),
-        (changed!(3, "traffic=24&hot=50%", "~0.split.A,D"), "The crowd", "No answer", "A and D"),
+        (changed!(3, "traffic=24&hot=50%", "~0.split.A,D"), "The crowd", "36 of", "A and D"),
         ("do=500ms.crash.D", "Adding tea", "No answer", "Node D her cart’s owner"),
         ("do=150ms.crash.A", "Usable carts", "8 of 12", "only one owner"),
         ("do=400ms.split.C", "Adding tea", "No answer", "old map"),
         ("do=120ms.split.A", "Node D’s join", "Never finishes", "Node A"),
         ("do=300ms.crash.C", "Adding tea", "No answer", "old map"),
-        ("do=0.crash.A~1s.restart.A", "Node D’s join", "Finishes in", "resend"),
+        ("do=0.crash.A~1s.restart.A", "Node D’s join", "Finishes", "resend"),
         ("off=hand-off&do=0.crash.K", "Ana’s second look", "Book, tea", "By luck"),
         ("off=wait-for-cart", "Usable carts", "11 of 12", "lost for good"),
-        ("do=561.683ms.hold.C-K.1", "Node D’s join", "Finishes in", "C to the coordinator"),
+        ("do=561.683ms.hold.C-K.1", "Node D’s join", "Finishes", "C to the coordinator"),
         ("do=300ms.crash.K", "Node D’s join", "Never finishes", "The carts have moved"),
         ("off=hand-off", "Usable carts", "9 of 12", "Nobody hands carts over"),
-        ("do=0.dup.K-A.1", "Adding tea", "Confirmed", "until the cart arrives"),
+        ("do=0.dup.K-A.1", "Adding tea", "Confirmed", "wait for the cart"),
         ("off=hand-off&do=0.delay.R-C.1.170ms", "Ana’s first look", "Empty", "arrives only after"),
         ("off=keep-until-ack", "Node D’s join", "Finishes unsafely", "on no disk"),
         ("off=check-owner", "Node D’s join", "Finishes unsafely", "would answer"),
         ("off=check-owner", "Usable carts", "9 of 12", "no node redirects"),
         ("off=hand-off&do=0.split.B,R", "Usable carts", "4 of 12", "By luck"),
-        (changed!(3, "traffic=24&hot=50%", "~1912ms.crash.E"), "The crowd", "Served", "Node E"),
-        ("do=300ms.crash.K", "The coordinator", "Down", "never finishes"),
+        (changed!(3, "traffic=24&hot=50%", "~1912ms.crash.E"), "The crowd", "48 of 48", "Node E"),
+        ("do=300ms.crash.K", "The coordinator", "Down", "is down"),
         ("do=1s.crash.K", "The coordinator", "Down", "join or leave"),
-        (changed!(3, "traffic=24&hot=50%", "~0.split.R"), "Node E’s join", "Finishes", "is lost"),
+        (changed!(3, "traffic=24&hot=50%", "~0.split.R"), "Node E’s join", "Finishes", "need not"),
         (OVERTAKEN, "Ana’s first look", "No answer", "is sent to Node A"),
-        (OVERTAKEN, "Ana’s first look", "No answer", "a later request"),
+        (OVERTAKEN, "Ana’s first look", "No answer", "Node A is down"),
+        ("do=0.cut.D-R", "Adding tea", "No answer", "from Node D to the app server"),
         ("do=420ms.crash.R", "Adding tea", "No answer", "never added"),
         ("do=456ms.crash.R", "Adding tea", "No answer", "Node D still adds the tea"),
-        ("do=420ms.crash.D", "Adding tea", "No answer", "busy with a later request"),
+        ("do=420ms.crash.D", "Adding tea", "No answer", "Node D is down"),
         ("do=214ms.split.K", "Node D’s join", "Never finishes", "Nodes A, B, C and D"),
-        ("do=420ms.split.B", "Node D’s join", "Finishes", "Node B did so before"),
-        (changed!(3, "traffic=24&hot=50%", "~0.split.A,B"), "The crowd", "No answer", "fans"),
-        (changed!(3, "traffic=24&hot=50%", "~1912ms.split.A,E"), "The crowd", "Served", "A and E"),
+        ("do=420ms.split.B", "Node D’s join", "Finishes", "report from Node B"),
+        (changed!(3, "traffic=24&hot=50%", "~0.split.A,B"), "The crowd", "12 of", "fans"),
+        (
+            changed!(3, "traffic=24&hot=50%", "~1912ms.split.A,E"),
+            "The crowd",
+            "48 of 48",
+            "A and E",
+        ),
     ] {
         let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
         assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
+}
+
+#[test]
+fn only_a_wait_that_is_much_longer_than_usual_changes_a_row() {
+    let row = |faults: &str| {
+        let rows = SUBJECT.card(&format!("do={faults}&note=chapter.2")).rows;
+        rows.into_iter().find(|row| row.subject == "Ana’s first look")
+    };
+    assert!(row("0.delay.C-R.1.50ms").is_none_or(|row| !row.is_changed));
+    let slow = row("0.delay.C-R.1.450ms").expect("a row");
+    assert!(slow.is_changed && slow.usual.contains(" after ") && slow.now.contains(" after "));
+    assert!(slow.cause.contains("was delayed"), "{}", slow.cause);
 }

@@ -18,7 +18,6 @@ use crate::scene::{DISCARDS, EPOCH_FIRST, FENCING, LOSS_AFTER_RELOAD, NO_WAIT};
 use crate::settings::Reads;
 use crate::sim::{NodeId, Status};
 use crate::{HOP, LeaderFollower};
-use pieces::causes::Order;
 
 const QUERY: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
                      250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~700ms.restart.A";
@@ -97,7 +96,7 @@ fn without_change(run: &Run, story: &mut Telling) -> Option<()> {
 
 /// Returns the last event before the failover is due, if the first leader is down then.
 fn before_failover(run: &Run) -> Option<u32> {
-    let order = Order::all(run.trace).into_iter().find(|it| it.node == run.settings.manager())?;
+    let order = run.orders().into_iter().find(|it| it.node == run.settings.manager())?;
     let at = order.due - u32::from(order.event == Some(order.due));
     (status(run, FIRST_LEADER, at) == Status::Down).then_some(at)
 }

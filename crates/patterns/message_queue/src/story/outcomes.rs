@@ -6,6 +6,7 @@ use super::facts::shipped;
 use super::{Run, warehouse};
 use crate::MessageQueue;
 use crate::checks::guarantees::{is_kept, missing};
+use crate::engine::commands::Command;
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
@@ -13,7 +14,8 @@ use crate::kit::words::{capitalize, listed, pluralize};
 use crate::lesson::Shot;
 use crate::lesson::telling::Outcome;
 use crate::sim::Span;
-use pieces::causes::Order as Request;
+
+type Request<'r> = crate::lesson::telling::Order<'r, MessageQueue>;
 
 /// One way in which a customer's orders go wrong.
 struct Harm {
@@ -28,7 +30,7 @@ struct Harm {
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all: Vec<Outcome> =
         Customer::ALL.into_iter().filter_map(|it| orders(run, it)).collect();
-    if let Some(rush) = missed_commands(run, "at once").last() {
+    if let Some(rush) = missed_commands(run, &|it| matches!(it, Command::Rush(_))).last() {
         let outcome = Outcome::new(rush.event.unwrap_or(run.trace.last()), "A crowd cannot order.");
         all.push(
             outcome.because(why_missed(rush)).row("rush", "The rush", "Cannot order").failed(),
@@ -59,7 +61,7 @@ fn orders(run: &Run, customer: Customer) -> Option<Outcome> {
         missing(world).filter(|it| is_own(it) && !lost.contains(it)).collect();
     let harms = [
         wait(run, &waiting),
-        refusal(run, name),
+        refusal(run, customer),
         loss(run, &lost),
         swap(run, customer),
         repeat(run, customer),
@@ -145,8 +147,9 @@ fn swap(run: &Run, customer: Customer) -> Option<Harm> {
     })
 }
 
-fn refusal(run: &Run, name: &str) -> Option<Harm> {
-    let missed = missed_commands(run, name);
+fn refusal(run: &Run, customer: Customer) -> Option<Harm> {
+    let own = [Command::Order(customer), Command::Poison(customer)];
+    let missed = missed_commands(run, &|it| own.contains(it));
     let last = missed.last()?;
     Some(Harm {
         event: last.event.unwrap_or(run.trace.last()),
@@ -161,10 +164,10 @@ fn why_missed(command: &Request) -> String {
     format!("The shop is {state} at that time, and only it can take an order.")
 }
 
-/// Returns the commands with these `words` that are due, but that the shop never takes.
-fn missed_commands<'r>(run: &Run<'r>, words: &str) -> Vec<Request<'r>> {
-    let mut all = Request::all(run.trace);
-    all.retain(|it| it.time.is_some() && it.command.contains(words));
+/// Returns the wanted commands that are due, but that the shop never takes.
+fn missed_commands<'r>(run: &Run<'r>, is_wanted: &dyn Fn(&Command) -> bool) -> Vec<Request<'r>> {
+    let mut all = run.orders();
+    all.retain(|it| it.time.is_some() && is_wanted(it.command));
     all.retain(|it| it.act.void.is_some() || it.event.is_none());
     all
 }

@@ -1,7 +1,7 @@
 //! The result of a failover, and the state in which a run ends: whether the users can still save,
 //! and which followers keep up.
 
-use super::copy_setback;
+use super::{Order, copy_setback};
 use crate::HOP;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{FIRST_LEADER, USERS, name};
@@ -12,7 +12,7 @@ use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::story::Run;
 use crate::story::facts::{is_on, leader_waits};
-use pieces::causes::{Order, barrier, because, clause, outage, setbacks};
+use pieces::causes::{barrier, because, clause, outage, setbacks};
 
 pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
     let row = |outcome: Outcome, cell: &str| outcome.row(&order.key, "The failover", cell);

@@ -5,19 +5,21 @@ mod requests;
 
 use super::Run;
 use crate::engine::cast::USERS;
-use crate::engine::message::Message;
+use crate::engine::message::{Command, Message};
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::Ending;
 use crate::sim::{NodeId, Span};
-use pieces::causes::{Order, setbacks};
+use pieces::causes::setbacks;
+
+type Order<'r> = crate::lesson::telling::Order<'r, crate::LeaderFollower>;
 
 /// More saves than this are told as one outcome.
 const SAVES_MAX: usize = 3;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
-    let mut orders = Order::all(run.trace);
+    let mut orders = run.orders();
     orders.retain(|order| order.time.is_some());
     let mut all = Vec::new();
     let saves = orders.iter().filter(|order| is_save(order)).count();
@@ -46,12 +48,12 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 /// Whether a failover becomes due, but no node is ever promoted.
 fn lacks_new_leader(run: &Run) -> bool {
     let is_failover = |order: &Order| order.time.is_some() && order.node == run.settings.manager();
-    Order::all(run.trace).iter().any(is_failover)
+    run.orders().iter().any(is_failover)
         && run.events(|note| matches!(note, Note::Promoted { .. })).is_empty()
 }
 
 fn is_save(order: &Order) -> bool {
-    order.command.starts_with("save")
+    matches!(order.command, Command::Save(_))
 }
 
 fn many_saves(run: &Run, total: usize) -> Outcome {

@@ -1,7 +1,7 @@
 //! The result of one save or reload, and its cause.
 
 use super::cluster::failover;
-use super::{copy_setback, is_save, lacks_new_leader};
+use super::{Order, copy_setback, is_save, lacks_new_leader};
 use crate::HOP;
 use crate::checks::history::PageLoad;
 use crate::engine::address::Address;
@@ -18,7 +18,7 @@ use crate::story::Run;
 use crate::story::facts::leader_waits;
 use crate::story::facts::requests::{End, LONG_WAIT, Request, requests};
 use crate::story::phrases::{confirmation_rule, session_gap};
-use pieces::causes::{Order, because, clause, outage, setbacks};
+use pieces::causes::{because, clause, outage, setbacks};
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {

@@ -3,9 +3,9 @@
 use super::cluster::{Step, nodes_where, steps, until};
 use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::{self, Action, Status, View};
-use crate::engine::message::{Command, Message, Note};
+use crate::engine::message::{Message, Note};
 use crate::engine::voters::Voters;
-use crate::run::trace::{Ending, PlannedIntervention};
+use crate::run::trace::Ending;
 use crate::sim::{NodeId, OpId, Span};
 use crate::story::Run;
 
@@ -33,9 +33,11 @@ pub(crate) fn requests(run: &Run) -> Vec<Request> {
     all.collect()
 }
 
-/// Whether `act` tells a client to send `ask`. The run has only the description of a command.
-pub(crate) fn orders(act: &PlannedIntervention, ask: Action) -> bool {
-    act.text.contains(&Command::Ask(ask).to_string())
+pub(crate) type Order<'r> = crate::lesson::telling::Order<'r, crate::Raft>;
+
+/// Returns the request that `order` tells a client to send.
+pub(crate) fn action_of(order: &Order) -> Option<Action> {
+    Some(order.command.order()?.action)
 }
 
 impl Request {
@@ -56,24 +58,25 @@ impl Request {
         entries.iter().any(|entry| matches!(&entry.what, Payload::Apply(it) if self.is(it)))
     }
 
-    fn follows(&self, run: &Run, act: &PlannedIntervention) -> bool {
-        act.event.is_some_and(|event| event <= self.sent)
-            && act.text.starts_with(run.trace.name(self.op.at))
-            && orders(act, self.ask)
+    /// Whether `order` asks this client for such a request, before it is sent.
+    pub fn follows(&self, order: &Order) -> bool {
+        order.event.is_some_and(|event| event <= self.sent)
+            && order.node == self.op.at
+            && action_of(order) == Some(self.ask)
     }
 
-    fn command<'r>(&self, run: &Run<'r>) -> Option<&'r PlannedIntervention> {
-        run.trace.acts.iter().filter(|act| self.follows(run, act)).max_by_key(|act| act.event)
+    fn command<'r>(&self, run: &Run<'r>) -> Option<Order<'r>> {
+        run.orders().into_iter().rfind(|order| self.follows(order))
     }
 
     /// Returns the event of the command. It precedes `sent` if an earlier request was pending.
     pub fn ordered(&self, run: &Run) -> u32 {
-        self.command(run).and_then(|act| act.event).unwrap_or(self.sent)
+        self.command(run).and_then(|order| order.event).unwrap_or(self.sent)
     }
 
     /// Returns the time from when the request was due until `event`.
     pub fn age(&self, run: &Run, event: u32) -> Span {
-        let due = self.command(run).and_then(|act| act.time);
+        let due = self.command(run).and_then(|order| order.time);
         run.trace.record(event).time.since(due.unwrap_or(run.trace.record(self.sent).time))
     }
 

@@ -9,9 +9,9 @@ use crate::run::trace::{self, StretchKind};
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::cluster::{Win, candidacies, nodes_where, reached, running, steps, wins};
-use crate::story::facts::requests::{Request, requests};
+use crate::story::facts::requests::{Order, Request, requests};
 use crate::text::{self, names};
-use pieces::causes::{Order, barrier, because, clause, noun, outage, setbacks};
+use pieces::causes::{barrier, because, clause, noun, outage, setbacks};
 
 /// Returns the faults that hit the tries of `request` and their replies by `event`.
 pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obstacle> {

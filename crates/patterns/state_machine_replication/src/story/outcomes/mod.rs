@@ -6,12 +6,11 @@ mod cluster;
 mod requests;
 
 use super::Run;
-use super::facts::requests::{Request, requests};
+use super::facts::requests::{Order, Request, action_of, requests};
 use crate::Replication;
 use crate::engine::machine::Action;
-use crate::engine::message::Command;
 use crate::lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{Order, outage};
+use pieces::causes::outage;
 
 /// An order, and its request if the client has sent one.
 type Task<'r> = (Order<'r>, Option<Request>);
@@ -46,18 +45,16 @@ fn is_replicated(run: &Run) -> bool {
 }
 
 fn asks_for(order: &Order, ask: Action) -> bool {
-    order.command.starts_with(&Command::Ask(ask).to_string())
+    action_of(order) == Some(ask)
 }
 
 /// Pairs the orders with their requests. A client sends them in turn, and forgets them in a crash.
 fn tasks<'r>(run: &Run<'r>) -> Vec<Task<'r>> {
     let mut sent = requests(run);
     let mut all = Vec::new();
-    for order in Order::all(run.trace) {
+    for order in run.orders() {
         let follows = |it: &Request| {
-            it.op.at == order.node
-                && order.event.is_some_and(|event| event <= it.sent)
-                && asks_for(&order, it.ask)
+            it.follows(&order)
                 && outage(run.trace, order.node, order.due, it.sent)
                     != Some(Obstacle::Down(order.node))
         };

@@ -8,9 +8,9 @@ use crate::lesson::telling::Outcome;
 use crate::sim::Span;
 use crate::story::Run;
 use crate::story::facts::cluster::{nodes_of, until};
-use crate::story::facts::requests::{Replies, Request};
+use crate::story::facts::requests::{Order, Replies, Request};
 use crate::text::{self, names};
-use pieces::causes::{Order, because};
+use pieces::causes::because;
 
 /// The unit in which the machine's overheating is told. Less than one makes no difference.
 const TENTH: Span = Span::ms(100);
@@ -106,7 +106,7 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
 
 fn why_no_alert(run: &Run, event: u32) -> String {
     let is_due = |it: &Order| asks_for(it, Action::Alert) && it.due < event;
-    let alert = Order::all(run.trace).into_iter().find(is_due);
+    let alert = run.orders().into_iter().find(is_due);
     let opening = if alert.is_some() { "It overheats, but no" } else { "No" };
     let why = alert.map(|it| why_stuck(run, it.node, event)).unwrap_or_default();
     format!("{opening} alert has taken effect by then{why}.")

@@ -4,7 +4,8 @@
 use super::Run;
 use super::elections::takeover;
 use super::facts::cluster::{
-    Crash, Step, acknowledged, alerted, reached, running, running_where, steps, until, wins,
+    Crash, Step, acknowledged, alerted, holders, reached, running, running_where, steps, until,
+    wins,
 };
 use super::facts::requests::{Append, Request, requests};
 use super::wording::{LOGS, MACHINE_AND_LOGS, all_nodes, doing, key, name, share};
@@ -112,16 +113,11 @@ fn majority_commits<'t>(
     append: &Append,
     commit: Step,
 ) -> Option<&'t mut ToldPart> {
-    let index = append.index;
-    let (followers, has_own_copy) = run.at(commit.at, |now| {
-        let leader = now.world.node(commit.node).server()?;
-        let followers = leader.lead()?.peers.iter().filter(|(_, it)| it.matched >= Some(index));
-        Some((followers.count(), leader.saved >= index))
-    })?;
+    let holders = holders(run, commit, append.index)?;
     let part = story.part("majority-commits", commit.at, "The copies are counted");
     part.focus(MACHINE_AND_LOGS).lasting();
-    let copies = share(run, part, followers + usize::from(has_own_copy));
-    let itself = if has_own_copy { ", including itself," } else { "" };
+    let copies = share(run, part, holders.count());
+    let itself = if holders.has(commit.node) { ", including itself," } else { "" };
     let waits_for_disk = run.settings.is_enabled(Line::DiskFirst);
     if waits_for_disk {
         part.say(format!("The leader knows that {copies} nodes{itself} have stored the alert."));

@@ -73,6 +73,17 @@ pub(crate) fn acknowledged(run: &Run, from: u32, follower: NodeId, index: u32) -
     })
 }
 
+/// Returns the nodes that a leader knows to store entry `index` at its step `commit`.
+pub(crate) fn holders(run: &Run, commit: Step, index: u32) -> Option<Voters> {
+    run.at(commit.at, |now| {
+        let leader = now.world.node(commit.node).server()?;
+        let peers = &leader.lead()?.peers;
+        let stored =
+            |id| if id == commit.node { Some(leader.saved) } else { peers.get(&id)?.matched };
+        Some(nodes_where(run, &|id| stored(id) >= Some(index)))
+    })
+}
+
 /// An election that was won.
 #[derive(Copy, Clone)]
 pub(crate) struct Win {

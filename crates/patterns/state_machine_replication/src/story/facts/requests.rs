@@ -123,6 +123,15 @@ impl Request {
         first
     }
 
+    /// Returns the index of the entry from which the request is first applied.
+    pub fn index(&self, run: &Run) -> Option<u32> {
+        let (_, index) = run.first(self.sent, |note| match note {
+            Note::Applied { request, index, .. } if self.is(request) => Some(*index),
+            _ => None,
+        })?;
+        Some(index)
+    }
+
     pub fn answer(&self, run: &Run) -> Option<(u32, View)> {
         run.first(self.sent, |note| match note {
             Note::Answered { op, view, .. } if *op == self.op => Some(*view),

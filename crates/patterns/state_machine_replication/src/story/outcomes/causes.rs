@@ -1,237 +1,128 @@
-//! Explains why a request is late or has no answer, and why the cluster has no leader.
+//! Explains the course of a request that is repeated or has no answer, and why no node leads.
 
+use super::obstacles::{self, told};
 use super::{Task, is_replicated};
+use crate::checks::leaderless;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Message, Note, Why};
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, StretchKind};
-use crate::sim::NodeId;
+use crate::engine::machine::Action;
+use crate::kit::words::capitalize;
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::sim::{NodeId, Span};
 use crate::story::Run;
-use crate::story::facts::cluster::{Win, candidacies, nodes_where, reached, running, steps, wins};
+use crate::story::facts::cluster::{candidacies, wins};
 use crate::story::facts::requests::{Order, Request, requests};
-use crate::text::{self, names};
-use pieces::causes::{barrier, because, clause, noun, outage, setbacks};
+use crate::text;
+use pieces::causes::{barrier, because, noun, outage, timed};
 
-/// Returns the faults that hit the tries of `request` and their replies by `event`.
-pub(super) fn own_setbacks(run: &Run, request: &Request, event: u32) -> Vec<Obstacle> {
-    let is_own = |message: &trace::Message, payload: &Message| {
-        let (Message::Request { sequence, .. }
-        | Message::Reply { sequence, .. }
-        | Message::Redirect { sequence, .. }) = payload
-        else {
-            return false;
-        };
-        *sequence == request.op.number
-            && [message.name.from, message.name.to].contains(&request.op.at)
-    };
-    let all = setbacks(run, event, run.settings.delay.times(3), &is_own);
-    if !all.is_empty() || is_replicated(run) || event < run.trace.last() {
-        return all;
-    }
-    // Without timers, the run may end before a held message counts as late.
-    let sent = run.trace.letters.iter().zip(run.end.payloads);
-    let own = sent.filter(|(message, payload)| is_own(message, payload));
-    own.filter_map(|(message, _)| run.obstacle_of(message, event)).collect()
-}
+/// The largest change of a wait that makes no difference to the factory.
+const TOLERANCE: Span = Span::ms(100);
 
-/// Returns a clause about the fault that stops `client`, or its open request, at `event`.
-pub(super) fn why_stuck(run: &Run, client: NodeId, event: u32) -> String {
-    if run.settings.servers().all(|id| run.is_cut_off(client, id, event)) {
-        return format!(", because {} is cut off from every node", noun(run, client));
-    }
-    let latest = requests(run).into_iter().rfind(|it| it.op.at == client && it.sent <= event);
-    let open = latest.filter(|it| it.answer(run).is_none_or(|(at, _)| at > event));
-    let setback = open.and_then(|it| own_setbacks(run, &it, event).first().copied());
-    because(run, run.stoppage(client, event).or(setback), event)
-}
-
-/// Returns the last event of a partition that heals between two events, if no side has a majority.
-fn stalemate(run: &Run, from: u32, to: u32) -> Option<u32> {
-    let cuts = run.trace.stretches.iter().filter(|it| matches!(it.kind, StretchKind::Cut(_)));
-    let healed = cuts.filter_map(|it| it.to).filter(|at| (from + 1..to).contains(at)).max()?;
-    Some(healed - 1).filter(|at| !run.at(*at, |now| run.settings.has_majority(now.world)))
-}
-
-/// Returns a sentence about the nodes that are down, paused or cut off at `event`, after a space.
-pub(super) fn absences(run: &Run, event: u32) -> String {
-    let mut clauses = Vec::new();
-    for (state, kind) in
-        [("down", Obstacle::Down as fn(NodeId) -> Obstacle), ("paused", Obstacle::Paused)]
-    {
-        let nodes = nodes_where(run, &|id| run.stoppage(id, event) == Some(kind(id)));
-        match nodes.count() {
-            0 => {}
-            1 => clauses.push(format!("{} is {state}", names::nodes(nodes))),
-            _ => clauses.push(format!("{} are {state}", names::nodes(nodes))),
-        }
-    }
-    clauses.extend(division(run, event));
-    if clauses.is_empty() { String::new() } else { format!(" {}.", capitalize(&listed(&clauses))) }
-}
-
-/// Returns a clause about the running nodes that the best-connected one cannot reach.
-fn division(run: &Run, event: u32) -> Option<String> {
-    let up = running(run, event);
-    let beyond = |from| nodes_where(run, &|id| up.has(id) && run.is_cut_off(from, id, event));
-    // Stopped nodes count toward a side, so that a crash does not change which side is named.
-    let cuts = |from| run.settings.servers().filter(|id| run.is_cut_off(from, *id, event)).count();
-    let far = beyond(up.iter().min_by_key(|id| cuts(*id))?);
-    (far.count() > 0).then(|| format!("the network cuts off {}", names::nodes(far)))
+/// Returns the request of `client` that has no answer yet at `event`.
+pub(super) fn open_request(run: &Run, client: NodeId, event: u32) -> Option<Request> {
+    let latest = requests(run).into_iter().rfind(|it| it.op.at == client && it.sent <= event)?;
+    let is_open = run.at(event, |now| now.world.node(client).client()?.open).is_some();
+    is_open.then_some(latest)
 }
 
 pub(super) fn why_leaderless(run: &Run) -> String {
     let raft = run.settings;
-    let why = text::because(raft, raft.obstacle(run.end.world).or(raft.built_in_obstacle()));
-    format!("Nothing can be committed{why}.{}", absences(run, run.trace.last()))
-}
-
-fn previous_request(run: &Run, order: &Order) -> Option<Request> {
-    requests(run).into_iter().rfind(|it| it.op.at == order.node && it.sent < order.due)
+    let faults = told(run, ". In the end, ", &obstacles::at_end(run, None), run.trace.last());
+    let reason = raft.obstacle(run.end.world).or(raft.built_in_obstacle());
+    // A vote that waits for a slow disk looks like one that the network has lost.
+    let reason = reason.filter(|it| *it != leaderless::Obstacle::Unanswered || faults.is_empty());
+    format!("There is no working leader{}{faults}.", text::because(raft, reason))
 }
 
 pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
     let last = run.trace.last();
     if order.time.is_none() {
         if is_replicated(run) && wins(run, 0, last).is_empty() {
-            let why = why_leaderless(run);
-            return format!("This chapter’s requests begin only once there is a leader. {why}");
+            return format!("Requests begin once there is a leader. {}", why_leaderless(run));
         }
         return "The chapter never gets as far as this request.".to_string();
     }
-    if let Some(obstacle) = outage(run.trace, order.node, order.due, last) {
+    let stoppage = outage(run.trace, order.node, order.due, last);
+    if stoppage == Some(Obstacle::Down(order.node)) || run.stoppage(order.node, last).is_some() {
         let stage = if request.is_some() { "completed" } else { "sent" };
-        if matches!(obstacle, Obstacle::Down(_)) || run.stoppage(order.node, last).is_some() {
-            return format!("The request is never {stage}{}.", because(run, Some(obstacle), last));
-        }
+        return format!("The request is never {stage}{}.", because(run, stoppage, last));
     }
     if let Some(request) = request {
         return why_unanswered(run, request);
     }
-    let why = previous_request(run, order).map(|it| why_unanswered(run, &it)).unwrap_or_default();
-    format!(
-        "{} sends nothing new until its previous request is answered. {why}",
-        capitalize(&noun(run, order.node))
-    )
+    let why = open_request(run, order.node, last).map(|it| why_unanswered(run, &it));
+    let client = capitalize(&noun(run, order.node));
+    format!("{client} is stuck on its previous request. {}", why.unwrap_or_default())
 }
 
 fn why_unanswered(run: &Run, request: &Request) -> String {
     let last = run.trace.last();
-    let client = request.op.at;
-    let setback = own_setbacks(run, request, last).pop();
+    let own = told(run, ", because ", &obstacles::of_request(run, request, last), last);
     if !is_replicated(run) {
-        let why = because(run, setback, last);
-        return format!("That request is sent once and gets no reply{why}.");
+        return format!("That request is sent once and gets no reply{own}.");
     }
     let Some((leader, _)) = run.settings.working_leader(run.end.world) else {
         return why_leaderless(run);
     };
-    let obstacle = barrier(run, client, leader, last);
-    format!("No try gets an answer from the leader{}.", because(run, obstacle.or(setback), last))
-}
-
-/// Explains why `request` takes effect only at `event`.
-pub(super) fn why_late(run: &Run, order: &Order, request: &Request, event: u32) -> String {
-    let client = noun(run, order.node);
-    // A client that is still stopped had already sent the try that succeeds.
-    if run.stoppage(order.node, event).is_none()
-        && let Some(obstacle @ Obstacle::Paused(_)) =
-            outage(run.trace, order.node, order.due, event)
-    {
-        return format!("The request has to wait{}.", because(run, Some(obstacle), event));
-    }
-    let near = reached(run, order.due, order.node);
-    let previous = previous_request(run, order).filter(|_| order.due < request.sent);
-    let own = own_setbacks(run, &previous.unwrap_or(*request), event);
-    let setback = own.first().copied();
-    let why = because(run, setback, event);
-    if !is_replicated(run) {
-        return format!("The request has to wait{why}.");
-    }
-    let wins = wins(run, order.due, event);
-    let interim = wins.iter().rev().skip(1).find(|it| run.stoppage(it.node, event).is_some());
-    let voters = run.settings.initial_voters();
-    let mut untold = own.iter().copied().rfind(is_message_fault);
-    if let Some(at) = stalemate(run, order.due, event)
-        && let Some(win) = wins.last().filter(|win| win.at > at)
-    {
-        let stoppage = run.settings.servers().find_map(|id| run.stoppage(id, at));
-        let why = because(run, stoppage, event);
-        return format!(
-            "No side had a majority{why}. So the request waited for the network to heal, and \
-             then for {} to win an election.",
-            text::node(win.node)
-        );
-    }
-    let start = if has_split_first_votes(run, order.due) {
-        "Equal timers split the votes, so at first there is no leader.".to_string()
-    } else if near.count() == 0 {
-        format!("At first, {client} cannot reach any node.")
-    } else if near.count() < voters.majority() {
-        let far = names::nodes(nodes_where(run, &|id| voters.has(id) && !near.has(id)));
-        format!("At first, {client} cannot reach {far}, which leaves no majority.")
-    } else if previous.is_some() {
-        untold = None;
-        format!("The previous request is still open{why}.")
-    } else if let Some(win) = interim {
-        format!("The new leader, {}, fails, so another election is needed.", text::node(win.node))
-    } else if setback.is_some() {
-        untold = own.iter().copied().rfind(|it| Some(*it) != setback);
-        format!("A try goes unanswered{why}.")
-    } else {
-        "At first, no leader hears from a majority.".to_string()
+    let why = match barrier(run, request.op.at, leader, last) {
+        None => own,
+        obstacle => because(run, obstacle, last),
     };
-    let is_reconnected = |win: &Win| {
-        let is_apart = |at| run.is_cut_off(order.node, win.node, at);
-        is_apart(win.at)
-            && request.appends(run, event).iter().any(|it| it.node == win.node && it.at > win.at)
+    format!("No try gets an answer from the leader{why}.")
+}
+
+/// Gives the `outcome` of a request that succeeds its wait and its cause. The clause `plain`
+/// explains it if its first try is enough.
+pub(super) fn with_course(
+    run: &Run,
+    outcome: Outcome,
+    (order, request): (&Order, &Request),
+    plain: &str,
+) -> Outcome {
+    let event = outcome.event;
+    let has_election = !wins(run, order.due, event).is_empty();
+    // Random timers alone move the end of an election.
+    let tolerance = if has_election { run.settings.election_most } else { TOLERANCE };
+    let mut outcome = timed(run, outcome, order.time.unwrap_or_default(), tolerance);
+    let previous = open_request(run, order.node, order.due).filter(|it| it.op != request.op);
+    let mut own = Vec::from_iter(outage(run.trace, order.node, order.due, request.sent));
+    own.extend(
+        previous.iter().chain([request]).flat_map(|it| obstacles::of_request(run, it, event)),
+    );
+    let leader = wins(run, 0, event).pop().map_or(order.node, |win| win.node);
+    let mut others = obstacles::among_nodes(run, leader, order.due, event);
+    let opening = match (previous, request.tries(run, event)) {
+        (Some(_), _) => "waits for the previous one".to_string(),
+        (None, 1) => {
+            let faults = told(run, ", although ", &[own, others].concat(), event);
+            return outcome.because(format!("{plain}{faults}."));
+        }
+        (None, tries) => format!("takes {tries} tries"),
     };
-    let end = match (wins.last(), request.tries(run, event)) {
-        (Some(win), _) if is_reconnected(win) => format!(
-            " {} wins term {}, but the request reaches it only after the network heals.",
-            text::node(win.node),
-            win.term
-        ),
-        (Some(win), _) => format!(
-            " The request succeeds after {} has won term {}.",
-            text::node(win.node),
-            win.term
-        ),
-        (None, 1) => String::new(),
-        (None, tries) => format!(" The request is sent {tries} times until it succeeds."),
-    };
-    let failure =
-        if previous.is_some() { "Its previous request is open" } else { "Another try fails" };
-    let further = untold.map(|it| format!("{failure}{}.", because(run, Some(it), event)));
-    match further.or_else(|| election_trouble(run, order.due, event)) {
-        Some(further) => format!("{start} {further}{end}"),
-        None => format!("{start}{end}{}", absences(run, event)),
+    let waits = outcome.holdups.drain(..).map(|it| it.obstacle);
+    own.extend(waits.filter(|it| matches!(it, Obstacle::SlowDisk(_) | Obstacle::Paused(_))));
+    // A partition that separates the client from some nodes is told only once.
+    let is_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == order.node);
+    let is_same_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == leader);
+    others.retain(|it| !(own.contains(it) || own.iter().any(is_split) && is_same_split(it)));
+    let why = told(run, ", because ", &own, event);
+    let meanwhile = told(run, ". Meanwhile, ", &others, event);
+    let election = election(run, order.due, event).unwrap_or_default();
+    let subject =
+        if matches!(request.ask, Action::Reading(..)) { "The slowest" } else { "The request" };
+    outcome.because(format!("{subject} {opening}{why}{meanwhile}.{election}"))
+}
+
+/// Returns a sentence about the last election between two events, after a space.
+fn election(run: &Run, from: u32, to: u32) -> Option<String> {
+    let win = wins(run, from, to).pop()?;
+    let wins_term = format!("{} wins term {}", text::node(win.node), win.term);
+    let ends = run.trace.stretches.iter().filter_map(|it| it.to);
+    let mut repairs = ends.filter(|at| (from + 1..win.at).contains(at));
+    if repairs.any(|at| !run.before(at, |world| run.settings.has_majority(world))) {
+        return Some(format!(" No side had a majority at first. Then {wins_term}."));
     }
-}
-
-fn is_message_fault(obstacle: &Obstacle) -> bool {
-    matches!(obstacle, Obstacle::Lost(..) | Obstacle::Late(..))
-}
-
-/// Whether equal timers have left the cluster without any leader until `event`.
-fn has_split_first_votes(run: &Run, event: u32) -> bool {
-    !run.settings.is_enabled(Line::RandomTimeout)
-        && wins(run, 0, event).is_empty()
-        && candidacies(run, 1).len() > 1
-}
-
-/// Tells what disturbs the elections between two events, other than a crash or a cut.
-fn election_trouble(run: &Run, from: u32, to: u32) -> Option<String> {
-    let first = *wins(run, from, to).first()?;
-    let yields =
-        steps(run, &|it| *it == Note::StepsDown { term: first.term, why: Why::HigherTerm });
-    let is_unseated = yields.iter().any(|it| it.node == first.node && it.at < to);
-    if is_unseated && !run.settings.is_enabled(Line::AskFirst) {
-        return Some("Without PreVote, a candidate then unseats the new leader.".to_string());
+    if !run.settings.is_enabled(Line::RandomTimeout) && candidacies(run, 1).len() > 1 {
+        return Some(format!(" Equal timers split the votes until {wins_term}."));
     }
-    let votes = setbacks(run, first.at, run.settings.delay.times(3), &|message, payload| {
-        message.sent_by >= from && matches!(payload, Message::Vote { .. } | Message::Voted { .. })
-    });
-    let obstacle = votes.into_iter().find(is_message_fault)?;
-    Some(format!("In the election, {}.", clause(run, obstacle, to)))
+    Some(format!(" It succeeds after {wins_term}."))
 }

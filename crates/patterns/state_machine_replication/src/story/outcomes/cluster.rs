@@ -1,20 +1,22 @@
 //! The state in which a run ends: whether another alert would get through, whether the nodes
 //! agree, whether the database is up to date, and whether the operator is in contact.
 
-use super::causes::{absences, why_leaderless, why_stuck};
+use super::causes::{open_request, why_leaderless};
 use super::is_replicated;
+use super::obstacles::{self, told};
+use super::requests::why_no_alert;
 use crate::checks::guarantees::{CAN_COMMIT, COMPLETE, DURABLE, ONCE, SAME};
 use crate::engine::algorithm::{Line, disabled_rule_names};
 use crate::engine::machine::Status;
 use crate::engine::message::{Item, Note};
-use crate::kit::words::{capitalize, counted, listed};
+use crate::kit::words::{capitalize, counted};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::{PropertyStatus, Verdict};
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::cluster::{nodes_where, running_where, steps};
 use crate::text::{self, names};
-use pieces::causes::{barrier, because, clause};
+use pieces::causes::{barrier, one_way_barrier};
 
 fn final_leader(run: &Run) -> Option<NodeId> {
     Some(run.settings.working_leader(run.end.world)?.0)
@@ -28,61 +30,67 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
     };
     let leader = final_leader(run);
     if is_replicated(run) && leader.is_none() {
-        return row(
-            "In the end, another alert would have to wait.",
-            "Cannot be committed",
-            why_leaderless(run),
-        )
-        .failures(raft.sensors.into());
+        let outcome =
+            row("Another alert would have to wait.", "Wait for a leader", why_leaderless(run));
+        return outcome.failures(raft.sensors.into());
     }
-    let sensors = (1..=raft.sensors).map(|number| raft.sensor(number));
-    let blocked: Vec<_> = sensors.filter_map(|id| Some((id, client_obstacle(run, id)?))).collect();
-    let Some(&(sensor, _)) = blocked.first() else {
-        if let Some(sensor) = stuck_sensor(run) {
-            let who = run.trace.name(sensor);
-            let why = why_stuck(run, sensor, last);
-            let cause = format!(
-                "{who} sends nothing new until its previous request is answered. No reply \
-                 arrives{why}."
-            );
-            let result = format!("In the end, {who} cannot shut the machine down.");
-            return row(&result, &format!("Not from {who}"), cause).failed();
+    let sensors = || (1..=raft.sensors).map(|number| raft.sensor(number));
+    let (blocked, faults): (Vec<_>, Vec<_>) =
+        sensors().filter_map(|id| Some((id, way_in(run, id).or(endless_wait(run, id))?))).unzip();
+    let Some(&first) = blocked.first() else {
+        let unheard: Vec<_> = sensors().filter_map(|id| round_trip(run, id)).collect();
+        if !unheard.is_empty() {
+            let cause = told(run, "Not every sensor gets a reply, because ", &unheard, last) + ".";
+            return row("One more alert would take effect.", "Work, unconfirmed", cause).costing(1);
         }
+        let faults = told(run, ", although ", &obstacles::at_end(run, leader), last);
         let cause = match leader {
-            Some(id) => format!(
-                "{} leads in the end, and still reaches a majority.{}",
-                text::node(id),
-                absences(run, last)
-            ),
+            Some(id) => format!("{} leads and reaches a majority{faults}.", text::node(id)),
             None => "No fault separates a sensor from its nodes in the end.".to_string(),
         };
         return row("The nodes can still act on an alert.", "Get through", cause);
     };
     let who = match blocked.len() {
-        1 => run.trace.name(sensor).to_string(),
+        1 => run.trace.name(first).to_string(),
         count => format!("{count} sensors"),
     };
-    let target = if leader.is_some() { "the leader" } else { "a listening node" };
-    let mut clauses: Vec<_> = blocked.iter().take(2).map(|it| clause(run, it.1, last)).collect();
-    clauses.dedup();
-    let cause = format!("Alerts do not reach {target}, because {}.", listed(&clauses));
-    row(
-        &format!("In the end, {who} cannot shut the machine down."),
-        &format!("Not from {who}"),
-        cause,
-    )
-    .failures(blocked.len())
+    let opening = match leader {
+        _ if blocked.iter().all(|id| way_in(run, *id).is_none()) => {
+            "A sensor sends nothing new until its previous request is answered, but "
+        }
+        Some(_) => "Alerts do not reach the leader, because ",
+        None => "Alerts do not reach a listening node, because ",
+    };
+    let result = format!("In the end, {who} cannot shut the machine down.");
+    row(&result, &format!("Not from {who}"), told(run, opening, &faults, last) + ".")
+        .failures(blocked.len())
 }
 
-/// Returns a sensor that waits for a reply for good, because it never retries without replication.
-fn stuck_sensor(run: &Run) -> Option<NodeId> {
-    let mut sensors = (1..=run.settings.sensors).map(|number| run.settings.sensor(number));
-    let waits = |id: &NodeId| run.end.world.node(*id).client().is_some_and(|it| it.open.is_some());
-    sensors.find(waits).filter(|_| !is_replicated(run))
+/// Returns the fault for which the open request of `sensor` never gets its reply.
+fn endless_wait(run: &Run, sensor: NodeId) -> Option<Obstacle> {
+    let last = run.trace.last();
+    let open = open_request(run, sensor, last)?;
+    if is_replicated(run) {
+        round_trip(run, sensor)
+    } else {
+        obstacles::of_request(run, &open, last).pop()
+    }
 }
 
-fn client_obstacle(run: &Run, client: NodeId) -> Option<Obstacle> {
-    let to = |node| barrier(run, client, node, run.trace.last());
+fn way_in(run: &Run, client: NodeId) -> Option<Obstacle> {
+    client_obstacle(run, client, &|node| one_way_barrier(run, client, node, run.trace.last()))
+}
+
+fn round_trip(run: &Run, client: NodeId) -> Option<Obstacle> {
+    client_obstacle(run, client, &|node| barrier(run, client, node, run.trace.last()))
+}
+
+/// Returns the obstacle on the way `to` the leader, or else to every node that listens.
+fn client_obstacle(
+    run: &Run,
+    client: NodeId,
+    to: &dyn Fn(NodeId) -> Option<Obstacle>,
+) -> Option<Obstacle> {
     match final_leader(run) {
         Some(leader) => to(leader),
         None => run.settings.listeners(client).map(to).reduce(Option::and)?,
@@ -105,32 +113,25 @@ pub(super) fn agreement(run: &Run) -> Outcome {
     let newest = servers.map(|it| it.applied).max().unwrap_or(0);
     let voters = run.settings.latest_voters(run.end.world);
     let lagging = running_where(run, last, &|it| it.applied < newest);
-    let behind = nodes_where(run, &|id| voters.has(id) && lagging.has(id));
-    let Some(first) = behind.iter().next() else {
+    let leader = final_leader(run);
+    // The run may end just before the heartbeat that tells a follower of the last commit.
+    let complete = running_where(run, last, &|it| it.log.last().index >= newest);
+    let hears = |id| leader.is_some_and(|from| !run.is_cut_off(from, id, last));
+    let is_about_to_apply = |id| complete.has(id) && hears(id);
+    let behind =
+        nodes_where(run, &|id| voters.has(id) && lagging.has(id) && !is_about_to_apply(id));
+    if behind.count() == 0 {
         if let Some((outcome, cell)) = run.trace.verdicts.iter().find_map(|it| near_miss(run, it)) {
             return row(outcome.costing(1), cell);
         }
         let outcome = Outcome::new(last, "No running node is behind in the end.");
-        return row(
-            outcome.because("The running nodes have applied the same entries."),
-            "Running nodes agree",
-        );
-    };
-    let leader = final_leader(run);
-    let source = leader.or(running_where(run, last, &|it| it.applied == newest).iter().next());
-    let are_cut_off = |to| behind.iter().all(|id| run.is_cut_off(id, to, last));
-    let cause = match (leader, source.and_then(|id| barrier(run, first, id, last))) {
-        (None, None) => why_leaderless(run),
-        (_, Some(Obstacle::Cut(_, to))) if behind.count() > 1 && are_cut_off(to) => {
-            let nodes = names::nodes(behind);
-            format!("{nodes} are cut off from {}, which has the latest entries.", text::node(to))
-        }
-        (_, obstacle) => {
-            format!(
-                "The latest entries are not applied everywhere{}.",
-                because(run, obstacle, last)
-            )
-        }
+        return row(outcome.because("Each has every committed entry."), "Running nodes agree");
+    }
+    let faults: Vec<_> = behind.iter().filter_map(|id| barrier(run, id, leader?, last)).collect();
+    let why = told(run, ", because ", &faults, last);
+    let cause = match leader {
+        Some(_) => format!("The leader cannot bring every follower up to date{why}."),
+        None => why_leaderless(run),
     };
     let outcome = Outcome::new(last, format!("The run ends with {} behind.", names::nodes(behind)));
     row(outcome.because(cause), &format!("{} behind", capitalize(&counted(behind.count(), "node"))))
@@ -144,7 +145,7 @@ fn unreplicated_states(run: &Run) -> (Outcome, &'static str) {
         run.end.world.node(id).server().is_some_and(|it| it.machine.view.status == Status::ShutDown)
     });
     let cause = match aware.count() {
-        0 => "No node has an alert in effect.".to_string(),
+        0 => why_no_alert(run, run.trace.last()),
         _ => format!("The alert has reached {}, and no node passes it on.", names::nodes(aware)),
     };
     let outcome = |result| Outcome::new(run.trace.last(), result).because(&cause);
@@ -206,19 +207,17 @@ fn why_diverged(run: &Run) -> &'static str {
     }
 }
 
-/// Tells whether the operator could still ask the nodes about the machine.
 pub(super) fn operator_contact(run: &Run) -> Outcome {
     let last = run.trace.last();
-    let obstacle = client_obstacle(run, run.settings.operators());
-    let (verb, cell) =
-        if obstacle.is_some() { ("cannot", "Out of contact") } else { ("can", "In contact") };
+    let obstacle = round_trip(run, run.settings.operators());
+    let state = if obstacle.is_some() { "out of contact" } else { "in contact" };
     let cause = match obstacle {
-        Some(_) => format!("A further check would fail{}.", because(run, obstacle, last)),
+        Some(it) => told(run, "A check needs a request and a reply, but ", &[it], last) + ".",
         None => "The operator’s computer is running and connected.".to_string(),
     };
-    Outcome::new(last, format!("In the end, the operator {verb} ask about the machine."))
+    Outcome::new(last, format!("In the end, the operator is {state}."))
         .because(cause)
-        .row("operator", "The operator", cell)
+        .row("operator", "The operator", &capitalize(state))
         .failures(usize::from(obstacle.is_some()))
         .lasting()
 }
@@ -236,7 +235,7 @@ pub(super) fn database(run: &Run) -> Outcome {
     let (result, cell) = if is_behind {
         ("The database misses a change of the machine’s state.", "Out of date")
     } else if obstacle.is_some() {
-        ("The database would miss the machine’s next change.", "Gets no more news")
+        ("The database has the machine’s state, but its connection is broken.", "Connection broken")
     } else {
         ("The database has the machine’s state.", "Up to date")
     };
@@ -244,8 +243,11 @@ pub(super) fn database(run: &Run) -> Outcome {
     let is_unknown = leader.is_some_and(|it| it.machine.transitions.len() < changes);
     let cause = if is_behind && is_unknown && !raft.is_enabled(Line::CommittedOnly) {
         "A node made that change without a commit, so the new leader cannot report it.".to_string()
-    } else if is_behind || obstacle.is_some() {
-        format!("News from a leader does not get through{}.", because(run, obstacle, last))
+    } else if let Some(it) = obstacle {
+        told(run, "News comes from the leader through the event stream, but ", &[it], last) + "."
+    } else if is_behind {
+        let faults = told(run, ". In the end, ", &obstacles::at_end(run, None), last);
+        format!("No leader has passed that change on{faults}.")
     } else {
         "The database has missed no change of the machine’s state.".to_string()
     };

@@ -3,6 +3,7 @@
 
 mod causes;
 mod cluster;
+mod obstacles;
 mod requests;
 
 use super::Run;

@@ -1,156 +1,138 @@
 //! The results of the sensors' alerts and readings, and of the operator's requests.
 
-use super::causes::{own_setbacks, why_failed, why_late, why_stuck};
+use super::causes::{open_request, why_failed, with_course};
+use super::obstacles::{self, told};
 use super::{Task, asks_for, is_replicated};
 use crate::engine::machine::{Action, Status};
-use crate::engine::voters::{Change, Voters};
 use crate::lesson::telling::Outcome;
-use crate::sim::Span;
 use crate::story::Run;
-use crate::story::facts::cluster::{nodes_of, until};
-use crate::story::facts::requests::{Order, Replies, Request};
+use crate::story::facts::cluster::{holders, until};
+use crate::story::facts::requests::{Order, Replies};
 use crate::text::{self, names};
-use pieces::causes::because;
+use pieces::causes::outage;
 
-/// The unit in which the machine's overheating is told. Less than one makes no difference.
-const TENTH: Span = Span::ms(100);
-/// The shortest wait that makes a reply late.
-const LONG_WAIT: Span = Span::ms(500);
+/// Returns the place of `order` among the equal commands, if there are several.
+fn number(run: &Run, order: &Order) -> Option<usize> {
+    let mut equal = run.orders();
+    equal.retain(|it| it.command == order.command);
+    let index = equal.iter().position(|it| it.key == order.key)?;
+    (equal.len() > 1).then_some(index + 1)
+}
 
 pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
     let (order, request) = task;
-    let row = |event, result: &str, cell: &str, cause: String| {
-        Outcome::new(event, result).because(cause).row(&order.key, "The hot machine", cell)
+    let subject = match number(run, order) {
+        Some(number) => format!("Alert {number}, from {}", run.trace.name(order.node)),
+        None => "The hot machine".to_string(),
     };
+    let row =
+        |event, result: &str, cell| Outcome::new(event, result).row(&order.key, &subject, cell);
     let applied = request.and_then(|it| it.applications(run).first().copied());
     let Some((alert, first)) = request.zip(applied) else {
         let (result, cell) = match order.time {
             None => ("No alert is raised.", "No alert"),
-            Some(_) => ("The machine overheats, but is never shut down.", "Not shut down"),
+            Some(_) => ("The machine overheats, but this alert never stops it.", "Not shut down"),
         };
         // Without replication, the sensor does not retry, so a loss is final.
         let loss = request.and_then(|it| it.loss(run)).filter(|_| !is_replicated(run));
-        return row(loss.map_or(run.trace.last(), |it| it.at), result, cell, why_failed(run, task))
-            .failed();
+        let event = loss.map_or(run.trace.last(), |it| it.at);
+        return row(event, result, cell).because(why_failed(run, task)).failed();
     };
     let node = text::node(first.node);
     if is_replicated(run) && until(&alert.commits(run), first.at + 1).is_empty() {
         let cause = format!("{node} acts on its own log, without waiting for a majority.");
         let result = "The machine overheats, and is shut down by an alert that is not committed.";
-        return row(first.at, result, "Stops with no commit", cause).failed();
+        return row(first.at, result, "Stops with no commit").because(cause).failed();
     }
-    let heat = alert.age(run, first.at);
-    if heat < TENTH {
-        let cause = if is_replicated(run) {
-            let copies = nodes_of(run, until(&alert.copies(run), first.at + 1));
-            let holders = names::nodes(copies.after(Change::Add(first.node)));
-            format!("A majority is enough. When {node} committed the alert, it was on {holders}.")
-        } else {
-            format!("The alert reaches {node}, which acts alone.")
-        };
-        return row(first.at, "The machine is shut down promptly.", "Shut down at once", cause);
-    }
-    let tenths = (heat.0 + TENTH.0 / 2) / TENTH.0;
-    let seconds = format!("{}.{}\u{a0}s", tenths / 10, tenths % 10);
-    let result = format!("The machine is shut down after about {seconds}.");
-    let cause = why_late(run, order, &alert, first.at);
-    // The rhythm of the retries alone moves the shutdown by about a tenth.
-    row(first.at, &result, &format!("Stops after {seconds}"), cause)
-        .compared_as(&tenths.div_ceil(5).to_string())
-        .costing(tenths)
+    let plain = match alert.index(run).and_then(|index| holders(run, first, index)) {
+        Some(nodes) => {
+            let nodes = names::nodes(nodes);
+            format!("A majority is enough. {node} commits the alert once it is on {nodes}")
+        }
+        None => format!("The alert reaches {node}, which acts on it"),
+    };
+    let outcome = row(first.at, "The machine is shut down.", "Shut down");
+    with_course(run, outcome, (order, &alert), &plain)
 }
 
 pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     let (order, request) = task;
-    let subject = if asks_for(order, Action::Read) {
-        "The operator’s check"
-    } else {
-        "The operator’s reset"
+    let kind = if asks_for(order, Action::Read) { "check" } else { "reset" };
+    let number = number(run, order).map(|it| format!(" {it}")).unwrap_or_default();
+    let subject = format!("The operator’s {kind}{number}");
+    let row = |event, result: &str, cell: &str| {
+        Outcome::new(event, result).row(&order.key, &subject, cell)
     };
-    let row = |event, result: &str, cell: &str, cause: String| {
-        Outcome::new(event, result).because(cause).row(&order.key, subject, cell)
-    };
-    if order.time.is_none() {
-        return row(order.due, "The operator never asks.", "Not made", why_failed(run, task))
-            .failed();
-    }
     let Some((read, (at, view))) = request.zip(request.and_then(|it| it.answer(run))) else {
         let event = if request.is_some() { run.trace.last() } else { order.due };
-        return row(event, "The operator gets no answer.", "No answer", why_failed(run, task))
-            .failed();
+        let outcome = match order.time {
+            None => row(event, "The operator never asks.", "Not made"),
+            Some(_) => row(event, "The operator gets no answer.", "No answer"),
+        };
+        return outcome.because(why_failed(run, task)).failed();
     };
     let replies = Replies::find(run, &read).filter(|_| !is_replicated(run));
-    if let Some(replies) = replies.as_ref().filter(|it| it.disagree()) {
-        let cause = "The nodes do not share their inputs.".to_string();
-        return row(replies.at, "The operator gets contradictory answers.", "Two answers", cause)
-            .failed();
+    let at = replies.as_ref().map_or(at, |it| it.at);
+    if replies.as_ref().is_some_and(Replies::disagree) {
+        let outcome = row(at, "The operator gets contradictory answers.", "Two answers").failed();
+        return with_course(run, outcome, (order, &read), "The nodes do not share their inputs");
     }
     let status = names::status(view.status);
     let is_stale = run.end.world.history().calls.is_stale(read.op);
-    let (wrongly, told) = if is_stale { ("wrongly ", "Wrongly") } else { ("", "Told") };
+    let (wrongly, verb) = if is_stale { ("wrongly ", "Wrongly") } else { ("", "Told") };
     let result = format!("The operator is {wrongly}told that the machine is {status}.");
-    if !is_stale && let Some(cause) = lateness(run, task) {
-        return row(at, &result, &format!("“{status}”, late"), cause).costing(1);
-    }
-    let cause = match &replies {
-        _ if !is_stale && view.status != Status::ShutDown && view.alerts == 0 => {
-            why_no_alert(run, at)
-        }
-        Some(replies) => why_one_answer(run, &read, replies.running.with(replies.shut_down)),
-        None if is_stale => "The answer comes from a node that has fallen behind.".to_string(),
-        None => "The leader answers from the entries that it has applied.".to_string(),
+    let outcome = row(at, &result, &format!("{verb} “{status}”")).failures(usize::from(is_stale));
+    let heard = replies.map(|it| it.running.with(it.shut_down).count());
+    let cause = if !is_stale && view.status != Status::ShutDown && view.alerts == 0 {
+        why_no_alert(run, at)
+    } else if heard.is_some_and(|count| count < run.settings.nodes.into()) {
+        let last = run.trace.last();
+        let why = told(run, ", because ", &obstacles::of_request(run, &read, last), last);
+        format!("The operator does not hear from every node{why}.")
+    } else if is_stale {
+        "The answer comes from a node that has fallen behind.".to_string()
+    } else {
+        let plain = "The answer reflects every input that has been applied";
+        return with_course(run, outcome, (order, &read), plain);
     };
-    row(replies.map_or(at, |it| it.at), &result, &format!("{told} “{status}”"), cause)
-        .failures(usize::from(is_stale))
+    outcome.because(cause)
 }
 
-fn why_no_alert(run: &Run, event: u32) -> String {
+pub(super) fn why_no_alert(run: &Run, event: u32) -> String {
     let is_due = |it: &Order| asks_for(it, Action::Alert) && it.due < event;
-    let alert = run.orders().into_iter().find(is_due);
-    let opening = if alert.is_some() { "It overheats, but no" } else { "No" };
-    let why = alert.map(|it| why_stuck(run, it.node, event)).unwrap_or_default();
-    format!("{opening} alert has taken effect by then{why}.")
+    let Some(alert) = run.orders().into_iter().find(is_due) else {
+        return "No sensor has raised an alert by then.".to_string();
+    };
+    let mut faults = Vec::from_iter(outage(run.trace, alert.node, alert.due, event));
+    let open = open_request(run, alert.node, event);
+    faults.extend(open.iter().flat_map(|it| obstacles::of_request(run, it, event)));
+    let why = told(run, ", because ", &faults, event);
+    format!("The machine overheats, but no alert is in effect{why}.")
 }
 
-fn why_one_answer(run: &Run, read: &Request, heard: Voters) -> String {
-    let last = run.trace.last();
-    let silent = run.settings.servers().find(|id| !heard.has(*id));
-    let Some(silent) = silent else { return "Every node gives that answer.".to_string() };
-    let obstacle = own_setbacks(run, read, last).pop().or(run.stoppage(silent, last));
-    format!("The operator does not hear from every node{}.", because(run, obstacle, last))
-}
-
+/// Sums up the readings. If all are confirmed, the row has the wait and the cause of the slowest.
 pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
     let answer = |(_, request): &Task| Some(request.as_ref()?.answer(run)?.0);
     let event = tasks.iter().map(|task| answer(task).unwrap_or(run.trace.last())).max()?;
     let confirmed = tasks.iter().filter_map(answer).count();
-    let is_repeated = |(_, request): &Task| request.is_some_and(|it| it.tries(run, event) > 1);
     let total = tasks.len();
-    let mut result = format!("The sensors get a reply to {confirmed} of {total} readings.");
-    let mut cell = format!("{confirmed} of {total} confirmed");
-    if tasks.iter().all(|(order, _)| order.time.is_none()) {
-        result = "The sensors send no reading.".to_string();
-        cell = "None sent".to_string();
+    let mut outcome =
+        Outcome::new(event, format!("Replies confirm {confirmed} of {total} readings."))
+            .row("readings", "Sensor readings", &format!("{confirmed} of {total} confirmed"))
+            .failures(total - confirmed);
+    let mut failed = tasks.iter().filter(|task| answer(task).is_none());
+    if let Some(first) = failed.next() {
+        let other = failed.find(|task| task.0.node != first.0.node);
+        let mut causes = vec![why_failed(run, first)];
+        let has_leader = run.settings.working_leader(run.end.world).is_some();
+        causes.extend(other.filter(|_| has_leader).map(|task| why_failed(run, task)));
+        causes.dedup();
+        return Some(outcome.because(causes.join(" ")));
     }
-    let late: Vec<String> = tasks.iter().filter_map(|task| lateness(run, task)).collect();
-    let cause = if let Some(task) = tasks.iter().find(|task| answer(task).is_none()) {
-        why_failed(run, task)
-    } else if let Some(cause) = late.first() {
-        cell = format!("{} of {total} late", late.len());
-        result = format!("Every reading is confirmed, but {} only after a long wait.", late.len());
-        cause.clone()
-    } else if tasks.iter().any(is_repeated) {
-        "A sensor without a reply tries other nodes, until it finds a working leader.".to_string()
-    } else {
-        "No reading has to be repeated.".to_string()
-    };
-    let outcome = Outcome::new(event, result).because(cause).failures(total - confirmed);
-    Some(outcome.costing(late.len() as u64).row("readings", "Sensor readings", &cell))
-}
-
-/// Returns why the reply to a request is late, if it is.
-fn lateness(run: &Run, (order, request): &Task) -> Option<String> {
-    let request = request.as_ref()?;
-    let (at, _) = request.answer(run)?;
-    (request.age(run, at) >= LONG_WAIT).then(|| why_late(run, order, request, at))
+    let slowest = tasks.iter().max_by_key(|task| Some(task.1?.age(run, answer(task)?)))?;
+    outcome.event = answer(slowest)?;
+    outcome =
+        with_course(run, outcome, (&slowest.0, &slowest.1?), "Even the slowest needs no retry");
+    outcome.event = event;
+    Some(outcome)
 }

@@ -11,7 +11,7 @@ use crate::run::trace::Ending;
 use crate::sim::{NodeId, OpId, Span};
 
 /// The shortest wait that annoys a user.
-pub(crate) const LONG_WAIT: Span = Span::ms(700);
+const LONG_WAIT: Span = Span::ms(700);
 
 /// A save or a reload. Its numbers are events.
 pub(crate) struct Request<'r> {

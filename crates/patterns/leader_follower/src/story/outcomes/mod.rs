@@ -8,15 +8,18 @@ use crate::engine::cast::USERS;
 use crate::engine::message::{Command, Message};
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
+use crate::kit::words::listed;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::Ending;
+use crate::run::trace;
 use crate::sim::{NodeId, Span};
-use pieces::causes::setbacks;
+use pieces::causes::{clause, hindrance, messages};
 
 type Order<'r> = crate::lesson::telling::Order<'r, crate::LeaderFollower>;
 
 /// More saves than this are told as one outcome.
 const SAVES_MAX: usize = 3;
+/// The largest change of a wait that a user does not notice.
+const TOLERANCE: Span = Span::ms(100);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut orders = run.orders();
@@ -65,24 +68,27 @@ fn many_saves(run: &Run, total: usize) -> Outcome {
         .failures(lost + total.saturating_sub(confirmed))
 }
 
-/// Returns the latest fault that has hit a copy for `follower` by `event`.
-fn copy_setback(run: &Run, follower: NodeId, event: u32) -> Option<Obstacle> {
-    // The script itself makes one copy take two and a half times the lag.
-    let usual = run.settings.lag.times(3).max(crate::HOP);
-    let mut all = setbacks(run, event, usual, &|message, payload| {
-        message.name.to == follower && matches!(payload, Message::Replicate { .. })
-    });
-    all.pop().or_else(|| stalled_copy(run, follower, event, usual))
+/// Returns the faults that have hit the wanted messages by `event`, in the order of sending.
+fn setbacks(
+    run: &Run,
+    event: u32,
+    is_wanted: &dyn Fn(&trace::Message, &Message) -> bool,
+) -> Vec<Obstacle> {
+    messages(run, event, is_wanted).iter().filter_map(|it| hindrance(run, it.0, event)).collect()
 }
 
-/// Returns the obstacle of a copy that is on its way at `event`, and takes longer than `usual`.
-fn stalled_copy(run: &Run, follower: NodeId, event: u32, usual: Span) -> Option<Obstacle> {
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
-    let (copy, _) = messages.rfind(|(message, payload)| {
-        let is_copy = matches!(payload, Message::Replicate { .. });
-        is_copy && message.name.to == follower && message.sent_by <= event
-    })?;
-    let is_held = copy.held.is_some_and(|since| since <= run.trace.record(event).time);
-    let is_slow = matches!(copy.ending, Ending::Arrived(at) if run.span(copy.sent_by, at) > usual);
-    run.obstacle_of(copy, event).filter(|_| is_held || is_slow)
+/// Returns the faults that have hit a save, a promotion or a copy for `follower` by `event`.
+fn copy_setbacks(run: &Run, follower: NodeId, event: u32) -> Vec<Obstacle> {
+    setbacks(run, event, &|message, payload| match payload {
+        Message::Replicate { .. } => message.name.to == follower,
+        _ => matches!(payload, Message::Write { .. } | Message::Promote { .. }),
+    })
+}
+
+/// Returns ", because" or another `conjunction` with the last two distinct `obstacles`, if any.
+fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], event: u32) -> String {
+    let is_last = |(index, it): &(usize, &Obstacle)| !obstacles[index + 1..].contains(it);
+    let distinct = obstacles.iter().enumerate().rev().filter(is_last);
+    let clauses: Vec<String> = distinct.take(2).map(|(_, it)| clause(run, *it, event)).collect();
+    if clauses.is_empty() { String::new() } else { format!(", {conjunction} {}", listed(&clauses)) }
 }

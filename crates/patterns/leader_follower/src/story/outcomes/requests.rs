@@ -1,8 +1,7 @@
 //! The result of one save or reload, and its cause.
 
-use super::cluster::failover;
-use super::{Order, copy_setback, is_save, lacks_new_leader};
-use crate::HOP;
+use super::cluster::{failover, failover_setbacks};
+use super::{Order, TOLERANCE, copy_setbacks, is_save, lacks_new_leader, reasons, setbacks};
 use crate::checks::history::PageLoad;
 use crate::engine::address::Address;
 use crate::engine::algorithm::Line;
@@ -12,13 +11,12 @@ use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::live::duration;
 use crate::run::trace::StretchKind;
 use crate::story::Run;
 use crate::story::facts::leader_waits;
-use crate::story::facts::requests::{End, LONG_WAIT, Request, requests};
+use crate::story::facts::requests::{End, Request, requests};
 use crate::story::phrases::{confirmation_rule, session_gap};
-use pieces::causes::{because, clause, outage, setbacks};
+use pieces::causes::{because, clause, outage, timed};
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
@@ -36,7 +34,10 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
             if let Some((outcome, cell)) = after_failover(run, &request, orders) {
                 return outcome.row(&order.key, &subject, cell);
             }
-            ("is confirmed".to_string(), "Saved".to_string(), confirmation_rule(run))
+            let faults = reasons(run, "although", &save_setbacks(run, &request), request.ended);
+            let cause = format!("{} It arrives{faults}.", confirmation_rule(run));
+            let cause = if faults.is_empty() { confirmation_rule(run) } else { cause };
+            ("is confirmed".to_string(), "Saved".to_string(), cause)
         }
         End::Page(page) => {
             let address = &page.reply.address;
@@ -59,29 +60,14 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
                 .failed();
         }
     };
-    let wait = run.trace.record(request.ended).time.since(order.time.unwrap_or_default());
-    if wait < LONG_WAIT {
-        let outcome = Outcome::new(request.ended, format!("{subject} {result}."));
-        return outcome.because(cause).row(&order.key, &subject, &cell).failures(failures);
+    let outcome = Outcome::new(request.ended, format!("{subject} {result}.")).because(cause);
+    let outcome = outcome.row(&order.key, &subject, &cell).failures(failures);
+    let mut outcome = timed(run, outcome, order.time.unwrap_or_default(), TOLERANCE);
+    if request.held.is_some() {
+        // The cause already says why the read waits for a copy.
+        outcome.holdups.retain(|it| Some(it.obstacle) == own_setback(run, &request));
     }
-    let obstacle = outage(run.trace, order.node, order.due, request.ended);
-    let obstacle = obstacle.or(own_setback(run, &request)).or(ack_setback(run, &request));
-    let held = request.held.and_then(|_| copy_setback(run, request.node, request.ended));
-    let late = if obstacle.is_none() && held.is_some() && lacks_new_leader(run) {
-        Some(format!(
-            "No follower takes over, so {} holds the read until the old leader’s copy gets \
-             through.",
-            name(request.node)
-        ))
-    } else {
-        let obstacle = obstacle.or(held);
-        obstacle.map(|it| format!("The answer is late{}.", because(run, Some(it), request.ended)))
-    };
-    Outcome::new(request.ended, format!("{subject} {result} after {}.", duration(wait)))
-        .because(late.unwrap_or(cause))
-        .row(&order.key, &subject, &format!("{cell} late"))
-        .failures(failures)
-        .costing(1)
+    outcome
 }
 
 fn short(address: &Address) -> String {
@@ -90,13 +76,13 @@ fn short(address: &Address) -> String {
 
 fn subject(order: &Order, orders: &[Order]) -> String {
     let alike = orders.iter().filter(|it| it.node == order.node && is_save(it) == is_save(order));
+    let kind = if is_save(order) { "save" } else { "reload" };
     let place = match alike.clone().take_while(|it| it.key != order.key).count() {
         0 if alike.count() == 1 => "",
         0 => "first ",
         1 => "second ",
-        _ => "next ",
+        earlier => return format!("{}’s {kind} {}", name(order.node), earlier + 1),
     };
-    let kind = if is_save(order) { "save" } else { "reload" };
     format!("{}’s {place}{kind}", name(order.node))
 }
 
@@ -113,7 +99,10 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
     let change = format!("{}’s saved change to {address}", name(save.user));
     let mut lost = run.end.world.history().lost_by(newest);
     if lost.any(|it| it.user == save.user && it.address == *address) {
-        let cause = format!("{node} becomes the leader without a copy of the change.");
+        let copies =
+            setbacks(run, event, &|it, _| (it.name.from, it.name.to) == (save.node, leader));
+        let why = reasons(run, "because", &copies, event);
+        let cause = format!("{node} becomes the leader without a copy of the change{why}.");
         let outcome = Outcome::new(event, format!("The failover loses {change}.")).failed();
         return Some((outcome.because(cause), "Saved, then lost"));
     }
@@ -121,12 +110,14 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
         orders.iter().find(|it| it.node == run.settings.manager() && it.due > save.began)?;
     let cause = if promoted.is_none() {
         let why = failover(run, order).cause;
-        let restarts = if leaders_return(run, orders).is_some() { ", which restarts" } else { "" };
-        format!("No new leader overwrites the log of {}{restarts}. {why}", name(FIRST_LEADER))
+        format!("No new leader overwrites it. {why}")
     } else if leader_waits(run) {
         format!("“Saved” waited for a copy, and the new leader, {node}, has the change.")
     } else {
-        format!("By luck, {node} has the change when it is promoted.")
+        format!(
+            "By luck, {node} has the change when it is promoted. {}",
+            failover(run, order).cause
+        )
     };
     Some((Outcome::new(event, format!("{change} survives.")).because(cause), "Saved"))
 }
@@ -138,11 +129,15 @@ fn leaders_return(run: &Run, orders: &[Order]) -> Option<u32> {
     crash.to.filter(|restart| orders.iter().all(|order| order.due < *restart))
 }
 
-/// Returns the fault that has hit the latest save before `read`, or its “Saved”.
-fn save_setback(run: &Run, read: &Request) -> Option<Obstacle> {
-    let save = requests(run).filter(|it| it.saves.is_some() && it.began < read.began).last()?;
-    let save = Request { ended: read.began, ..save };
-    own_setback(run, &save).or(ack_setback(run, &save))
+/// Returns a clause about the faults that have hit the latest save before `read`, or its “Saved”.
+fn why_unsaved(run: &Run, read: &Request) -> String {
+    let order = run.orders().into_iter().rfind(|it| is_save(it) && it.due < read.began);
+    let mut faults = Vec::from_iter(order.and_then(|it| run.stoppage(it.node, it.due)));
+    let save = requests(run).filter(|it| it.saves.is_some() && it.began < read.began).last();
+    faults.extend(
+        save.map(|it| save_setbacks(run, &Request { ended: read.began, ..it })).unwrap_or_default(),
+    );
+    reasons(run, "because", &faults, read.ended)
 }
 
 fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
@@ -150,30 +145,41 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
     let answered = read.answered.unwrap_or(read.ended);
     let appends = run.events(|note| matches!(note, Note::Appended { .. }));
     if appends.iter().all(|at| *at > answered) {
-        let why = because(run, save_setback(run, read), answered);
+        let why = why_unsaved(run, read);
         return format!("That is still current. The leader has taken no change{why}.");
     }
     if page.missed.as_ref().is_some_and(|save| save.position.epoch < page.reply.position.epoch) {
         return "The new leader’s log lacks the saved change.".to_string();
     }
-    let why = because(run, copy_setback(run, read.node, answered), answered);
+    let copies = copy_setbacks(run, read.node, answered);
+    let why = reasons(run, "because", &copies, answered);
     if read.held.is_some() {
+        if lacks_new_leader(run) {
+            let why = reasons(run, "because", &failover_setbacks(run, answered), answered);
+            return format!(
+                "No follower takes over{why}. So {node} holds the read for the old leader’s copy."
+            );
+        }
+        let why =
+            reasons(run, "because", &[copies, failover_setbacks(run, answered)].concat(), answered);
         return format!("{node} is behind at first{why}. It holds the read until it catches up.");
     }
     if page.missed.is_none() && page.went_back_from.is_none() {
         if page.reply.address == Address::INITIAL && page.reply.position.length == 1 {
-            let why = because(run, save_setback(run, read), answered);
+            let why = why_unsaved(run, read);
             return format!(
                 "No “Saved” came before this reload{why}. So {node} need not show the change yet, \
                  and its page does not count as stale."
             );
         }
-        let mut delays = setbacks(run, answered, HOP, &|it, _| it.sent_by == read.began);
-        if let Some(obstacle) = delays.pop() {
-            let why = clause(run, obstacle, answered);
-            return format!("The read comes late, because {why}. By then, {node} has the change.");
-        }
-        return format!("The change reaches {node} before the read does.");
+        let mut delays = setbacks(run, answered, &|it, _| it.sent_by == read.began);
+        delays.extend(pause_before(run, read));
+        let why = if delays.is_empty() {
+            reasons(run, "although", &copies, answered)
+        } else {
+            reasons(run, "while", &delays, answered)
+        };
+        return format!("The change reaches {node} before the read does{why}.");
     }
     let is_own = page.missed.as_ref().is_some_and(|save| save.user == read.user);
     let rule = if is_own { Line::RememberWrite } else { Line::RememberRead };
@@ -196,29 +202,30 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
 
 /// Returns the first fault that hits the request or its reply.
 fn own_setback(run: &Run, request: &Request) -> Option<Obstacle> {
-    let all = setbacks(run, request.ended, HOP, &|message, _| {
+    let all = setbacks(run, request.ended, &|message, _| {
         let is_reply = Some(message.sent_by) == request.answered && message.name.to == request.user;
         is_reply || message.sent_by == request.began
     });
     all.first().copied()
 }
 
-/// Returns the latest fault that hits a copy or an ACK for which a save waits.
-fn ack_setback(run: &Run, save: &Request) -> Option<Obstacle> {
-    save.saves.filter(|_| leader_waits(run))?;
-    let usual = run.settings.lag.times(3).max(HOP);
-    let mut all = setbacks(run, save.ended, usual, &|message, payload| {
-        let is_own = [message.name.from, message.name.to].contains(&save.node);
+/// Returns the faults that hit a save, its reply, or a copy or an ACK for which it waits.
+fn save_setbacks(run: &Run, save: &Request) -> Vec<Obstacle> {
+    let mut all = setbacks(run, save.ended, &|message, payload| {
+        let is_own = leader_waits(run) && [message.name.from, message.name.to].contains(&save.node);
         is_own && matches!(payload, Message::Replicate { .. } | Message::Ack { .. })
     });
-    all.pop()
+    all.extend(own_setback(run, save));
+    all
 }
 
 fn why_unanswered(run: &Run, request: &Request) -> String {
     let Request { user, began, ended, .. } = *request;
     let node = name(request.node);
     let is_answered = request.answered.is_some_and(|event| event < ended);
-    if let Some(obstacle) = own_setback(run, request) {
+    // A request that a node is still working on has overcome its own delay.
+    let is_at_node = !is_answered && request.held.is_some();
+    if let Some(obstacle) = own_setback(run, request).filter(|_| !is_at_node) {
         let why = clause(run, obstacle, ended);
         let is_lost = !matches!(obstacle, Obstacle::Late(..) | Obstacle::Paused(_));
         let is_unseen = request.answered.is_none() && request.held.is_none();
@@ -237,27 +244,37 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     }
     let stopped = outage(run.trace, request.node, began, ended).filter(|_| !is_answered);
     if request.held.is_some() && !is_answered {
-        if stopped.is_none() && !run.at(ended, |now| newest_leader(now.world).1.is_leader) {
-            return format!(
-                "The read waits for a change that {node} lacks. The unfinished failover leaves no \
-                 leader to send it."
-            );
-        }
-        let why = because(run, stopped.or(copy_setback(run, request.node, ended)), ended);
-        return format!(
-            "The read has to wait for a change that {node} lacks. No page comes in time{why}."
-        );
+        let (leader, leads) = run.at(ended, |now| {
+            let (id, state) = newest_leader(now.world);
+            (id, state.is_leader)
+        });
+        let mut faults = if leads { copy_setbacks(run, request.node, ended) } else { Vec::new() };
+        faults.extend(failover_setbacks(run, ended));
+        faults.extend(run.stoppage(leader, ended).into_iter().chain(stopped));
+        let why = reasons(run, "because", &faults, ended);
+        let lack = if leads { "No page comes in time" } else { "The failover leaves no leader" };
+        return format!("The read waits for a change that {node} lacks. {lack}{why}.");
     }
     let is_ignored = |it: &Note| matches!(it, Note::IgnoredRead | Note::IgnoredWrite);
     if run.events(is_ignored).iter().any(|at| run.trace.record(*at).cause == Some(began)) {
         return format!("{node} ignores the request, because it does not lead at that moment.");
     }
     if !is_answered && request.saves.is_some() && leader_waits(run) {
-        let why = because(run, ack_setback(run, request).or(stopped), ended);
+        let faults = [save_setbacks(run, request), Vec::from_iter(stopped)].concat();
+        let why = reasons(run, "because", &faults, ended);
         return format!("{node} does not get enough acknowledgments in time{why}.");
     }
     if matches!(request.end, End::Abandoned) {
-        return "The app waits only for its latest request.".to_string();
+        let why = because(run, pause_before(run, request), ended);
+        return format!(
+            "The next request follows closely{why}, and the app waits only for that one."
+        );
     }
     format!("The app gives up after its timeout of {}.", run.settings.timeout)
+}
+
+/// Returns the pause of its app that has kept `request` from being sent when it was due.
+fn pause_before(run: &Run, request: &Request) -> Option<Obstacle> {
+    let order = run.orders().into_iter().find(|it| it.event == Some(request.began))?;
+    run.stoppage(order.node, order.due)
 }

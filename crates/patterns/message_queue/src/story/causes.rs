@@ -7,14 +7,14 @@ use super::facts::{
 use crate::checks::guarantees::is_kept;
 use crate::engine::algorithm::Line;
 use crate::engine::broker::Partition;
-use crate::engine::message::{Order, PackerId};
+use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::Note;
-use crate::engine::progress::can_talk;
+use crate::engine::progress::{can_talk, is_heard};
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::kit::words::listed;
 use crate::sim::simulation::Loss;
 use crate::sim::{NodeId, Status};
-use pieces::causes::noun;
+use pieces::causes::{barrier, because, clause, hindrance, messages};
 
 /// Returns the event at which `order` is lost, and the cause.
 pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
@@ -30,10 +30,12 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
     }
     let (at, cause) = match lost_call(run, order) {
         Some((at, Loss::Down)) => (at, "Packer 1 is down when the shop calls it."),
-        Some((at, _)) if is_down(run, PACKER_1, at) => {
-            (at, "The shop’s call does not get through the network, but Packer 1 is down anyway.")
+        Some((at, _)) => {
+            let (call, _) = messages(run, at, &|_, it| *it == Message::Order(order)).pop()?;
+            let why = because(run, hindrance(run, call, at), at);
+            let anyway = if is_down(run, PACKER_1, at) { " Packer 1 is down anyway." } else { "" };
+            return Some((at, format!("The shop’s only call does not arrive{why}.{anyway}")));
         }
-        Some((at, _)) => (at, "The shop’s call does not get through the network."),
         None => {
             let ordered = event_of(run, 0, Note::Ordered(order))?;
             (crash(run, PACKER_1, ordered)?.from, "Packer 1 crashes with the only copy.")
@@ -84,7 +86,9 @@ pub(super) fn whereabouts(run: &Run, waiting: &[Order]) -> Option<String> {
         }
         if partition.owner == Some(packer) && can_talk(world, node, BROKER) {
             if held != first {
-                return Some(format!("{packer} must finish {held} first."));
+                return Some(format!(
+                    "{packer} must finish {held} first, which takes the dock’s reply."
+                ));
             }
             let (at, index) = appended(run, first)?;
             let has_moved = broker_at(run, at)?.partitions[index].owner != Some(packer);
@@ -96,21 +100,22 @@ pub(super) fn whereabouts(run: &Run, waiting: &[Order]) -> Option<String> {
 
 /// Returns a clause that says why the orders of `partition` cannot ship at the end, if so.
 pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<String> {
-    if let Some(fault) = outage(run, BROKER) {
-        return Some(fault);
-    }
-    let is_heard = |it: &PackerId| can_talk(run.end.world, BROKER, run.settings.node_of(*it));
+    let broker = run.end.world.broker()?;
+    let is_heard = |it: &PackerId| is_heard(run.end.world, run.settings.node_of(*it));
+    let heirs = broker.members.iter().copied().filter(is_heard);
     match partition.owner {
+        _ if !run.end.world.is_up(BROKER) => outage(run, BROKER),
+        // Its heartbeats keep the partition with a packer even if that cannot work.
         Some(owner) if is_heard(&owner) => packers_obstacle(run, owner),
         Some(owner) if !run.settings.is_on(Line::Rebalance) => {
             Some(format!("{}, and the broker never replaces it", packers_obstacle(run, owner)?))
         }
-        // Any working packer will take over.
         _ => {
+            if let Some(heir) = heirs.min_by_key(|it| broker.load(*it)) {
+                return packers_obstacle(run, heir);
+            }
             let faults = run.settings.packer_ids().map(|it| packers_obstacle(run, it));
-            let mut faults = faults.collect::<Option<Vec<String>>>()?;
-            faults.dedup();
-            Some(listed(&faults))
+            Some(listed(&faults.collect::<Option<Vec<String>>>()?))
         }
     }
 }
@@ -127,19 +132,12 @@ pub(super) fn packers_obstacle(run: &Run, packer: PackerId) -> Option<String> {
 
 /// Returns a clause that says why two nodes cannot talk at the end, if so.
 pub(super) fn obstacle(run: &Run, from: NodeId, to: NodeId) -> Option<String> {
-    if can_talk(run.end.world, from, to) {
-        return None;
-    }
-    let cut = format!("{} is cut off from {}", noun(run, from), noun(run, to));
-    outage(run, from).or(outage(run, to)).or(Some(cut))
+    let last = run.trace.last();
+    Some(clause(run, barrier(run, from, to, last)?, last))
 }
 
 /// Returns a clause that says that `node` is not running at the end, if so.
 pub(super) fn outage(run: &Run, node: NodeId) -> Option<String> {
-    let state = match run.end.status(node) {
-        Status::Up => return None,
-        Status::Paused => "paused",
-        Status::Down => "down",
-    };
-    Some(format!("{} is {state}", noun(run, node)))
+    let last = run.trace.last();
+    Some(clause(run, run.stoppage(node, last)?, last))
 }

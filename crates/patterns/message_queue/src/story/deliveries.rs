@@ -2,7 +2,7 @@
 
 use super::Run;
 use super::causes::obstacle;
-use super::facts::{PACKER_1, appended, broker_at, event_of, packer_of, shipped};
+use super::facts::{PACKER_1, appended, broker_at, crash, event_of, packer_of, shipped};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
@@ -10,10 +10,9 @@ use crate::engine::protocol::{BROKER, Cluster, DELAY, RESEND, SHOP};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
 use crate::live::duration;
-use crate::run::trace::{Ending, StretchKind};
+use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
-use crate::sim::simulation::Loss;
-use pieces::causes::{barrier, noun};
+use pieces::causes::{barrier, because, clause, hindrance, messages, noun};
 
 /// The way of one customer's orders. Numbers are events.
 struct Journey {
@@ -30,10 +29,15 @@ struct Journey {
 pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
     let journey = Journey::of(run, parcels)?;
     let Journey { order, packer, began, shipped, .. } = journey;
-    let holdup = journey.outage(run).or_else(|| journey.mishap(run));
     let luck = stranded_copy(run, parcels).or_else(|| idle_packer(run, order));
     let luck = luck.filter(|_| !run.settings.is_on(Line::Dedup));
-    let reasons = [journey.takeover(run), holdup, luck, journey.extra_work(run)];
+    let reasons = [
+        journey.outage(run),
+        journey.mishap(run),
+        journey.takeover(run),
+        luck,
+        journey.extra_work(run),
+    ];
     let reasons: Vec<String> = reasons.into_iter().flatten().take(2).collect();
     if !reasons.is_empty() {
         return Some(reasons.join(" "));
@@ -59,7 +63,9 @@ impl Journey {
         let order = *parcels.last()?;
         let shipped = shipped(run, order)?;
         let packer = packer_of(run, shipped)?;
-        let began = event_of(run, 0, Note::Ordered(parcels[0]))?;
+        let is_own =
+            |it: &Note| matches!(it, Note::Ordered(other) if other.customer == order.customer);
+        let began = *run.events(is_own).first()?;
         let takes = run.events(|it| *it == Note::Took(order));
         let taken = takes.into_iter().rfind(|it| *it < shipped)?;
         Some(Journey { order, packer, began, taken, shipped })
@@ -136,20 +142,17 @@ impl Journey {
             if matches!(content, Message::Heartbeat | Message::Stored(_)) {
                 return None;
             }
-            let (at, fate) = match message.ending {
-                Ending::Lost(at, Loss::Cut) => (at, "is repeated until the cut heals"),
-                Ending::Open(_) if message.held.is_some() => {
-                    (message.sent_by, "is held back, so the work waits for a retry")
-                }
-                Ending::Lost(_, Loss::Down) | Ending::Open(_) => return None,
-                Ending::Lost(at, _) => (at, "is lost, so the work waits for a retry"),
-                Ending::Arrived(at) if run.span(message.sent_by, at) > DELAY => {
-                    // After a retry, nobody waits for the original.
-                    let retry = run.trace.event_at(message.sent.after(RESEND));
-                    (at.min(retry), "is delayed, which holds up the work")
-                }
-                Ending::Arrived(_) => return None,
+            let obstacle = hindrance(run, message, self.shipped)?;
+            let fate = match obstacle {
+                Obstacle::Late(..) if message.held.is_some() => "held back".to_string(),
+                Obstacle::Late(..) => "delayed".to_string(),
+                Obstacle::Lost(..) => "lost, but a retry gets through".to_string(),
+                Obstacle::Cut(..) => format!("lost, because {}", clause(run, obstacle, until)),
+                _ => return None,
             };
+            // After a retry, nobody waits for the original.
+            let retry = message.sent.after(RESEND);
+            let at = run.trace.event_at(run.trace.end_time(message).unwrap_or(retry).min(retry));
             // The broker keeps a packer's earlier poll, so a repeated one may not be needed.
             if matches!(content, Message::Poll { .. }) && has_open_poll(run, from, message.sent_by)
             {
@@ -163,7 +166,9 @@ impl Journey {
             let is_on_way = (blocks || is_awaited || at >= self.began) && message.sent_by < until;
             let sequel = if blocks { " Later orders wait for it." } else { "" };
             let sender = noun(run, from);
-            is_on_way.then(|| format!("“{}” from {sender} {fate}.{sequel}", message.label))
+            is_on_way.then(|| {
+                format!("The message “{}” from {sender} is {fate}.{sequel}", message.label)
+            })
         })
     }
 
@@ -175,14 +180,8 @@ impl Journey {
 
     /// Tells the last rebalance that takes the order's partition from another, silent packer.
     fn takeover(&self, run: &Run) -> Option<String> {
-        let (packer, state) = self.former_owner(run, self.order)?;
-        let heir = self.packer;
-        let removals = run.events(|note| {
-            matches!(note, Note::Rebalanced { packer, cause: Cause::Silent, .. } if *packer == heir)
-        });
-        let has_rejoined = removals.iter().any(|at| *at < self.taken);
-        let back = if has_rejoined { ", which has rejoined" } else { "" };
-        Some(format!("{packer} is {state}, so a rebalance gives its partition to {heir}{back}."))
+        let (_, why) = self.former_owner(run, self.order)?;
+        Some(format!("{why}. A rebalance gives its partition to {}.", self.packer))
     }
 
     /// Tells of an order that the packer has inherited from a further packer, and ships first.
@@ -191,30 +190,34 @@ impl Journey {
         let ordered = event_of(run, 0, Note::Ordered(self.order))?;
         run.notes(ordered).iter().find_map(|&(at, _, note)| {
             let Note::Shipped(other) = note else { return None };
-            let (packer, state) = self.former_owner(run, other)?;
+            let (packer, why) = self.former_owner(run, other)?;
             let is_ahead = at < self.shipped && packer_of(run, at) == Some(self.packer);
             (is_ahead && Some(packer) != own)
-                .then(|| format!("{packer} is {state}, so {} must also pack {other}.", self.packer))
+                .then(|| format!("{why}, so {} must also pack {other}.", self.packer))
         })
     }
 
-    /// Returns the last other packer to lose the partition of `order` by silence, and its state.
-    fn former_owner(&self, run: &Run, order: Order) -> Option<(PackerId, &'static str)> {
+    /// Returns the last other packer to lose the partition of `order` by silence, and how.
+    fn former_owner(&self, run: &Run, order: Order) -> Option<(PackerId, String)> {
         let (_, partition) = appended(run, order)?;
         let mut earlier = run.notes(0).iter().rev().filter(|(at, ..)| *at < self.taken);
         earlier.find_map(|&(at, _, note)| {
             let Note::Rebalanced { packer, cause: Cause::Silent, .. } = note else { return None };
             let owner = run.before(at, |world| world.broker()?.partitions[partition].owner)?;
-            let node = run.settings.node_of(packer);
-            let state = match run.stoppage(node, at) {
-                Some(Obstacle::Down(_)) => "down",
-                _ if run.is_cut_off(node, BROKER, at) => "cut off",
-                Some(_) => "paused",
-                None => "out of reach",
-            };
-            (owner == packer && packer != self.packer).then_some((packer, state))
+            (owner == packer && packer != self.packer).then(|| (packer, timeout(run, packer, at)))
         })
     }
+}
+
+/// Returns a clause about the session of `packer` that expires at `event`.
+fn timeout(run: &Run, packer: PackerId, event: u32) -> String {
+    let node = run.settings.node_of(packer);
+    let last = messages(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER)).pop();
+    let mishap = last.and_then(|(message, _)| hindrance(run, message, event));
+    let stoppage = run.stoppage(node, event);
+    let also = stoppage.and(mishap).map(|it| format!(" and {}", clause(run, it, event)));
+    let why = because(run, stoppage.or(mishap), event);
+    format!("{packer} times out{why}{}", also.unwrap_or_default())
 }
 
 fn has_open_poll(run: &Run, node: NodeId, event: u32) -> bool {
@@ -254,16 +257,9 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> String {
         [.., previous, last] => interruption(run, previous, last),
         _ => None,
     };
-    let reason = reason.unwrap_or("The work was interrupted".to_string());
-    if let Some(mishap) = setback_before_repeat(run, order) {
-        return format!("{mishap} {reason} before {order} was committed, so it ships twice.");
-    }
-    let repeat = run.events(|note| *note == Note::ShippedAgain(order)).pop();
-    let packer = repeat.and_then(|at| packer_of(run, at)).unwrap_or(PACKER_1);
-    format!(
-        "{reason} before {order} was committed, so the broker handed it out again. {packer} \
-         brings the extra parcel, and the dock does not check for repeats."
-    )
+    let reason = reason.unwrap_or("Packing is interrupted".to_string());
+    let mishap = setback_before_repeat(run, order).map(|it| it + " ").unwrap_or_default();
+    format!("{mishap}{reason}. {order} is not committed yet, so it is packed again.")
 }
 
 /// Tells the message that holds up the commit of `order`, if that is not the first order to repeat.
@@ -277,18 +273,19 @@ fn setback_before_repeat(run: &Run, order: Order) -> Option<String> {
     Journey { taken: retaken, shipped: retaken, ..journey }.mishap(run)
 }
 
-/// Returns a clause about the first rebalance that can interrupt the work begun at `from`.
+/// Returns a clause about the rebalance or the crash that interrupts the work begun at `from`.
 fn interruption(run: &Run, from: u32, to: u32) -> Option<String> {
-    let (at, clause) = run.first(from, |note| match *note {
+    let worker = packer_of(run, from)?;
+    let mut notes = run.notes(from).iter().take_while(|(at, ..)| *at < to);
+    let rebalance = notes.find_map(|&(at, _, note)| match note {
         Note::Rebalanced { packer, cause: Cause::Silent, .. } => {
-            (packer_of(run, from) == Some(packer)).then(|| format!("{packer} timed out"))
+            (packer == worker).then(|| timeout(run, packer, at))
         }
-        Note::Rebalanced { packer, .. } => {
-            Some(format!("{packer} rejoined and caused a rebalance"))
-        }
+        Note::Rebalanced { packer, .. } => Some(format!("{packer} rejoins and causes a rebalance")),
         _ => None,
-    })?;
-    (at < to).then_some(clause)
+    });
+    rebalance
+        .or(crash(run, worker, from).filter(|it| it.from < to).map(|_| format!("{worker} crashes")))
 }
 
 pub(super) fn why_overtaken(run: &Run, order: Order, later: Order) -> String {

@@ -17,6 +17,9 @@ use crate::sim::Span;
 
 type Request<'r> = crate::lesson::telling::Order<'r, MessageQueue>;
 
+/// The largest change of a wait that a customer does not notice.
+const TOLERANCE: Span = Span::ms(250);
+
 /// One way in which a customer's orders go wrong.
 struct Harm {
     event: u32,
@@ -50,7 +53,7 @@ pub fn lost(shot: &Shot<'_, MessageQueue>) -> Vec<Order> {
     missing(shot.world).filter(is_lost).collect()
 }
 
-/// Sums up the orders of `customer`, if there are any. The cell and the cause tell the worst harm.
+/// Sums up the orders of `customer`, if there are any. The cell and the cause tell two harms.
 fn orders(run: &Run, customer: Customer) -> Option<Outcome> {
     let world = run.end.world;
     let name = customer.name();
@@ -80,21 +83,28 @@ fn orders(run: &Run, customer: Customer) -> Option<Outcome> {
     if !dead.is_empty() {
         predicates.push(format!("has {} in the dead-letter queue", order_count(dead.len())));
     }
-    let seconds = run.span(0, event).0.div_ceil(Span::seconds(1).0);
     let (cell, cause) = match &harms[..] {
-        [worst, next, ..] => (format!("{}, {}", worst.brief, next.brief), worst.cause.clone()),
+        [worst, next, ..] => {
+            (format!("{}, {}", worst.brief, next.brief), format!("{} {}", worst.cause, next.cause))
+        }
         [harm] if parcels.is_empty() => (harm.brief.clone(), harm.cause.clone()),
         [harm] => (format!("{} shipped, {}", parcels.len(), harm.brief), harm.cause.clone()),
         [] if parcels.is_empty() => ("dead letter".into(), "The address is bad.".into()),
         [] => {
-            let cell = format!("{count} by {seconds}\u{a0}s");
-            predicates[0] = format!("gets {cell}");
-            (cell, why_shipped(run, &parcels).unwrap_or_default())
+            (format!("{} shipped", parcels.len()), why_shipped(run, &parcels).unwrap_or_default())
         }
     };
-    let outcome = Outcome::new(event, format!("{name} {}.", listed(&predicates))).because(cause);
-    let outcome = outcome.failures(usize::from(!harms.is_empty())).costing(seconds);
-    Some(outcome.row(name, &format!("{name}’s orders"), &capitalize(&cell)))
+    let place = whereabouts(run, &waiting).filter(|_| harms.len() == 1);
+    let outcome = Outcome::new(event, format!("{name} {}.", listed(&predicates)))
+        .because(place.map(|it| format!("{cause} {it}")).unwrap_or(cause))
+        .row(name, &format!("{name}’s orders"), &capitalize(&cell));
+    if !harms.is_empty() {
+        return Some(outcome.failed());
+    }
+    let placed = *run.events(|note| matches!(note, Note::Ordered(it) if is_own(it))).first()?;
+    let order = run.orders().into_iter().find(|it| it.event == Some(placed));
+    let due = order.and_then(|it| it.time).unwrap_or_default();
+    Some(outcome.waited(run.trace.record(event).time.since(due), TOLERANCE))
 }
 
 fn order_count(count: usize) -> String {
@@ -109,9 +119,8 @@ fn loss(run: &Run, orders: &[Order]) -> Option<Harm> {
 }
 
 fn wait(run: &Run, orders: &[Order]) -> Option<Harm> {
-    let causes = [why_waiting(run, *orders.first()?), whereabouts(run, orders)];
     Some(Harm {
-        cause: causes.into_iter().flatten().collect::<Vec<_>>().join(" "),
+        cause: why_waiting(run, *orders.first()?).unwrap_or_default(),
         event: run.trace.last(),
         brief: format!("{} stuck", orders.len()),
         predicate: format!("is left waiting for {}", order_count(orders.len())),
@@ -161,7 +170,7 @@ fn refusal(run: &Run, customer: Customer) -> Option<Harm> {
 
 fn why_missed(command: &Request) -> String {
     let state = if command.event.is_some() { "down" } else { "paused" };
-    format!("The shop is {state} at that time, and only it can take an order.")
+    format!("The shop is {state} when an order is due.")
 }
 
 /// Returns the wanted commands that are due, but that the shop never takes.

@@ -1,11 +1,12 @@
 //! Tells the state in which a run ends: whether new orders could ship, and who could pack them.
 
 use super::Run;
-use super::causes::{obstacle, outage, packers_obstacle, partitions_obstacle};
+use super::causes::{outage, packers_obstacle, partitions_obstacle};
 use super::facts::PACKER_1;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Outcome;
+use pieces::causes::{clause, one_way_barrier};
 
 pub(super) fn new_orders(run: &Run) -> Outcome {
     let obstacle = first_obstacle(run);
@@ -25,18 +26,17 @@ fn first_obstacle(run: &Run) -> Option<(&'static str, String)> {
     if let Some(fault) = outage(run, SHOP) {
         return Some(("cannot be placed", fault));
     }
+    let last = run.trace.last();
+    let way_to = |node| Some(clause(run, one_way_barrier(run, SHOP, node, last)?, last));
     let Some(broker) = run.end.world.broker() else {
-        let packer = run.settings.node_of(PACKER_1);
-        let fault = obstacle(run, SHOP, packer).or(obstacle(run, packer, run.settings.dock()))?;
-        return Some(("would not ship", fault));
+        let call = way_to(run.settings.node_of(PACKER_1)).map(|it| ("would not ship", it));
+        return call.or(packers_obstacle(run, PACKER_1).map(|it| ("would pile up", it)));
     };
-    if let Some(fault) = obstacle(run, SHOP, BROKER) {
+    if let Some(fault) = way_to(BROKER) {
         return Some(("would wait", fault));
     }
-    let mut faults: Vec<String> =
-        broker.partitions.iter().filter_map(|it| partitions_obstacle(run, it)).collect();
-    let fate = if faults.len() == broker.partitions.len() { "would wait" } else { "may get stuck" };
-    Some((fate, faults.pop()?))
+    // Some orders may still ship: those of another partition, or one whose reply is cut.
+    Some(("would pile up", broker.partitions.iter().find_map(|it| partitions_obstacle(run, it))?))
 }
 
 pub(super) fn packers(run: &Run) -> Outcome {
@@ -51,9 +51,9 @@ pub(super) fn packers(run: &Run) -> Outcome {
     } else {
         format!("{}.", capitalize(&listed(&faults)))
     };
-    Outcome::new(run.trace.last(), format!("In the end, {cell} packers can work."))
+    Outcome::new(run.trace.last(), format!("In the end, {cell} packers are in working order."))
         .because(cause)
-        .row("packers", "Packers able to work", &cell)
+        .row("packers", "Working packers", &cell)
         .costing(idle)
         .lasting()
 }

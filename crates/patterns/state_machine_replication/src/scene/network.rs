@@ -32,8 +32,18 @@ impl PartitionLine {
         });
         let ends: [Point; 2] = gaps.collect::<Vec<_>>().try_into().ok()?;
         let line = (is_split && raft.nodes > 2).then_some(PartitionLine { ends })?;
-        // A chapter's text points at the line.
-        (ctx.shot.has_cue(GUIDED) || !line.strands_sensor(ctx)).then_some(line)
+        (!line.strands_sensor(ctx) && !line.strands_observer(ctx)).then_some(line)
+    }
+
+    /// Whether a chapter shows an observer, and the line runs between it and the nodes it reaches.
+    fn strands_observer(&self, ctx: &SceneContext<'_>) -> bool {
+        let raft = ctx.raft;
+        let is_stranded = |id: NodeId| {
+            let mut own = raft.servers().filter(|node| !ctx.shot.is_cut(*node, id)).peekable();
+            own.peek().is_some() && own.all(|node| self.meets(ctx, &ctx.layout.track(node, id)))
+        };
+        let are_shown = ctx.shot.has_cue(GUIDED) && observers::have_fault(ctx);
+        are_shown && [raft.stream(), raft.operators()].into_iter().any(is_stranded)
     }
 
     /// Whether the line runs between a sensor and the nodes that it still reaches.
@@ -99,7 +109,7 @@ impl PartitionLine {
 
     fn item(&self, ctx: &SceneContext<'_>) -> Item {
         let (corners, item) = (self.corners(ctx), Item::new("crack", ctx.layout.ring).backdrop());
-        item.shape(jagged(&corners)).shapes(sensor_fences(ctx, &corners))
+        item.shape(jagged(&corners)).shapes(sensor_fences(ctx))
     }
 
     /// Labels each side of the partition as the majority, the minority or half. Each label goes in
@@ -167,16 +177,13 @@ fn jagged(corners: &[Point]) -> Shape {
     Shape::line(&points).stroke(Color::Bad, 3.0)
 }
 
-/// Returns a line around each sensor that the partition line through `corners` leaves on the wrong
-/// side, or that reaches neither side. One line cannot show every split, because the sensors always
-/// stand on the left.
-fn sensor_fences(ctx: &SceneContext<'_>, corners: &[Point]) -> Vec<Shape> {
+/// Returns a line around each sensor that reaches neither side.
+fn sensor_fences(ctx: &SceneContext<'_>) -> Vec<Shape> {
     let fence = |(number, frame): (u16, &Rect)| {
         let (top, bottom, right) = (frame.y - 1.0, frame.bottom() + 1.0, frame.right() + 9.0);
         let fence = [(frame.x, top), (right, top), (right, bottom), (frame.x, bottom)];
         let fence = fence.map(|(x, y)| Point::new(x, y));
-        (is_misplaced(ctx, corners, number, *frame) || is_alone(ctx, number))
-            .then(|| jagged(&fence))
+        is_alone(ctx, number).then(|| jagged(&fence))
     };
     (1..).zip(&ctx.layout.sensors).filter_map(fence).collect()
 }
@@ -221,7 +228,9 @@ fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
         (2, (layout.machine_label.bottom() + lower.y) / 2.0)
     };
     let is_beyond = ctx.shot.is_cut(leftmost, ctx.raft.sensor(number));
-    (is_beyond && end.x < layout.ring.center().x).then_some(y)
+    // Among three nodes, the gaps beside the leftmost one lie on the middle of the ring.
+    let margin = if ctx.raft.nodes == 3 { layout.radius } else { 0.0 };
+    (is_beyond && end.x < layout.ring.center().x + margin).then_some(y)
 }
 
 /// Whether every sensor is cut off from the leftmost node.
@@ -284,6 +293,11 @@ pub(super) fn add_tracks(
         if ctx.is_live() && ctx.layout.room != Room::Presenting {
             partition.add_heal_label(scene);
         }
+    } else if ctx.shot.has_cue(GUIDED)
+        && ctx.raft.servers().any(|id| ctx.shot.is_cut(NodeId(0), id))
+    {
+        // A chapter's focus on the split then falls on the ring with its crosses.
+        scene.add(Item::new("crack", ctx.layout.ring).backdrop());
     }
 }
 

@@ -342,3 +342,19 @@ fn a_chapter_shows_an_observer_that_has_crashed() {
         assert!(item_text(&scene, key).contains("crashed"), "{code}");
     }
 }
+
+#[test]
+fn a_chapter_draws_no_line_between_a_sensor_and_the_nodes_of_its_side() {
+    let direction = Direction { cues: vec![super::GUIDED], ..Direction::default() };
+    for (nodes, own) in [(3, "C"), (3, "A"), (5, "A"), (5, "C"), (5, "D"), (5, "E")] {
+        let trace = run::<Raft>(&format!("nodes={nodes}&do=0.split.{own},S1"));
+        for room in Room::ALL {
+            let scene = stage::scene(&trace, 1, room, &direction).expect("a scene");
+            let center = |key: &str| scene.item(key).expect(key).bounds.center();
+            let ends = [center("sensor-1"), center(&format!("node-{own}"))];
+            let mut lines = scene.item("crack").expect("the split").shapes.iter().map(line_points);
+            let is_fenced = lines.any(|line| super::network::separates(&line, ends[0], ends[1]));
+            assert!(!is_fenced, "{own} of {nodes}, {room:?}");
+        }
+    }
+}

@@ -1,7 +1,7 @@
 //! Chapter 2: Raft keeps the nodes consistent through two crashes. The parts about votes are in
 //! `elections.rs`, and those about the log are in `replication.rs`.
 
-use super::facts::cluster::{Crash, crashes, running};
+use super::facts::cluster::{Crash, crashes, replaceable_leader};
 use super::facts::requests::Request;
 use super::wording::{LOGS, MACHINE_AND_LOGS, keys, name, with_size};
 use super::{Run, elections, no_replication, replication};
@@ -152,20 +152,17 @@ fn too_few_nodes(run: &Run, story: &mut Telling, crash: &Crash, alert: &Request)
     Some(())
 }
 
-/// Explains why the script leaves out its second crash.
+/// Says that the script leaves out its second crash.
 fn leader_is_spared(run: &Run, story: &mut Telling) -> Option<()> {
-    let condition = match Request::first(run, Action::Read).and_then(|read| read.answer(run)) {
-        None => "the operator has read the machine's state",
-        Some((at, _)) if running(run, at).count() < run.settings.nodes.into() => {
-            "all nodes are running at that point"
-        }
-        Some(_) => return None,
+    let last = run.trace.last();
+    run.settings.working_leader(run.end.world)?;
+    let reason = match replaceable_leader(run, last) {
+        Some(_) => "With your changes, this run leaves that crash out",
+        None => "This run leaves that crash out, and too few nodes remain to survive it",
     };
-    story.part("leader-fails", run.trace.last(), "The chapter ends early").focus(LOGS).say(
-        format!(
-            "Next, the chapter would crash the leader, but only if {condition}. That is not so in \
-         this run, which ends with the machine [[shut down]]."
-        ),
-    );
+    story.part("leader-fails", last, "The chapter ends early").focus(LOGS).say(format!(
+        "Next, the chapter would crash the leader. {reason}. The machine is \
+         [[shut down]]."
+    ));
     Some(())
 }

@@ -4,12 +4,14 @@
 
 use super::Run;
 use super::adaptive::Now;
+use super::facts::cluster::replaceable_leader;
+use super::facts::requests::{Request, action_of};
 use crate::engine::machine::{Action, Quantity};
 use crate::engine::message::{Command, Note};
 use crate::engine::voters::Change;
 use crate::kit::faults::crashed;
 use crate::lesson::Cue;
-use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus};
+use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus, Time};
 use crate::{Raft, Replication, Workload};
 
 /// Returns the script for the workload. In the default story, a sensor sends a reading, and a node
@@ -47,9 +49,10 @@ pub(crate) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
 }
 
 /// Returns the script's requests and the outage of its last voter, each with its line and its text
-/// in a link. The leader's crash is not listed, because a fault may change which node leads.
+/// in a link. The leader's crash is listed with its time, because both depend on the run.
 pub(super) fn conditional_lines(run: &Run) -> Vec<(u32, String)> {
     let code = |id: NodeId| &run.trace.cast[id.index()].code;
+    let failover = failover(run);
     let mut lines = Vec::new();
     for (line, cue) in (1..).zip(script(run.settings)) {
         let Cue::Once(.., intervention) = cue else { continue };
@@ -63,12 +66,29 @@ pub(super) fn conditional_lines(run: &Run) -> Vec<(u32, String)> {
             Intervention::Fault(Fault::Crash(id)) if lines.len() == 1 => {
                 format!("crash.{}", code(id))
             }
+            Intervention::Fault(Fault::Crash(id)) => {
+                let Some((time, _)) = failover.filter(|(_, leader)| *leader == id) else {
+                    continue;
+                };
+                format!("{}.crash.{}", time.exact(), code(id))
+            }
             Intervention::Fault(Fault::Restart(id)) => format!("restart.{}", code(id)),
             _ => continue,
         };
         lines.push((line, text));
     }
     lines
+}
+
+/// Returns the time and the victim of the leader's crash, if the other nodes could take over.
+fn failover(run: &Run) -> Option<(Time, NodeId)> {
+    let read = run.orders().into_iter().find(|it| action_of(it) == Some(Action::Read))?;
+    let answer = Request::first(run, Action::Read).and_then(|it| it.answer(run));
+    let reply = answer.map(|(at, _)| run.trace.record(at));
+    let time = reply.map(|it| it.time).or(read.time)?.after(run.settings.election_most);
+    let leader = replaceable_leader(run, run.trace.event_at(Time(time.0 - 1)))?;
+    let responder = reply.and_then(|it| Some(run.trace.letters[it.message? as usize].name.from));
+    responder.is_none_or(|id| id == leader).then_some((time, leader))
 }
 
 /// Returns an intervention that makes a sensor send `ask`.

@@ -64,6 +64,14 @@ pub(crate) fn reached(run: &Run, at: u32, from: NodeId) -> Voters {
     run.at(at, |now| nodes_where(run, &|id| others.has(id) && connected(now.world, from, id)))
 }
 
+/// Returns the working leader, if a connected majority would remain without it.
+pub(crate) fn replaceable_leader(run: &Run, at: u32) -> Option<NodeId> {
+    let leader = run.at(at, |now| Some(run.settings.working_leader(now.world)?.0))?;
+    let voters = run.settings.initial_voters();
+    let group = |id| 1 + reached(run, at, id).iter().filter(|other| *other != leader).count();
+    voters.iter().any(|id| id != leader && group(id) >= voters.majority()).then_some(leader)
+}
+
 /// Returns the event at which `follower` is first known to store entry `index`, after `from`.
 pub(crate) fn acknowledged(run: &Run, from: u32, follower: NodeId, index: u32) -> Option<u32> {
     let mut replies = run.end.deliveries().filter(|(at, it)| *at > from && it.from == follower);

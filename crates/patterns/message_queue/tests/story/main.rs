@@ -1,5 +1,6 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
 mod rows;
 
 use lesson::lesson::telling::Disturbance;
@@ -79,6 +80,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=1.5s.crash.B&note=chapter.2",
     changed!(3, "off=dedup&queue=off", "~0.delay.S-P1.1.200ms"),
     // Causes and meanings
+    "do=0.cut.B-P2&note=chapter.2",
     "do=650ms.crash.B~1.25s.restart.B&note=chapter.2",
     "do=2.8s.hold.P2-D.2&note=chapter.2",
     "off=dedup&do=1220ms.crash.P2~1.3s.restart.P2&note=chapter.2",
@@ -132,7 +134,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -254,4 +256,14 @@ fn a_cut_promises_no_retry_of_a_direct_call() {
     let cut = Disturbance::Split(vec![trace.node("D").expect("the dock")]);
     let text = story().meaning_of(&trace, &cut, trace.last()).expect("a meaning");
     assert!(text.contains("calls do not cross this cut"), "{text}");
+}
+
+#[test]
+fn a_wait_changes_a_row_only_beyond_the_tolerance() {
+    let ben = |delay| {
+        let card = SUBJECT.card(&format!("do=0.delay.S-B.2.{delay}&note=chapter.2"));
+        card.rows.into_iter().find(|row| row.key == "Ben").expect("Ben’s row")
+    };
+    assert!(!ben("100ms").is_changed);
+    assert!(ben("600ms").is_changed);
 }

@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
+
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
@@ -98,6 +100,12 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "&off=ask-first", ""),
     changed!(3, "&off=empty-entry", ""),
     changed!(3, "", "~848.289ms.crash.A"),
+    changed!(1, "", "~0.cut.B-S2"),
+    "do=234.328ms.crash.B&skip=9.1.145083s&note=chapter.2",
+    "do=750ms.crash.A~750ms.crash.B&note=chapter.2",
+    "do=400ms.disk.C.10s&note=chapter.2",
+    "do=300ms.read.OP&note=chapter.2",
+    "do=0.cut.C-ES~900ms.crash.A~900ms.crash.B~900ms.crash.C&note=chapter.2",
     // Message faults
     changed!(1, "", "~0.dup.OP-B.1"),
     changed!(1, "", "~0.drop.OP-A.1"),
@@ -121,7 +129,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -269,29 +277,37 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         (
             changed!(3, "", "~1.352765s.crash.S1"),
             "Sensor 1: high temperature alert 1",
-            "Stops after 0.9\u{a0}s",
-            "no majority",
+            "Shut down",
+            "cut off from Sensor 1",
         ),
-        ("do=0.split.A,E", "alerts", "Cannot be committed", "cuts off Nodes A and E"),
+        ("do=0.split.A,E", "alerts", "Wait for a leader", "Nodes A and E are cut off"),
         ("do=0.split.A,E", "agreement", "Two nodes behind", "A and E are cut off"),
-        (changed!(3, "", "~848.289ms.split.S2"), "readings", "1 of 2 late", "Sensor 2"),
+        (changed!(3, "", "~848.289ms.split.S2"), "readings", "2 of 2 confirmed", "Sensor 2"),
         (changed!(1, "", "~200ms.split.S1,B"), "alerts", "Not from 2 sensors", "Sensor 2 is cut"),
         (changed!(1, "", "~108ms.split.A,ES"), "readings", "0 of 1 confirmed", "cut off"),
         ("do=535.436ms.split.S1,ES", "alerts", "Not from Sensor 1", "cut off"),
-        ("do=500ms.crash.A~500ms.crash.B", "alerts", "Cannot be committed", "A, B and E are down"),
+        ("do=500ms.crash.A~500ms.crash.B", "alerts", "Wait for a leader", "A, B and E are down"),
         (changed!(1, "", "~0.drop.A-S1.2"), "alerts", "Not from Sensor 1", "previous request"),
-        ("do=1.420442s.crash.A", "readings", "1 of 3 late", "Node A, fails"),
-        (changed!(3, "", "~0.split.S1"), "readings", "1 of 2 late", "after the network heals"),
+        ("do=1.420442s.crash.A", "readings", "3 of 3 confirmed", "Nodes A and C are down"),
+        (changed!(3, "", "~0.split.S1"), "readings", "2 of 2 confirmed", "all nodes were cut off"),
         ("do=1.4s.crash.OP", "operator", "Out of contact", "is down"),
-        ("do=0.split.D", "readings", "1 of 3 late", "cut off from Node D"),
+        ("do=0.split.D", "readings", "3 of 3 confirmed", "Node D is cut off"),
         ("off=entry-before", "agreement", "Disagree", "without checking"),
-        (changed!(3, "&off=random-timeout", ""), "readings", "2 of 2 late", "Equal timers"),
+        (changed!(3, "&off=random-timeout", ""), "readings", "2 of 2 confirmed", "Equal timers"),
         (changed!(3, "&off=committed-only", ""), "database", "Out of date", "without a commit"),
-        (changed!(3, "", "~848.289ms.crash.A"), "readings", "1 of 2 late", "No side had"),
+        (changed!(3, "", "~848.289ms.crash.A"), "readings", "2 of 2 confirmed", "No side had"),
         (changed!(1, "", "~0.hold.A-S1.2"), "alerts", "Not from Sensor 1", "held back"),
-        ("off=random-timeout", "readings", "None sent", "once there is a leader"),
+        ("off=random-timeout", "readings", "0 of 3 confirmed", "once there is a leader"),
         ("off=disk-first", "agreement", "Agree by luck", "before writing"),
         (changed!(3, "&off=empty-entry", ""), "agreement", "An entry must wait", "no-op"),
+        (
+            "do=400ms.disk.C.10s",
+            "Sensor 1: high temperature alert 1",
+            "Shut down",
+            "Nodes A, B and D,",
+        ),
+        ("do=558ms.split.C", "agreement", "One node behind", "Node C is cut off"),
+        (changed!(1, "", "~0.cut.B-S2"), "alerts", "Work, unconfirmed", "from Node B to Sensor 2"),
         ("do=0.crash.ES", "database", "Out of date", "the event stream is down"),
     ] {
         let all = story.outcomes(&run(query));
@@ -299,4 +315,21 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         assert_eq!(outcome.row.as_ref().unwrap().cell, cell, "{query}");
         assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
     }
+}
+
+#[test]
+fn repeated_requests_have_rows_with_distinct_titles() {
+    let trace = run("do=400ms.alert.S1~900ms.alert.S2~1s.read.OP");
+    let outcomes = guide::lesson().story().expect("a story").outcomes(&trace);
+    let titles: Vec<_> = outcomes.into_iter().filter_map(|it| Some(it.row?.subject)).collect();
+    assert!((1..titles.len()).all(|at| !titles[..at].contains(&titles[at])), "{titles:?}");
+}
+
+#[test]
+fn the_leaders_crash_is_kept_only_while_a_majority_would_remain() {
+    let story = guide::lesson().story().expect("a story");
+    let is_kept = |query| story.requests_of(&run(query)).iter().any(|it| it.1.contains(".crash.C"));
+    assert!(is_kept("do=234.328ms.crash.B"));
+    assert!(is_kept("do=0.crash.OP"));
+    assert!(!is_kept("do=750ms.crash.A~750ms.crash.B"));
 }

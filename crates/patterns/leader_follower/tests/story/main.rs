@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
+
 use leader_follower::{LeaderFollower, guide};
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -94,6 +96,11 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "", "~0.split.M"),
     "do=120ms.split.A&note=chapter.2",
     "do=120ms.split.M&note=chapter.2",
+    "do=0.cut.A-Ana&note=chapter.2",
+    "do=0.cut.A-Ben&note=chapter.2",
+    "do=0.cut.B-A&note=chapter.2",
+    "do=0.delay.A-Ana.1.50ms&note=chapter.2",
+    "do=0.cut.M-A,C~1s.failover.M&note=chapter.2",
     // Faults of single messages
     "do=0.hold.Ana-A.1&note=chapter.2",
     "do=0.delay.C-Ana.1.1s&note=chapter.2",
@@ -118,7 +125,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -243,26 +250,29 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
     for (query, key, cell, cause) in [
         (changed!(3, "", "~310ms.crash.C"), "Ana: save Elm St 1", "Saved", "Node C is down"),
         (changed!(3, "", "~0.crash.B"), "Ana: save Elm St 1", "Saved", "and Node A was down"),
-        (changed!(3, "", "~0.crash.C"), "Ana: save Elm St 1", "Saved", "asks only once"),
+        (changed!(3, "", "~0.crash.C"), "Ana: save Elm St 1", "Saved", "gets too few"),
         (
             "do=0.crash.A~0.crash.B~10ms.failover.M",
             "Failover manager: start a failover 1",
             "Does not finish",
-            "It gets",
+            "gets too few",
         ),
-        (changed!(3, "", "~0.split.M"), "Ana: save Elm St 1", "Saved", "from every follower"),
+        (changed!(3, "", "~0.split.M"), "Ana: save Elm St 1", "Saved", "cut off from Node B"),
         ("do=110ms.hold.A-B.1", "Ben: reload at Node B 1", "Oak St (stale)", "held back"),
         ("do=0.drop.B-Ben.1", "Ben: reload at Node C 1", "Oak St (stale)", "got no page"),
         ("reads=any&do=0.delay.Ana-C.1.207ms", "Ana: reload at Node C 1", "Elm St", "delayed"),
         (changed!(3, "", "~0.drop.M-Ana.1"), "saving", "Ana’s goes astray", "was lost"),
         (changed!(3, "", "~0.drop.M-B.2"), "Ana: reload at Node C 1", "No answer", "no leader"),
-        (changed!(3, "", "~0.crash.M"), "Ana: reload at Node C 1", "Elm St late", "No follower"),
+        (changed!(3, "", "~0.crash.M"), "Ana: reload at Node C 1", "Elm St", "No follower"),
         ("do=0.drop.A-Ana.1", "Ana: reload at Node C 1", "Oak St", "was lost"),
         ("replication=semi&do=0.drop.A-B.1", "Ben: reload at Node B 1", "Oak St", "was lost"),
         ("do=0.drop.Ana-A.1", "Ben: reload at Node B 1", "Oak St", "was lost"),
         ("do=0.crash.C", "Ana: reload at Node C 1", "No answer", "never arrives"),
         ("do=0.hold.Ana-A.1", "Ana: save Elm St 1", "No answer", "not handled in time"),
-        ("do=120ms.split.A", "saving", "Not possible", "both phones are cut off"),
+        ("do=120ms.split.A", "saving", "Not possible", "cut off from Node A"),
+        ("do=0.cut.B-A", "sync", "2 of 2", "from Node B to Node A"),
+        ("do=0.cut.A-B", "sync", "1 of 2", "from Node A to Node B"),
+        ("do=0.cut.A-Ben", "saving", "Ben’s unconfirmed", "a cut blocks"),
         ("do=620ms.crash.B", "sync", "1 of 2", "no further changes"),
         ("do=365.013ms.crash.A", "saving", "Not possible", "Node A is down"),
         ("do=0.crash.B", "Ben: reload at Node C 1", "Oak St (stale)", "session"),

@@ -16,7 +16,7 @@ use crate::engine::machine::{Action, Occurrence, Status, View};
 use crate::engine::message::{Item, Note};
 use crate::lesson::Shot;
 use crate::sim::{Span, Time};
-use crate::story::facts::requests::orders;
+use crate::story::facts::requests::{Order, action_of};
 use crate::text::names;
 use crate::{Raft, Replication};
 
@@ -92,10 +92,9 @@ pub(super) struct FactoryState {
 }
 
 /// Returns the first time strictly between `after` and `before` at which an alert is due.
-fn alert_due(shot: &Shot<'_, Raft>, after: Option<Time>, before: Time) -> Option<Time> {
-    let later = shot.trace.acts.iter().filter(|act| !act.skipped && act.time > after);
-    let alerts = later.filter(|act| orders(act, Action::Alert));
-    alerts.filter_map(|act| act.time).min().filter(|time| *time < before)
+fn alert_due(orders: &[Order], after: Option<Time>, before: Time) -> Option<Time> {
+    let alerts = orders.iter().filter(|it| it.time > after && action_of(it) == Some(Action::Alert));
+    alerts.filter_map(|it| it.time).min().filter(|time| *time < before)
 }
 
 impl FactoryState {
@@ -103,6 +102,7 @@ impl FactoryState {
         let (node_count, operator) = (shot.world.slots().len(), raft.operators());
         let (view, last_request, tries) =
             (View::default(), vec![None; node_count], vec![0; node_count]);
+        let orders = Order::listed(shot.trace);
         let mut factory = FactoryState {
             view,
             overheating_since: None,
@@ -130,7 +130,7 @@ impl FactoryState {
                         let sent = shot.trace.record(*event).time;
                         factory
                             .overheating_since
-                            .get_or_insert(alert_due(shot, cooled, sent).unwrap_or(sent));
+                            .get_or_insert(alert_due(&orders, cooled, sent).unwrap_or(sent));
                     }
                     if *who == operator {
                         (had_status, factory.update) = ([false; 3], None);
@@ -175,7 +175,7 @@ impl FactoryState {
             }
         }
         factory.overheating_since =
-            factory.overheating_since.or(alert_due(shot, cooled, shot.now()));
+            factory.overheating_since.or(alert_due(&orders, cooled, shot.now()));
         factory.turn_gears(shot.now().since(since).as_ms());
         factory
     }

@@ -8,12 +8,14 @@
 use super::cells::{caption, divider, fit_number};
 use super::clicks::{Click, heart};
 use super::{Accuracy, INSET, SceneContext, color, phone};
+use crate::VectorClocks;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::engine::algorithm::Line;
 use crate::engine::likes::Likes;
-use crate::engine::message::Note;
+use crate::engine::message::{Command, Note};
 use crate::engine::slot;
+use crate::lesson::telling::Order;
 use crate::sim::{NodeId, Status};
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
@@ -49,9 +51,11 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         Some(id) if is_wrong => ("Likes shown".to_string(), fit_number(ctx.count(id), 40.0)),
         Some(id) => (format!("{} keeps", slot::server(id)), fit_number(ctx.count(id), 40.0)),
     };
-    let mut refused = ctx.shot.trace.acts.iter().filter(|act| act.void.is_some());
-    let label =
-        if refused.any(|act| act.text.contains("like")) { "Accepted" } else { "Likes given" };
+    let misses_click = Order::<VectorClocks>::listed(ctx.shot.trace).iter().any(|order| {
+        let is_click = !matches!(order.command, Command::Sync | Command::Comment { .. });
+        is_click && order.act.void.is_some()
+    });
+    let label = if misses_click { "Accepted" } else { "Likes given" };
     let given = (label.to_string(), fit_number(ctx.expected_count(), 40.0));
     let (label_y, value_y, size) = layout.pick((205.0, 240.0, 36.0), (109.0, 130.0, 21.0));
     for (key, share, (label, value), ink) in [

@@ -15,7 +15,8 @@ use crate::kit::words::capitalize;
 use crate::lesson::telling::{Harm, Obstacle, Outcome};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Span, Time};
-use pieces::causes::Order;
+
+type Order<'r> = crate::lesson::telling::Order<'r, crate::Federation>;
 
 /// The shortest wait that the manager notices.
 const LONG_WAIT: Span = Span::ms(400);
@@ -59,7 +60,7 @@ impl Told {
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();
     let key = |order: &Order| format!("{:?}", order.act.source);
-    let asks = commands(run, &Command::Ask);
+    let asks = commands(run, |it| *it == Command::Ask);
     if run.settings.workload == Workload::Story && asks.len() <= ORDINALS.len() {
         for ((due, order), ordinal) in asks.into_iter().zip(ORDINALS) {
             let told = match taken(run, &order) {
@@ -72,7 +73,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     } else {
         all.push((Time(0), summary(run)));
     }
-    for (due, order) in commands(run, &Command::Sell(MANAGER)) {
+    for (due, order) in commands(run, |it| matches!(it, Command::Sell(_))) {
         let start = taken(run, &order);
         let which = match &start {
             Ok((_, Note::Sells { shares, symbol, .. })) => format!("of {shares} {symbol} shares"),
@@ -91,10 +92,9 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     all
 }
 
-/// Returns the orders of `command` that become due, each with its time.
-fn commands<'r>(run: &Run<'r>, command: &Command) -> Vec<(Time, Order<'r>)> {
-    let text = command.to_string();
-    let orders = Order::all(run.trace).into_iter().filter(|order| order.command == text);
+/// Returns the orders of the wanted commands that become due, each with its time.
+fn commands<'r>(run: &Run<'r>, is_wanted: fn(&Command) -> bool) -> Vec<(Time, Order<'r>)> {
+    let orders = run.orders().into_iter().filter(|order| is_wanted(order.command));
     orders.filter_map(|order| Some((order.time?, order))).collect()
 }
 

@@ -248,7 +248,7 @@ fn why_partial(run: &Run, query: &Query) -> String {
 
 /// Says that a fault has kept the script's prices from falling by `event`, if it has.
 pub(super) fn no_fall(run: &Run, event: u32) -> Option<&'static str> {
-    let (due, fall) = commands(run, &Command::Tick(FALL)).into_iter().next()?;
+    let (due, fall) = commands(run, |it| *it == Command::Tick(FALL)).into_iter().next()?;
     let has_fallen = fall.act.void.is_none() && fall.event.is_some_and(|at| at < event);
     let is_overdue = !has_fallen && due < run.trace.record(event).time;
     is_overdue.then_some(

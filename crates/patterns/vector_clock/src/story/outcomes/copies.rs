@@ -2,7 +2,7 @@
 
 use super::NOTICED;
 use crate::Disk;
-use crate::engine::message::{Body, Comparison, CountedClick, Note};
+use crate::engine::message::{Body, Command, Comparison, CountedClick, Note};
 use crate::engine::slot::{PostClock, server};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{Message, StretchKind};
@@ -126,9 +126,9 @@ fn fault_behind(run: &Run, change: &Change, id: NodeId) -> Option<String> {
         return Some(describe(copy, obstacle) + retry);
     }
     // Without gossip, an outage matters only if its server was due to sync.
-    let misses_sync = run.trace.acts.iter().any(|act| {
-        let is_missed = !act.skipped && (act.void.is_some() || act.event.is_none());
-        is_missed && act.text.starts_with(&server(change.origin))
+    let misses_sync = run.orders().iter().any(|order| {
+        let is_missed = order.act.void.is_some() || order.event.is_none();
+        is_missed && order.node == change.origin && *order.command == Command::Sync
     });
     silent_origin(run, change, u32::MAX).filter(|_| has_gossip || misses_sync)
 }

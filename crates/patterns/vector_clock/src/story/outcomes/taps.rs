@@ -1,16 +1,16 @@
 //! The likes that users try to give, and whether their servers accept them.
 
 use super::NOTICED;
+use crate::VectorClocks;
 use crate::engine::message::{Command, Note};
 use crate::engine::slot::server;
 use crate::kit::words::listed;
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Order, Outcome};
 use crate::live::duration;
 use crate::settings::USERS;
 use crate::sim::{NodeId, Time};
 use crate::story::facts::Run;
 use crate::story::phrases::plural;
-use pieces::causes::Order;
 
 /// A user's attempt to like the post.
 pub(super) struct Tap {
@@ -34,12 +34,12 @@ enum Fate {
 }
 
 pub(super) fn find(run: &Run) -> Vec<Tap> {
-    Order::all(run.trace).iter().filter_map(|order| read(run, order)).collect()
+    run.orders().iter().filter_map(|order| read(run, order)).collect()
 }
 
-fn read(run: &Run, &Order { act, node: id, command, .. }: &Order) -> Option<Tap> {
+fn read(run: &Run, &Order { act, node: id, command, .. }: &Order<VectorClocks>) -> Option<Tap> {
     let time = act.time?;
-    let is_liker = |user: &&str| command == Command::Like(user.to_string()).to_string();
+    let is_liker = |user: &&str| matches!(command, Command::Like(liker) if liker == user);
     let user = USERS.iter().copied().find(is_liker)?;
     let counted = run.notes(0).iter().find(|(event, node, note)| {
         let is_theirs = matches!(note, Note::Liked(it) if it.user == user);

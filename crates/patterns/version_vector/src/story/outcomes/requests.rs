@@ -1,16 +1,16 @@
 //! The outcomes of orders, deliveries and reads.
 
+use crate::VersionVectors;
 use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Note, Read, StoredWrite};
+use crate::engine::message::{Command, Note, Read, StoredWrite};
 use crate::engine::version::{letter, number, warehouse};
 use crate::kit::words::capitalize;
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Harm, Order, Outcome};
 use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::{news, true_stock};
 use crate::text::names::{describe_movement, items};
-use pieces::causes::Order;
 
 pub(super) const BLIND_WRITES: &str =
     "A write ignores the record and starts from the opening stock.";
@@ -22,7 +22,7 @@ const RECORDED: &str = "Recorded";
 
 /// A request that becomes due, whether or not its node takes it.
 pub(super) struct Request<'r> {
-    pub order: Order<'r>,
+    pub order: Order<'r, VersionVectors>,
     due: Time,
     /// Whether an equal request comes before it.
     is_repeat: bool,
@@ -34,7 +34,7 @@ impl<'r> Request<'r> {
     /// Returns the requests of the script, and then those of the link.
     pub fn all(run: &Run<'r>) -> Vec<Request<'r>> {
         let mut all: Vec<Request> = Vec::new();
-        for order in Order::listed(run.trace) {
+        for order in Order::<VersionVectors>::listed(run.trace) {
             let (Some(due), Some(delta)) = (order.time, delta_of(order.command)) else {
                 continue;
             };
@@ -160,12 +160,11 @@ impl<'r> Request<'r> {
     }
 }
 
-/// Reads the text of a command, because a request that no node takes leaves no note.
-fn delta_of(command: &str) -> Option<i64> {
-    let amount: i64 = command.replace(|it: char| !it.is_ascii_digit(), "").parse().unwrap_or(0);
-    match command.split(' ').next()? {
-        "receive" | "read" => Some(amount),
-        "ship" => Some(-amount),
+fn delta_of(command: &Command) -> Option<i64> {
+    match *command {
+        Command::Receive(delta) | Command::Book(_, delta) => Some(delta),
+        Command::Ship(amount) => Some(-amount),
+        Command::Read | Command::Look(_) => Some(0),
         _ => None,
     }
 }
@@ -213,8 +212,8 @@ pub(super) fn summary(run: &Run, all: &[Request]) -> Outcome {
     let mut failed = 0;
     let mut cause = "No warehouse needs another for its own requests.".to_string();
     for request in all.iter().filter(|request| request.delta != 0) {
-        let (outcome, cell) = request.result(run, all);
-        if cell != SHIPPED && cell != RECORDED {
+        let (outcome, _) = request.result(run, all);
+        if outcome.harm != Harm::default() {
             failed += 1;
             cause = format!("{} {}", outcome.result, outcome.cause);
         }

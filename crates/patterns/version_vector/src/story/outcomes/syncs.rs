@@ -10,7 +10,6 @@ use crate::sim::{Dot, NodeId, Span, Status};
 use crate::story::Run;
 use crate::story::facts::news;
 use crate::text::names::{letters, warehouses};
-use pieces::causes::Order;
 
 /// The shortest time for a write to reach a warehouse that counts as late.
 const LATE: Span = Span::ms(400);
@@ -153,10 +152,9 @@ fn why_stuck(run: &Run, stopped: &[NodeId], behind: &[NodeId]) -> Option<String>
 }
 
 fn skipped_sync(run: &Run) -> Option<String> {
-    let sync = Command::Sync.to_string();
-    let mut due = Order::all(run.trace).into_iter().filter(|order| order.time.is_some());
-    let missed =
-        due.find(|it| it.command == sync && (it.act.void.is_some() || it.event.is_none()))?;
+    let mut due = run.orders().into_iter().filter(|order| order.time.is_some());
+    let missed = due
+        .find(|it| *it.command == Command::Sync && (it.act.void.is_some() || it.event.is_none()))?;
     let state = if missed.act.void.is_some() { "down" } else { "paused" };
     Some(format!("{} is {state} when its sync is due.", warehouse(missed.node)))
 }

@@ -71,6 +71,9 @@ const SUBJECT: Subject = Subject {
         "do=20ms.split.S1~1s.crash.S1&note=chapter.2",
         "disk=lost&do=20ms.crash.S2&note=chapter.2",
         "do=1ms.comment.S1.B.Where?&note=chapter.2",
+        "do=0.cut.S1-S2&note=chapter.2",
+        limit_with!("30ms.crash.S1~30ms.crash.S2"),
+        "do=5ms.crash.S2~20ms.restart.S2&note=chapter.2",
         // The meanings of message faults
         "do=0.dup.S1-S2.1&note=chapter.2",
         "do=0.dup.S2-S1.1&note=chapter.2",
@@ -231,25 +234,25 @@ fn the_trade_off_card_keeps_the_vector_that_the_scene_shows() {
 fn a_row_names_the_cause_in_its_own_run() {
     let lesson = vector_clock::guide::lesson();
     for (query, key, cell, cause) in [
-        ("do=11ms.crash.S1&note=chapter.2", "phone-2", "1 like", "Server 1 crashes"),
+        ("do=11ms.crash.S1&note=chapter.2", "phone-2", "1 like", "Server 1 is down"),
         (
             "do=11ms.crash.S1~5s.restart.S1&note=chapter.2",
             "phone-2",
-            "2 likes, late",
-            "when it is back",
+            "2 likes",
+ "has reached Server 2",
         ),
         ("do=5ms.crash.S2&note=chapter.2", "likes", "1 of 2", "User C"),
         ("do=20ms.split.S1&note=chapter.2", "phone-1", "1 like", "cut"),
-        ("do=1s.split.S1&note=chapter.2", "servers", "Cannot sync", "cut"),
+        ("do=1s.split.S1&note=chapter.2", "network", "Cut both ways", "cut"),
         (limit_with!("27ms.crash.S1"), "phone-2", "2 likes", "no such merge"),
         (limit_with!("66ms.crash.S2"), "phone-2", "No connection", "4 likes"),
-        (limit_with!("0.drop.S1-S2.1"), "phone-2", "3 likes", "luck"),
+        (limit_with!("0.drop.S1-S2.1"), "phone-2", "3 likes", "share no like"),
         ("off=keep-larger", "phone-1", "1 like", "overwrites"),
         ("off=keep-larger", "phone-2", "1 like", "erases User C’s like"),
         (limit_with!("0.drop.S1-S2.2"), "phone-2", "2 likes", "no such merge"),
-        (problem_with!("0.drop.S1-S2.1"), "servers", "Out of sync", "nothing of User B’s like"),
+        (problem_with!("0.drop.S1-S2.1"), "servers", "Out of sync", "misses User B’s like"),
         (problem_with!("0.split.S1"), "phone-1", "1 like", "only the later count"),
-        (problem_with!("0.split.S1"), "servers", "Cannot sync", "Even without the cut"),
+        (problem_with!("0.split.S1"), "servers", "Out of sync", "is cut off"),
         ("do=5ms.crash.S2", "phone-1", "1 like", "comes from User B"),
         (limit_with!("43ms.crash.S2"), "phone-2", "No connection", "no such merge"),
         (limit_with!("42ms.split.S1"), "phone-2", "2 likes", "no such merge"),
@@ -258,7 +261,13 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("merge=last-writer-wins&off=own-entry", "phone-2", "1 like", "Even with the rule"),
         ("merge=last-writer-wins", "phone-2", "1 like", "later timestamp"),
         ("off=own-entry", "servers", "Equal, but wrong", "one entry"),
-        ("do=5ms.crash.S2", "servers", "No sync: 1 stopped", "Server 2 is down"),
+        ("do=5ms.crash.S2", "servers", "Out of sync", "Server 2 is down"),
+("do=0.cut.S1-S2", "network", "Cut one way", "the other direction is open"),
+("do=0.cut.S1-S2", "phone-1", "2 likes", "has reached Server 1"),
+("do=0.cut.S1-S2", "phone-2", "1 like", "messages from Server 1 to Server 2"),
+("do=20ms.double.S1.B", "phone-1", "4 likes", "clicks, not users"),
+(limit_with!("30ms.crash.S1~30ms.crash.S2"), "likes", "1 of 3", "Users B and C"),
+("do=5ms.pause.S2", "likes", "1 of 2", "still waiting"),
     ] {
         let trace = lesson.run(&Link::parse(&format!("vector-clock?{query}")));
         let outcomes = lesson.story().expect("a story").outcomes(&trace);
@@ -284,4 +293,24 @@ fn a_late_first_copy_keeps_the_double_count_and_its_remedy() {
     let telling = lesson.story().expect("a story").tell((2, None), &lesson.run(&link));
     assert!(telling.parts.iter().any(|part| part.id == "counted-twice"));
     assert_eq!(telling.offered, ["safe-merge"]);
+}
+
+#[test]
+fn a_phone_waits_longer_only_if_the_fault_delays_its_likes() {
+    let card = SUBJECT.card("servers=4&topology=line&note=chapter.2&do=90ms.crash.S1");
+    let row = card.rows.iter().find(|row| row.key == "phone-4").expect("the last phone");
+    assert!(!row.is_changed && !row.cause.contains("Server 1"), "{row:?}");
+
+    let card = SUBJECT.card("do=11ms.crash.S1~5s.restart.S1&note=chapter.2");
+    let row = card.rows.iter().find(|row| row.key == "phone-2").expect("the second phone");
+    assert!(row.is_changed && row.now.starts_with("2 likes after"), "{row:?}");
+    assert!(row.cause.contains("Server 1 was down"), "{row:?}");
+}
+
+#[test]
+fn the_likes_are_told_before_the_final_state() {
+    let query = "do=0.crash.S1~56.636ms.sync.S2~84.033ms.sync.S1&skip=4~5&note=chapter.2";
+    let rows = SUBJECT.card(query).rows;
+    let likes = rows.iter().find(|row| row.key == "likes").expect("the likes");
+    assert!(rows.iter().all(|row| row == likes || row.event > likes.event), "{rows:?}");
 }

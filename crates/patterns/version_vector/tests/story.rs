@@ -69,6 +69,8 @@ const OTHER_RUNS: &[&str] = &[
     "off=number-once&do=11ms.sync.A~15ms.crash.A~16ms.restart.A&note=chapter.2",
     "workload=busy&note=chapter.2",
     "workload=busy&do=5ms.crash.B~100ms.restart.B&note=chapter.2",
+    "do=0.cut.A-B&note=chapter.2",
+    "do=1s.crash.C&note=chapter.2",
     // Added requests
     "do=20ms.read.A&note=chapter.2",
     "clerks=1&do=0.drop.K1-A.1~20ms.in.K1.A.5&note=chapter.2",
@@ -184,27 +186,30 @@ fn the_chapters_fit_and_their_advice_holds_around_each_threshold_of_the_stock() 
 fn each_row_has_its_cell_and_names_its_cause() {
     for (query, subject, cell, cause) in [
         ("do=5ms.crash.B", "Order for 40 at B", "Missed", "B is down"),
-        ("do=5ms.pause.B~20ms.resume.B", "Order for 40 at B", "Shipped late", "resumes"),
-        ("do=20ms.crash.A", "The final records", "Differ: 60 to 130", "never hear"),
+        ("do=5ms.pause.B~20ms.resume.B", "Order for 40 at B", "Shipped", "own record"),
+        ("do=20ms.crash.A", "The final records", "Differ: 60 to 130", "A is down"),
         ("do=0.split.B~20ms.crash.C", "The final records", "Differ: 60 to 130", "cut"),
-        ("do=0.drop.A-C.2", "The final records", "65, right but late", "A to C is lost"),
-        ("do=0.drop.B-A.1", "The final records", "65, right but late", "B to A is lost"),
-        ("do=20ms.split.A~5s.crash.A", "The final records", "Differ: 60 to 130", "and cut off"),
+        ("do=0.drop.A-C.2", "The final records", "65, correct", "to Warehouse C was lost"),
+        ("do=0.drop.B-A.1", "The final records", "65, correct", "to Warehouse A was lost"),
+        ("do=20ms.split.A~5s.crash.A", "The final records", "Differ: 60 to 130", "the cut"),
         ("off=check-stock", "Order for 40 at B", "Shipped", "without checking"),
         ("off=say-what-you-read", "Delivery of 10 at A", "Recorded", "opening stock"),
-        ("do=20ms.split.B", "The final records", "Differ: 60 to 130", "neither side"),
-        (changed!(1, "~20ms.crash.A"), "The final records", "Differ: 60 to 130", "B never syncs"),
-        (changed!(1, "~0.split.A"), "The final records", "Differ: 60 to 130", "B and C differ"),
+        ("do=20ms.split.B", "The final records", "Differ: 60 to 130", "A, B and C miss"),
+        (changed!(1, "~20ms.crash.A"), "The final records", "Differ: 60 to 130", "No sync with B"),
+        (changed!(1, "~0.split.A"), "The final records", "Differ: 60 to 130", "is sent to C"),
         (changed!(1, "~0.split.B"), "The final records", "Differ: 60 to 130", "Even a sync"),
-        (changed!(3, "opening=1", "~3ms.crash.A"), "The final records", "Differ: 0 to 1", "healed"),
-        ("do=80ms.split.C", "The final records", "Differ: 65 to 90", "A and B never hear"),
+        (changed!(3, "opening=1", "~3ms.crash.A"), "The final records", "Differ: 0 to 1", "A is down"),
+        ("do=80ms.split.C", "The final records", "Differ: 65 to 90", "A and B miss C"),
         ("do=20ms.split.C", "The final records", "Differ: 90 to 100", "A and B sync, and merge"),
-        ("do=80ms.crash.C", "The final records", "90, the true stock", "already had"),
+        ("do=80ms.crash.C", "The final records", "90, correct", "already had"),
         ("do=80ms.split.C", "Order for 25 at C", "Shipped", "said 90 after a sync from A"),
         ("off=keep-entries", "The final records", "65, false conflict", "entry"),
-        ("do=1s.crash.C", "The warehouses", "C is down", "no orders"),
+        ("do=1s.crash.C", "The warehouses", "2 running", "C is down"),
+("do=0.cut.A-B", "The warehouses", "3 running, 1-way cut", "not the reverse"),
+("do=0.cut.A-B", "The final records", "65, correct", "a sync from C"),
+("do=5ms.pause.B", "Order for 40 at B", "Still waiting", "stays paused"),
         (changed!(3, "opening=1", ""), "Order for 1 at B", "Sold, but no item", "own record"),
-        (changed!(3, "opening=1", "~3ms.crash.A"), "Order for 1 at B", "Shipped", "luck"),
+        (changed!(3, "opening=1", "~3ms.crash.A"), "Order for 1 at B", "Shipped", "A is down"),
         (changed!(3, "opening=1", "~0.crash.B"), "Order for 1 at A", "Shipped", "own record"),
     ] {
         let outcomes =
@@ -220,7 +225,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
 fn a_fault_changes_the_outcomes_only_if_it_lasts_or_loses_a_request() {
     assert_eq!(results("do=0.drop.A-B.1"), results(""));
     for fault in ["do=5ms.crash.B~20ms.restart.B", "do=5ms.pause.B"] {
-        assert!(results(fault)[0].starts_with("Warehouse B misses"), "{:?}", results(fault));
+        assert!(results(fault)[0].ends_with("the order for 40."), "{:?}", results(fault));
     }
 }
 
@@ -256,4 +261,19 @@ fn the_adaptive_ending_says_how_records_with_equal_stocks_differ() {
         assert!(differences.iter().all(|it| text.contains(it)), "{query}: {text}");
     }
     assert!(!ending(changed!(3, "opening=1", "~0.drop.B-C.1")).contains("equal stocks"));
+}
+
+#[test]
+fn a_wait_is_a_change_only_if_it_is_noticeably_longer() {
+    for (faults, subject, is_changed) in [
+        ("5ms.pause.B~20ms.resume.B", "Order for 40 at B", false),
+        ("5ms.pause.B~1s.resume.B", "Order for 40 at B", true),
+        ("0.drop.A-C.2", "The final records", true),
+        ("0.delay.A-B.1.5ms", "The final records", false),
+    ] {
+        let card = SUBJECT.card(&format!("do={faults}&note=chapter.2"));
+        let row = card.rows.iter().find(|row| row.subject == subject).expect(subject);
+        assert_eq!(row.is_changed, is_changed, "{faults}: {row:?}");
+        assert_eq!(row.now.contains(" after "), is_changed, "{faults}: {row:?}");
+    }
 }

@@ -1,5 +1,5 @@
 //! The outcomes of any run: the count on each phone, the likes that the servers accept, and the
-//! state in which the servers end. They also end the first chapter, so they do not mention clocks.
+//! final state. They also end the first chapter, so they do not mention clocks.
 
 mod copies;
 mod phones;
@@ -9,8 +9,9 @@ use super::facts::Run;
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::engine::slot::{likes, server};
-use crate::lesson::telling::Outcome;
-use crate::sim::{NodeId, Span, Status};
+use crate::lesson::telling::{Obstacle, Outcome};
+use crate::kit::words::capitalize;
+use crate::sim::{NodeId, Span};
 use pieces::causes;
 
 /// The shortest delay that a user notices.
@@ -18,53 +19,46 @@ const NOTICED: Span = Span::ms(100);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let taps = taps::find(run);
-    let mut all = Vec::from_iter(taps::outcome(run, &taps));
-    all.extend(run.settings.ids().map(|id| phones::outcome(run, &taps, id)));
-    all.push(servers(run));
+    let mut all = Vec::from_iter(run.settings.ids().map(|id| phones::outcome(run, &taps, id)));
+    all.extend(taps::outcome(run, &taps));
+    all.push(servers(run, &taps));
     all.extend(comments(run));
+    all.push(network(run));
     all
 }
 
-fn servers(run: &Run) -> Outcome {
+fn network(run: &Run) -> Outcome {
+    let last = run.trace.last();
+    let row = |cell, result: &str| Outcome::new(last, result).row("network", "The network", cell);
+    let pairs = run.settings.ids().flat_map(|from| run.settings.ids().map(move |to| (from, to)));
+    let cuts = pairs.filter(|(from, to)| run.is_cut_off(*from, *to, last));
+    let Some((from, to)) = cuts.min_by_key(|(from, to)| !run.is_cut_off(*to, *from, last)) else {
+        return row("Connected", "In the end, no connection is blocked.").because("Every connection is open in both directions.").lasting();
+    };
+    let (cell, comfort) = if run.is_cut_off(to, from, last) {
+        ("Cut both ways", "a running server needs no other to accept a like")
+    } else {
+        ("Cut one way", "the other direction is open")
+    };
+    let cut = capitalize(&causes::clause(run, Obstacle::Cut(from, to), last));
+    row(cell, "The network stays cut.").because(format!("{cut}, but {comfort}.")).failed().lasting()
+}
+
+fn servers(run: &Run, taps: &[taps::Tap]) -> Outcome {
     let last = run.trace.last();
     let row = |cell: &str, result: &str, cause: &str| {
-        Outcome::new(last, result).because(cause).row("servers", "The servers", cell).lasting()
+        Outcome::new(last, result).because(cause).row("servers", "The servers’ copies", cell).lasting()
     };
     let ids = || run.settings.ids();
-    let running = ids().filter(|id| run.end.status(*id) == Status::Up).count();
-    let total = ids().count();
-    if running == 0 {
-        let cause = "A like needs one running server.";
-        return row("No sync: all stopped", "No user can like the post any more.", cause)
-            .failures(2);
-    }
-    if let Some(stoppage) = ids().find_map(|id| run.stoppage(id, last)) {
-        let stoppage = causes::clause(run, stoppage, last);
-        let mut outcome = row(
-            &format!("No sync: {} stopped", total - running),
-            "Only the users of a running server can still like the post.",
-            &format!("{stoppage}, but a running server accepts likes without waiting for it."),
-        );
-        let turns = run.trace.stretches.iter().map(|fault| fault.to.unwrap_or(fault.from));
-        outcome.event = turns.max().unwrap_or(last);
-        return outcome.failed();
-    }
     let post = |id: NodeId| &run.end.world.node(id).feed.post;
     let count = post(NodeId(0)).likes.count();
     let right = expected_likes(run.settings, run.end.world);
     let counts_match = ids().all(|id| post(id).likes.count() == count);
     let error = if counts_match && count != right {
-        format!("Every phone shows {}, but should show {right}. ", likes(count))
+        format!("Every server has {}, but should have {right}. ", likes(count))
     } else {
         String::new()
     };
-    if ids().any(|from| ids().any(|to| run.is_cut_off(from, to, last))) {
-        let mut cause = "Each side still accepts likes, but no copy can cross the cut.".to_string();
-        if ids().any(|id| phones::would_lose_anyway(run, id)) {
-            cause += " Even without the cut, a merge would keep only the count written last.";
-        }
-        return row("Cannot sync", &format!("{error}The network stays split."), &cause).failed();
-    }
     if ids().all(|id| post(id) == post(NodeId(0))) {
         if count != right {
             let cause = "All servers have the same wrong count, so no exchange can correct it.";
@@ -72,17 +66,11 @@ fn servers(run: &Run) -> Outcome {
             return row("Equal, but wrong", "The servers agree, but they are wrong.", &cause)
                 .failed();
         }
-        let cause = "The servers have exchanged all the likes that they hold.";
+        let cause = taps::why_uncounted(taps).map(|it| it + " Each server has every counted like.");
+        let cause = cause.as_deref().unwrap_or("No server has a like that another one lacks.");
         return row("In sync", "All servers end with the same copy.", cause);
     }
-    let lag = |id| {
-        let why = copies::why_behind(run, id)?;
-        let lacked = |other| copies::like_only_in(run, &post(other).clock, &post(id).clock);
-        Some(match ids().find_map(lacked) {
-            Some(like) => format!("{} knows nothing of {like}. {why}", server(id)),
-            None => why,
-        })
-    };
+    let lag = |id| copies::why_behind(run, id);
     let hindered = ids().filter(|id| copies::is_kept_behind(run, *id));
     let cause = phones::broken_rule(run).or_else(|| hindered.chain(ids()).find_map(lag));
     let result = if counts_match && cause.is_some() {

@@ -1,20 +1,18 @@
 //! The count with which each phone ends, and the merge or the fault that explains it.
 
-use super::taps::{Tap, counted_users, why_uncounted};
+use super::taps::{Tap, counted_users, likes_of, why_uncounted};
 use super::{NOTICED, copies};
 use crate::checks::history::{count_by_users, expected_likes};
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction, Note};
 use crate::engine::slot::{likes, server};
-use crate::kit::words::listed;
 use crate::lesson::telling::Outcome;
-use crate::live::duration;
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, Status};
 use crate::story::facts::Run;
-use crate::story::phrases::plural;
 use crate::{Disk, Merge};
+use pieces::causes::holdups;
 
 /// The largest count that fits into a cell. Adding totals can go far beyond it.
 const COUNT_MAX: i128 = 999;
@@ -22,12 +20,14 @@ const COUNT_MAX: i128 = 999;
 const NO_DOUBLE_COUNT: &str =
     "Adding totals can count a like twice, but no such merge happens here.";
 const COUNTS_CLICKS: &str =
-    "That is not how many users like the post, because a counter does not know who clicked.";
+    "The counter counts clicks, not users, because it does not know who clicked.";
 
 pub(super) fn outcome(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
-    let (cell, outcome) =
-        if run.end.status(id) == Status::Up { connected(run, taps, id) } else { halted(run, id) };
-    outcome.row(&format!("phone-{}", id.0 + 1), &format!("Phone at {}", server(id)), &cell)
+    if run.end.status(id) == Status::Up { connected(run, taps, id) } else { halted(run, id) }
+}
+
+fn row(outcome: Outcome, id: NodeId, cell: &str) -> Outcome {
+    outcome.row(&format!("phone-{}", id.0 + 1), &format!("Phone at {}", server(id)), cell)
 }
 
 fn count(run: &Run, id: NodeId) -> i128 {
@@ -38,16 +38,14 @@ fn differs_from_users(run: &Run, id: NodeId) -> bool {
     count_by_users(run.settings, run.notes(0)).is_some_and(|users| users != count(run, id))
 }
 
-fn halted(run: &Run, id: NodeId) -> (String, Outcome) {
+fn halted(run: &Run, id: NodeId) -> Outcome {
     let name = server(id);
     let stored = likes(count(run, id));
-    let kinds = [StretchKind::Down(id), StretchKind::Paused(id)];
-    let outage = run.trace.stretches.iter().rfind(|it| kinds.contains(&it.kind));
-    let event = outage.map_or(0, |it| it.from);
+    let event = run.trace.last();
     if run.end.status(id) == Status::Paused {
         let outcome = Outcome::new(event, format!("The phone at {name} is stuck at {stored}."))
             .because(format!("{name} stays paused, so it handles neither likes nor copies."));
-        return ("Frozen".to_string(), outcome.failed());
+        return row(outcome.failed(), id, "Frozen");
     }
     let adds_totals = run.settings.merge == Merge::Add && broken_rule(run).is_none();
     let cause = if run.settings.disk == Disk::Lost {
@@ -58,59 +56,25 @@ fn halted(run: &Run, id: NodeId) -> (String, Outcome) {
         format!("{name} stays down, with {stored} on its disk.")
     };
     let outcome = Outcome::new(event, format!("The phone at {name} cannot show any count."));
-    ("No connection".to_string(), outcome.because(cause).failed())
+    row(outcome.because(cause).failed(), id, "No connection")
 }
 
-fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
+fn connected(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     let count = count(run, id);
     let right = expected_likes(run.settings, run.end.world);
-    let mut cell = if count > COUNT_MAX { "1,000+ likes".to_string() } else { likes(count) };
+    let cell = if count > COUNT_MAX { "1,000+ likes".to_string() } else { likes(count) };
     let mut result = format!("The phone at {} ends with {}", server(id), likes(count));
-    let adds_totals = run.settings.merge == Merge::Add;
-    if adds_totals && count < right {
+    if count != right {
         result += &format!(" instead of the correct {right}");
-    } else if count != right {
-        result += &format!(" instead of {right}");
     }
     let news = latest_news(run, id);
-    let detour = news.and_then(|(event, news)| copies::detour(run, id, event, news));
-    let tapped = taps.iter().map(|tap| tap.time).max().unwrap_or_default();
-    let wait = news.map(|(event, _)| run.trace.record(event).time.since(tapped));
-    let gap = copies::why_behind(run, id);
-    let wait = wait.filter(|wait| *wait > NOTICED && detour.is_some() && gap.is_none());
-    if let Some(wait) = wait {
-        cell += ", late";
-        result += &format!(", after a wait of {}", duration(wait));
-    }
-    let rule = broken_rule(run).filter(|_| count != right && !copies::lacks_copy(run, id));
-    let users = counted_users(taps);
-    let fault = match why_uncounted(taps) {
-        Some(uncounted) if gap.is_none() && count > 0 && count == users.len() as i128 => {
-            let ending = plural(users.len());
-            Some(format!("That count comes from User{ending} {}. {uncounted}", listed(&users)))
-        }
-        Some(uncounted) if !copies::is_kept_behind(run, id) => Some(uncounted),
-        _ => gap.or(detour),
-    };
     let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
-    let cause = match (rule, fault, unsafe_merge(run, id)) {
-        (Some(rule), ..) if run.settings.merge == Merge::LastWriterWins => {
+    let cause = match broken_rule(run).filter(|_| count != right && !copies::lacks_copy(run, id)) {
+        Some(rule) if run.settings.merge == Merge::LastWriterWins => {
             format!("{rule} Even with the rule, only the later count would survive.")
         }
-        (Some(rule), ..) => rule,
-        (None, None, Some(merge)) => merge.to_string(),
-        (None, Some(fault), Some(merge)) => format!("{fault} {merge}"),
-        (None, Some(fault), None) if would_lose_anyway(run, id) => {
-            format!("{fault} Even with that copy, a merge would keep only the later count.")
-        }
-        (None, Some(fault), None) if adds_totals && is_open && news.is_none() => {
-            format!("{fault} {NO_DOUBLE_COUNT}")
-        }
-        (None, Some(fault), None) => fault,
-        (None, None, None) if differs_from_users(run, id) => COUNTS_CLICKS.to_string(),
-        (None, None, None) => {
-            format!("Every accepted like has reached {}, and counts only once.", server(id))
-        }
+        Some(rule) => rule,
+        None => why_this_count(run, taps, id),
     };
     let overwrite = news.filter(|(_, it)| {
         it.merges == MergeAction::Replaces && it.clock == run.end.world.node(id).feed.post.clock
@@ -120,11 +84,40 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> (String, Outcome) {
     let event = if is_open { run.trace.last() } else { settled };
     let is_wrong = count != right || why_uncounted(taps).is_some();
     let outcome = Outcome::new(event, result + ".").because(cause);
-    (cell, outcome.failures(usize::from(is_wrong)).costing(u64::from(wait.is_some())))
+    let mut outcome = row(outcome.failures(usize::from(is_wrong)), id, &cell);
+    let Some((arrival, _)) = news.filter(|_| !is_open) else { return outcome };
+    let tapped = taps.iter().map(|tap| tap.time).max().unwrap_or_default();
+    outcome.holdups = holdups(run, tapped, arrival);
+    outcome.waited(run.trace.record(arrival).time.since(tapped), NOTICED)
+}
+
+/// Returns the two most important reasons for the count at server `id`.
+fn why_this_count(run: &Run, taps: &[Tap], id: NodeId) -> String {
+    let news = latest_news(run, id);
+    let detour = news.and_then(|(event, news)| copies::detour(run, id, event, news));
+    let mut reasons = Vec::from_iter(why_uncounted(taps));
+    reasons.extend(copies::why_behind(run, id).or(detour));
+    let users = counted_users(taps);
+    let is_open = copies::is_kept_behind(run, id) || users.len() < taps.len();
+    if let Some(merge) = unsafe_merge(run, id) {
+        reasons.push(merge.into());
+    } else if would_lose_anyway(run, id) {
+        reasons.push("Even with that copy, a merge would keep only the later count.".into());
+    } else if run.settings.merge == Merge::Add && is_open && news.is_none() {
+        reasons.push(NO_DOUBLE_COUNT.into());
+    } else if differs_from_users(run, id) {
+        reasons.push(COUNTS_CLICKS.into());
+    } else if is_open && !users.is_empty() && count(run, id) == users.len() as i128 {
+        reasons.push(format!("The count comes from {}.", likes_of(&users)));
+    } else if reasons.is_empty() {
+        return format!("Every accepted like has reached {}, and counts only once.", server(id));
+    }
+    reasons.truncate(2);
+    reasons.join(" ")
 }
 
 /// Whether the copy that a fault keeps from server `id` would compete with its own count.
-pub(super) fn would_lose_anyway(run: &Run, id: NodeId) -> bool {
+fn would_lose_anyway(run: &Run, id: NodeId) -> bool {
     let rules = [Line::OwnEntry, Line::ByEntry, Line::KeepLarger];
     run.settings.merge == Merge::LastWriterWins
         && rules.into_iter().all(|rule| run.settings.is_enabled(rule))
@@ -165,9 +158,9 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
         Merge::Add if is_spared && has_fault => NO_DOUBLE_COUNT,
         _ if is_spared => return None,
-        Merge::Add if is_exact => "By luck, the added totals share no like, so none counts twice.",
+        Merge::Add if is_exact => "This time the added totals share no like, so none counts twice.",
         Merge::Add => "Adding totals counts a like again if both copies include it.",
-        _ if is_exact => "By luck, no two writes compete, so none is thrown away.",
+        _ if is_exact => "This time no two writes compete, so none is thrown away.",
         _ if is_skewed => "A merge keeps only the later count, even if its timestamp is wrong.",
         _ => "A merge keeps only the count with the later timestamp.",
     })

@@ -4,13 +4,12 @@ use super::NOTICED;
 use crate::VectorClocks;
 use crate::engine::message::{Command, Note};
 use crate::engine::slot::server;
-use crate::kit::words::listed;
-use crate::lesson::telling::{Order, Outcome};
-use crate::live::duration;
+use crate::kit::words::capitalize;
+use crate::lesson::telling::{Obstacle, Order, Outcome};
 use crate::settings::USERS;
 use crate::sim::{NodeId, Time};
 use crate::story::facts::Run;
-use crate::story::phrases::plural;
+use pieces::causes::{holdups, outage};
 
 /// A user's attempt to like the post.
 pub(super) struct Tap {
@@ -25,8 +24,6 @@ pub(super) struct Tap {
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Fate {
     Counted,
-    /// It is counted when its server resumes.
-    Delayed,
     /// Its server is down.
     Lost,
     /// Its server is paused, and never gets to it.
@@ -45,40 +42,44 @@ fn read(run: &Run, &Order { act, node: id, command, .. }: &Order<VectorClocks>) 
         let is_theirs = matches!(note, Note::Liked(it) if it.user == user);
         is_theirs && *node == id && run.trace.record(*event).time >= time
     });
+    let last = run.trace.last();
     let (event, fate) = match (counted.filter(|_| act.void.is_none()), act.event) {
-        (Some((event, ..)), _) if run.trace.record(*event).time.since(time) > NOTICED => {
-            (*event, Fate::Delayed)
-        }
         (Some((event, ..)), _) => (*event, Fate::Counted),
         (None, Some(event)) => (event, Fate::Lost),
-        (None, None) => (run.trace.event_at(time), Fate::Stuck),
+        _ if run.stoppage(id, last) == Some(Obstacle::Paused(id)) => (last, Fate::Stuck),
+        _ => outage(run.trace, id, run.trace.event_at(time), last).map(|_| (last, Fate::Lost))?,
     };
     Some(Tap { user, server: id, time, event, fate })
 }
 
-impl Tap {
-    fn has_failed(&self) -> bool {
-        matches!(self.fate, Fate::Lost | Fate::Stuck)
+pub(super) fn counted_users(taps: &[Tap]) -> Vec<&'static str> {
+    taps.iter().filter(|tap| tap.fate == Fate::Counted).map(|tap| tap.user).collect()
+}
+
+/// Names the likes of these users inside a sentence.
+pub(super) fn likes_of(users: &[&str]) -> String {
+    match users {
+        [only] => format!("User {only}’s like"),
+        [first, second] if first != second => format!("the likes of Users {first} and {second}"),
+        _ => format!("{} likes", users.len()),
     }
 }
 
-pub(super) fn counted_users(taps: &[Tap]) -> Vec<&'static str> {
-    taps.iter().filter(|tap| !tap.has_failed()).map(|tap| tap.user).collect()
-}
-
-/// Says why the first server that fails to count a like does so.
+/// Accounts for every like that no server counts.
 pub(super) fn why_uncounted(taps: &[Tap]) -> Option<String> {
-    let first = taps.iter().find(|tap| tap.has_failed())?;
-    let alike = taps.iter().filter(|tap| (tap.server, tap.fate) == (first.server, first.fate));
-    let users: Vec<&str> = alike.map(|tap| tap.user).collect();
-    let ending = plural(users.len());
-    let state = if first.fate == Fate::Lost { "down" } else { "paused" };
-    Some(format!(
-        "{} never counts the like{ending} from User{ending} {}, because it is {state} at that \
-         time.",
-        server(first.server),
-        listed(&users),
-    ))
+    let mut sentences = Vec::new();
+    let fates = [(Fate::Lost, "lost", "down at the time"), (Fate::Stuck, "still waiting", "paused")];
+    for (fate, result, state) in fates {
+        let alike = || taps.iter().filter(|tap| tap.fate == fate);
+        let Some(first) = alike().next() else { continue };
+        let users: Vec<&str> = alike().map(|tap| tap.user).collect();
+        let verb = if users.len() == 1 { "is" } else { "are" };
+        let is_one = alike().all(|tap| tap.server == first.server);
+        let servers = if is_one { server(first.server) + " is" } else { "their servers are".into() };
+        let likes = capitalize(&likes_of(&users));
+        sentences.push(format!("{likes} {verb} {result}, because {servers} {state}."));
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
 /// Whether two servers give their likes the same number in the same entry.
@@ -97,23 +98,21 @@ fn likes_share_a_number(run: &Run) -> bool {
 
 pub(super) fn outcome(run: &Run, taps: &[Tap]) -> Option<Outcome> {
     let latest = taps.iter().map(|tap| tap.event).max()?;
-    let mut cell = format!("{} of {}", counted_users(taps).len(), taps.len());
-    let outcome = if let Some(cause) = why_uncounted(taps) {
-        Outcome::new(latest, "Not every like is accepted.").because(cause).failed()
-    } else if let Some(tap) = taps.iter().find(|tap| tap.fate == Fate::Delayed) {
-        let wait = duration(run.trace.record(tap.event).time.since(tap.time));
-        cell.push_str(", delayed");
-        Outcome::new(tap.event, format!("User {} waits {wait} for an answer.", tap.user))
-            .because(format!("{} counts the like only when it resumes.", server(tap.server)))
-            .costing(1)
+    let cell = format!("{} of {}", counted_users(taps).len(), taps.len());
+    let row = |event, result: &str| Outcome::new(event, result).row("likes", "Likes accepted", &cell);
+    let failures = taps.iter().filter(|tap| tap.fate != Fate::Counted);
+    if let Some(event) = failures.map(|tap| tap.event).max() {
+        return Some(row(event, "Not every like is accepted.").because(why_uncounted(taps)?).failed());
+    }
+    let cause = if likes_share_a_number(run) {
+        "But two likes get the same number in the shared entry. So even without an exchange, \
+         a server seems to have heard of both, while it counts only one."
     } else {
-        let cause = if likes_share_a_number(run) {
-            "But two likes get the same number in the shared entry. So even without an exchange, \
-             a server seems to have heard of both, while it counts only one."
-        } else {
-            "A server counts a like without asking any other server."
-        };
-        Outcome::new(latest, "Every like is accepted.").because(cause)
+        "A server counts a like without asking any other server."
     };
-    Some(outcome.row("likes", "Likes accepted", &cell))
+    let wait = |tap: &&Tap| run.trace.record(tap.event).time.since(tap.time);
+    let slowest = taps.iter().max_by_key(wait)?;
+    let mut outcome = row(latest, "Every like is accepted.").because(cause);
+    outcome.holdups = holdups(run, slowest.time, slowest.event);
+    Some(outcome.waited(wait(&slowest), NOTICED))
 }

@@ -1,5 +1,5 @@
 //! The outcomes of any run: what became of each request, what the records end up showing, and
-//! which warehouses can still sync.
+//! which faults remain.
 
 mod records;
 mod requests;
@@ -7,7 +7,11 @@ mod syncs;
 
 use super::Run;
 use crate::lesson::telling::Outcome;
+use crate::sim::Span;
 use requests::Request;
+
+/// The shortest added wait that counts as a change.
+const NOTICED: Span = Span::ms(100);
 
 /// The most requests that are told one by one.
 const LISTED_MAX: usize = 6;

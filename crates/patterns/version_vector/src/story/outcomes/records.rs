@@ -1,20 +1,19 @@
 //! The outcomes that the records show at the end of a run, with their causes.
 
 use super::requests::{BLIND_WRITES, Request};
-use super::syncs::{late_catch_up, silent_neighbor, stopped, why_behind};
+use super::syncs::{behind, stopped, why_behind, with_slowest_write};
 use crate::checks::guarantees::{all_warehouses, shown_at};
 use crate::engine::algorithm::Line;
 use crate::engine::message::ShownStock;
 use crate::engine::version::number;
+use crate::kit::words::listed;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Resolution, has_vectors, true_stock};
 use crate::text::names::letters;
-
-/// The most words of a result and its cause that leave room for a remark.
-const BRIEF_WORDS: usize = 38;
+use pieces::causes::clause;
 
 pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
     let end = run.trace.last();
@@ -42,14 +41,11 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
     };
     let mut cost = 0;
     let (mut cell, mut cause) = if least != most {
-        (format!("Differ: {least} to {most}"), why_untrue(run))
+        (format!("Differ: {least} to {most}"), why_untrue(run, requests))
     } else if most != right {
-        (format!("{most} instead of {right}"), why_untrue(run))
-    } else if let Some(cause) = late_catch_up(run) {
-        cost += 1;
-        (format!("{right}, right but late"), cause)
+        (format!("{most} instead of {right}"), why_untrue(run, requests))
     } else {
-        (format!("{right}, the true stock"), why_true(run, requests))
+        (format!("{right}, correct"), why_true(run, requests))
     };
     if run.settings.pruning().is_some() && run.end.world.history().false_conflict().is_some() {
         result += " A replaced version comes back as a false conflict.";
@@ -60,30 +56,24 @@ pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
                 "The newer version has dropped an entry, so it no longer looks newer.".to_string();
         }
     }
-    let is_brief = result.split(' ').count() + cause.split(' ').count() <= BRIEF_WORDS;
-    if is_brief
-        && why_behind(run).is_some()
-        && let Some(remark) = remark(run)
-    {
-        cause = format!("{cause} {remark}");
+    let outcome = Outcome::new(end, result).because(cause).costing(cost);
+    let outcome = outcome.row("stock", "The final records", &cell).lasting();
+    if extremes == [truth; 2] { with_slowest_write(run, outcome) } else { outcome.failed() }
+}
+
+/// Names the crashes and pauses that have kept orders and deliveries from being handled when due.
+fn disturbed_requests(run: &Run, requests: &[Request]) -> Option<String> {
+    let disturbed = || requests.iter().filter(|it| it.delta != 0 && it.stoppage(run).is_some());
+    let mut faults = Vec::new();
+    for stoppage in disturbed().filter_map(|request| request.stoppage(run)) {
+        let fault = clause(run, stoppage, run.trace.last());
+        if !faults.contains(&fault) {
+            faults.push(fault);
+        }
     }
-    Outcome::new(end, result)
-        .because(cause)
-        .row("stock", "The final records", &cell)
-        .failures(usize::from(extremes != [truth; 2]))
-        .costing(cost)
-        .lasting()
-}
-
-/// Tells what else has shaped the records of a run in which some warehouse stays behind.
-fn remark(run: &Run) -> Option<String> {
-    let repair = || has_healed(run).then(|| "The partition itself has healed by now.".to_string());
-    silent_neighbor(run).or_else(repair).or_else(|| conflict(run))
-}
-
-fn has_healed(run: &Run) -> bool {
-    let cuts = || run.trace.stretches.iter().filter(|it| matches!(it.kind, StretchKind::Cut(_)));
-    cuts().next().is_some() && cuts().all(|cut| cut.to.is_some())
+    let is_missed = disturbed().any(Request::is_missed);
+    let effect = if is_missed { "some items never move" } else { "a write is made later" };
+    (!faults.is_empty()).then(|| format!("{}, so {effect}.", listed(&faults)))
 }
 
 /// Says what the running warehouses make of conflicting writes.
@@ -112,31 +102,35 @@ fn why_true(run: &Run, requests: &[Request]) -> String {
     let history = run.end.world.history();
     let reason = if history.acknowledged().next().is_none() {
         "No warehouse has changed the stock."
-    } else if history.losses() > 0 || why_behind(run).is_some() {
+    } else if history.losses() > 0 || !behind(run).is_empty() {
         "That is luck: some record lacks a write."
     } else if history.max_versions() < 2 {
         "No two writes conflict in this run, so the syncs lose nothing."
     } else if !stopped(run).is_empty() {
         "A stopped warehouse is still right, because it already had every change."
     } else {
-        "Syncs bring every change to every warehouse, and the vectors keep conflicting writes from \
-         being lost."
+        "Syncs spread every change, and the vectors keep conflicting writes."
     };
-    match requests.iter().find(|request| request.delta != 0 && request.is_missed()) {
-        Some(missed) => {
-            let who = run.trace.name(missed.order.node);
-            format!("{who} has missed a request, so those items never move. {reason}")
-        }
-        None => reason.to_string(),
-    }
+    disturbed_requests(run, requests).unwrap_or_else(|| reason.to_string())
 }
 
-fn why_untrue(run: &Run) -> String {
-    match why_behind(run) {
-        Some(cause) if run.end.world.history().losses() == 0 => cause,
-        Some(cause) => format!("{cause} {}", why_wrong(run)),
-        None => why_wrong(run).to_string(),
+/// Returns the two most important reasons for records that differ from the true stock.
+fn why_untrue(run: &Run, requests: &[Request]) -> String {
+    let mut reasons = why_behind(run);
+    if reasons.is_empty() {
+        let requests = disturbed_requests(run, requests).unwrap_or_default();
+        return format!("{requests} {}", why_wrong(run)).trim().to_string();
     }
+    let is_repaired = run.trace.stretches.iter().all(|fault| fault.to.is_some());
+    if is_repaired && run.settings.sync_period().is_none() && reasons.len() == 1 {
+        reasons[0] += " Syncs are not repeated here.";
+    }
+    if run.end.world.history().losses() > 0 {
+        reasons.push(why_wrong(run).to_string());
+    }
+    reasons.extend(conflict(run));
+    reasons.truncate(2);
+    reasons.join(" ")
 }
 
 /// Explains a wrong stock that no further sync would correct.

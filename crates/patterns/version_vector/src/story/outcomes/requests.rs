@@ -1,12 +1,14 @@
 //! The outcomes of orders, deliveries and reads.
 
+use super::NOTICED;
 use crate::VersionVectors;
+use pieces::causes::{because, clause, hindrance, messages, timed};
 use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Command, Note, Read, StoredWrite};
 use crate::engine::version::{letter, number, warehouse};
 use crate::kit::words::capitalize;
-use crate::lesson::telling::{Harm, Order, Outcome};
+use crate::lesson::telling::{Harm, Obstacle, Order, Outcome};
 use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::{news, true_stock};
@@ -16,9 +18,6 @@ pub(super) const BLIND_WRITES: &str =
     "A write ignores the record and starts from the opening stock.";
 
 const UNCHECKED: &str = "A warehouse ships without checking its stock.";
-
-const SHIPPED: &str = "Shipped";
-const RECORDED: &str = "Recorded";
 
 /// A request that becomes due, whether or not its node takes it.
 pub(super) struct Request<'r> {
@@ -48,6 +47,11 @@ impl<'r> Request<'r> {
         self.order.act.void.is_some() || self.order.event.is_none()
     }
 
+    /// Returns the crash or pause of its node at the time when it is due.
+    pub fn stoppage(&self, run: &Run) -> Option<Obstacle> {
+        run.stoppage(self.order.node, self.order.due)
+    }
+
     fn noun(&self) -> String {
         match self.delta {
             0 => "read".to_string(),
@@ -58,19 +62,12 @@ impl<'r> Request<'r> {
 
     /// Returns its outcome. It is one of `all`.
     pub fn outcome(&self, run: &Run, all: &[Request]) -> Outcome {
-        let (mut outcome, mut cell) = self.result(run, all);
-        if self.order.event.is_some_and(|event| run.trace.record(event).time > self.due) {
-            let who = run.trace.name(self.order.node);
-            outcome.cause = format!("The request waits until {who} resumes. {}", outcome.cause);
-            if cell == SHIPPED || cell == RECORDED {
-                cell += " late";
-                outcome.harm.cost += 1;
-            }
-        }
+        let (outcome, cell) = self.result(run, all);
         let next = if self.is_repeat { "next " } else { "" };
         let code = &run.trace.cast[self.order.node.index()].code;
         let subject = capitalize(&format!("{next}{} at {code}", self.noun()));
-        outcome.row(&self.order.key, &subject, &cell)
+        let outcome = outcome.row(&self.order.key, &subject, &cell);
+        if self.is_missed() { outcome } else { timed(run, outcome, self.due, NOTICED) }
     }
 
     /// Returns its outcome without a row, and its cell.
@@ -82,14 +79,25 @@ impl<'r> Request<'r> {
             (Outcome::new(event, format!("{who} {predicate}.")).because(cause), cell.to_string())
         };
         let failed = |(outcome, cell): (Outcome, String)| (outcome.failed(), cell);
+        let stoppage = run.stoppage(self.order.node, start);
+        if self.is_missed() && matches!(stoppage, Some(Obstacle::Paused(_))) {
+            let cause = format!("{who} stays paused, and no other warehouse takes over.");
+            let predicate = format!("has still not handled the {}", self.noun());
+            return failed(told(start, &predicate, &cause, "Still waiting"));
+        }
         if self.is_missed() {
-            let state = if self.order.act.void.is_some() { "down" } else { "paused" };
-            let cause = format!("The request comes while {who} is {state}, and nobody takes over.");
+            let why = because(run, stoppage.or(self.stoppage(run)), start);
+            let cause = format!("The request is not handled{why}. No other warehouse takes over.");
             return failed(told(start, &format!("misses the {}", self.noun()), &cause, "Missed"));
         }
         let Some((event, note)) = self.reply(run, start) else {
-            let cause = "A message does not arrive, and a clerk never retries.";
-            return failed(told(start, "gets no reply", cause, "No reply"));
+            let last = run.trace.last();
+            let own = messages(run, last, &|it, _| {
+                it.sent_by >= start && [it.name.from, it.name.to].contains(&self.order.node)
+            });
+            let why = because(run, own.iter().find_map(|it| hindrance(run, it.0, last)), last);
+            let cause = format!("No reply arrives{why}. A clerk never retries.");
+            return failed(told(last, "gets no reply", &cause, "No reply"));
         };
         match note {
             Note::TooFew { known, .. } => {
@@ -110,7 +118,7 @@ impl<'r> Request<'r> {
                 } else {
                     BLIND_WRITES
                 };
-                told(event, &describe_movement(self.delta), cause, RECORDED)
+                told(event, &describe_movement(self.delta), cause, "Recorded")
             }
             _ if true_stock(run, event) < 0 && true_stock(run, run.trace.last()) < 0 => {
                 let cause = why_oversold(run, event);
@@ -122,9 +130,9 @@ impl<'r> Request<'r> {
                 ))
             }
             _ => {
-                let mut cause = why_shipped(run, all, self.due);
+                let mut cause = why_shipped(run, all, self.due, event);
                 cause.extend(self.booking(run, event, note));
-                told(event, &describe_movement(self.delta), &cause, SHIPPED)
+                told(event, &describe_movement(self.delta), &cause, "Shipped")
             }
         }
     }
@@ -169,13 +177,14 @@ fn delta_of(command: &Command) -> Option<i64> {
     }
 }
 
-fn why_shipped(run: &Run, all: &[Request], due: Time) -> String {
+fn why_shipped(run: &Run, all: &[Request], due: Time, event: u32) -> String {
     let left = true_stock(run, run.trace.last());
     let mut missed = all.iter().filter(|other| other.is_missed() && other.due < due);
-    match missed.find(|other| other.delta < 0 && left + other.delta < 0) {
-        Some(rival) => format!(
-            "By luck the stock is enough, because {} has missed an earlier order.",
-            run.trace.name(rival.order.node)
+    let rival = missed.find(|other| other.delta < 0 && left + other.delta < 0);
+    match rival.and_then(|rival| rival.stoppage(run)) {
+        Some(stoppage) => format!(
+            "The stock is enough only because {} and has not shipped an earlier order.",
+            clause(run, stoppage, event)
         ),
         None if !run.settings.is_enabled(Line::CheckStock) => UNCHECKED.to_string(),
         None if !run.settings.is_enabled(Line::SayWhatYouRead) => BLIND_WRITES.to_string(),

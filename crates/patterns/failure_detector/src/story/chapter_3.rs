@@ -6,12 +6,12 @@ use super::further_runs::{HIGHER_THRESHOLD, TIME_TO_OBJECT};
 use super::phrases::{NO_DETECTOR_CAN_TELL, exact, failover_settings, level};
 use super::{false_alarms, swim};
 use crate::engine::gaps::Gaps;
-use crate::engine::message::Level;
+use crate::engine::message::{self, Level};
 use crate::kit::words::spelled;
 use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::cue::{PREVIEW, SERVICE_2, SPARED, TRAFFIC};
 use crate::scene::seconds;
-use crate::sim::Span;
+use crate::sim::{NodeId, Span};
 use crate::{Action, Detector, Model};
 
 /// The time at which the script crashes one node and pauses another.
@@ -61,12 +61,18 @@ fn two_silences(facts: &Facts, story: &mut Telling) -> Option<()> {
     if let Some(first) = facts.impatient_alarm(&|alarm| alarm.at < crash.from) {
         return amid_false_alarms(facts, story, &first, &crash);
     }
+    early_alarm(facts, story, &crash);
     let (pause, length) = facts.collection()?;
-    story.part("crash-and-pause", pause.from, "One crashes, one pauses").focus(BOTH).say(format!(
+    (facts.run.span(0, pause.from) == FAULTS_AT).then_some(())?;
+    let part = story.part("crash-and-pause", pause.from, "One crashes, one pauses");
+    part.focus(BOTH).say(format!(
         "The machine of [[Service 2]] crashes. At the same moment, [[Service 3]] pauses for {} to \
-         free unused memory (garbage collection). Both stop sending heartbeats.",
+         free unused memory (garbage collection).",
         exact(length),
     ));
+    if [S2, S3].into_iter().all(|service| is_heard_until(facts, service, crash.from)) {
+        part.say("Both stop sending heartbeats.");
+    }
     facts.fails_over_at_threshold().then_some(())?;
     let is_for_crash = |alarm: &Alarm| alarm.at > crash.from && facts.is_punctual(alarm);
     let crashed = facts.alarm_about(S2, 0).filter(is_for_crash)?;
@@ -85,6 +91,25 @@ fn two_silences(facts: &Facts, story: &mut Telling) -> Option<()> {
         }
     }
     Some(())
+}
+
+/// Whether the heartbeats of `service` still go out to the monitor just before `event`.
+fn is_heard_until(facts: &Facts, service: NodeId, event: u32) -> bool {
+    facts.trouble(service, event - 1, event - 1).is_none()
+        && !facts.run.is_cut_off(service, message::MONITOR, event)
+}
+
+/// Tells the first alarm, if a missing heartbeat raises it before the chapter's `crash`.
+fn early_alarm(facts: &Facts, story: &mut Telling, crash: &Outage) {
+    let Some(alarm) = facts.alarms.first().filter(|alarm| alarm.at < crash.from) else { return };
+    if matches!(facts.cause(alarm), Cause::LostHeartbeat | Cause::LateHeartbeat) {
+        let part = story.part("early-alarm", alarm.at, "An early silence");
+        part.focus(MONITOR).cues(&[TRAFFIC]).say(format!(
+            "[[{}]] is running, but no heartbeat gets through in time. To the [[monitor]], that \
+             looks like a crash, so it declares the service [[dead]] already.",
+            message::name(alarm.service),
+        ));
+    }
 }
 
 fn same_monitor(facts: &Facts, story: &mut Telling) {

@@ -5,7 +5,6 @@ use super::message_faults;
 use crate::Detector;
 use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
 use crate::lesson::telling::Disturbance::{self, Command, Crash, Pause, Restart, Split};
-use crate::sim::NodeId;
 
 pub(super) const NOUNS: &[(&str, &str)] = &[
     ("Monitor", "the monitor"),
@@ -13,12 +12,6 @@ pub(super) const NOUNS: &[(&str, &str)] = &[
     ("Orchestrator", "the orchestrator"),
     ("Standby", "the standby"),
 ];
-
-/// Returns the name of `node` as it stands inside a sentence.
-pub(super) fn noun<'r>(run: &Run<'r>, node: NodeId) -> &'r str {
-    let name = run.trace.name(node);
-    NOUNS.iter().find(|(own, _)| *own == name).map_or(name, |(_, noun)| noun)
-}
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     if let Disturbance::Message(index, fault) = fault {

@@ -1,14 +1,15 @@
 //! The monitor's false alarms, and why it raises them or avoids them.
 
-use super::orders::{Order, holdup};
+use super::orders::{Order, heartbeat_fault, holdup};
 use super::{alarm_row, few, nodes_are};
 use crate::Model;
 use crate::engine::message::{GapHandling, Level, MONITOR, Note, name};
-use crate::kit::words::counted;
+use crate::kit::words::{capitalize, counted};
 use crate::lesson::telling::Outcome;
 use crate::scene::seconds;
 use crate::sim::NodeId;
 use crate::story::facts::{Alarm, Cause, Facts, NEVER, Trouble};
+use pieces::causes::{because, clause, outage};
 
 pub(super) fn outcome(facts: &Facts) -> Outcome {
     let is_false = |alarm: &&Alarm| facts.cause(alarm) != Cause::Outage(Trouble::Crash);
@@ -40,7 +41,7 @@ pub(super) fn outcome(facts: &Facts) -> Outcome {
 }
 
 /// Explains `alarm` to a reader who is at the event `told`.
-fn why_raised(facts: &Facts, alarm: &Alarm, told: u32) -> String {
+pub(super) fn why_raised(facts: &Facts, alarm: &Alarm, told: u32) -> String {
     let Alarm { service, since, at, .. } = *alarm;
     let name = name(service);
     let is_cut = (since..=at).any(|event| facts.run.is_cut_off(service, MONITOR, event));
@@ -60,11 +61,11 @@ fn why_raised(facts: &Facts, alarm: &Alarm, told: u32) -> String {
             } else if facts.settings.watched().filter(is_apart).count() == 1 {
                 format!("The cut stops every heartbeat of {name}, which looks like a crash.")
             } else {
-                "Every heartbeat across the cut is lost, which looks like a crash.".into()
+                "The cut stops the heartbeats of several services, which looks like a crash.".into()
             }
         }
         _ if facts.trouble(MONITOR, since, at) == Some(Trouble::Pause) => {
-            "The monitor hears no heartbeat during its own pause.".to_string()
+            "The monitor hears no heartbeat while it is paused.".to_string()
         }
         Cause::LostHeartbeat => format!("A lost heartbeat makes {name} silent for too long."),
         Cause::LateHeartbeat => format!("A delayed heartbeat makes {name} silent for too long."),
@@ -82,50 +83,47 @@ fn why_none(facts: &Facts) -> String {
     let longest = gaps.max().filter(|(gap, ..)| facts.is_long(*gap));
     let judged = longest.map_or(NEVER, |(.., at)| at);
     if let Some(trouble) = facts.trouble(MONITOR, 0, judged) {
-        let state = trouble.state();
-        return format!(
-            "While the monitor is {state}, it judges no silence, so a slow service is spared \
-             only by luck."
-        );
+        return format!("While the monitor is {}, it judges no silence.", trouble.state());
     }
     let cause = match longest {
-        Some((gap, service, at)) => format!(
-            "{} was once silent for {}, still within the limit for that service.{}",
+        Some((gap, service, _)) => format!(
+            "{} was once silent for {}, still within the limit for that service.",
             name(service),
             seconds(gap),
-            learned_patience(facts, service, at),
         ),
         None if facts.alarms.is_empty() => "No silence reaches the monitor’s limit.".to_string(),
-        None => "Every service that the monitor declares dead has really crashed.".to_string(),
+        None => "Every service that is declared dead has really crashed.".to_string(),
     };
-    match missed_first_heartbeat(facts).map(name) {
-        Some(name) => format!(
-            "The monitor missed the first heartbeat of {name}, but heard another in time. {cause}"
-        ),
-        None => cause,
-    }
+    let harmless = facts.settings.watched().find_map(|service| harmless_fault(facts, service));
+    harmless.map_or(cause.clone(), |sentence| format!("{sentence} {cause}"))
 }
 
-/// Returns a service whose first heartbeat is missing without an alarm. No gap records that.
-fn missed_first_heartbeat(facts: &Facts) -> Option<NodeId> {
-    facts.settings.watched().find(|id| {
-        let heard =
-            facts.first(0, &|_, note| matches!(note, Note::Heard { service, .. } if service == id));
-        heard.zip(facts.sent_heartbeat(*id, 0)).is_some_and(|(heard, first)| {
-            let is_in_time = facts.alarm_about(*id, 0).is_none_or(|alarm| alarm.at > heard);
-            let is_later =
-                facts.sent_heartbeat(*id, first.sent_by).is_some_and(|next| next.sent_by < heard);
-            is_in_time && is_later && facts.run.obstacle_of(first, heard).is_some()
-        })
-    })
+/// Says why a fault of the network that hits a heartbeat of `service` raises no alarm.
+pub(super) fn harmless_fault(facts: &Facts, service: NodeId) -> Option<String> {
+    let alarm = facts.alarm_about(service, 0).map_or(NEVER, |alarm| alarm.at);
+    let heard = facts.last_heartbeat_of(service, alarm)?;
+    let fault = heartbeat_fault(facts, service, 0, heard)?;
+    let fault = capitalize(&clause(facts.run, fault, heard));
+    let is_watched = facts.trouble(MONITOR, 0, heard).is_none();
+    is_watched.then(|| format!("{fault}, but a heartbeat still arrives in time."))
 }
 
-/// Returns a further sentence if a long gap before `until` has raised the limit for a service.
-pub(super) fn learned_patience(facts: &Facts, of: NodeId, until: u32) -> &'static str {
+/// Returns a further sentence if something before `until` has changed the limit for a service.
+pub(super) fn learned_patience(facts: &Facts, of: NodeId, until: u32) -> String {
     let long_gap = facts.last(until, &|_, note| {
         matches!(note, Note::Heard { service, gap, learning: GapHandling::Learns, .. }
             if *service == of && facts.is_long(*gap))
     });
-    let learns = facts.settings.model != Model::Timeout;
-    if learns && long_gap.is_some() { " An earlier long gap has raised the limit." } else { "" }
+    match (facts.trouble(MONITOR, 0, until), long_gap) {
+        _ if facts.settings.model == Model::Timeout => String::new(),
+        (Some(trouble), _) => format!(" It was {}, so it knows fewer gaps.", trouble.state()),
+        (None, Some(at)) => {
+            let fault = heartbeat_fault(facts, of, 0, at).or(outage(facts.run.trace, of, 0, at));
+            format!(
+                " An earlier long gap has raised the limit{}.",
+                because(facts.run, fault, until)
+            )
+        }
+        (None, None) => String::new(),
+    }
 }

@@ -1,7 +1,8 @@
 //! How long the clients of each service go without answers, and why.
 
-use super::alarms::learned_patience;
-use super::orders::{Order, holdup, open_alarm};
+use super::NOTICED;
+use super::alarms::{harmless_fault, learned_patience, why_raised};
+use super::orders::{Order, heartbeat_fault, holdup, open_alarm};
 use crate::Action;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{GATEWAY, MONITOR, Note, STANDBY, Site, code, name};
@@ -9,7 +10,7 @@ use crate::lesson::telling::Outcome;
 use crate::scene::{MIN_SHOWN_DOWNTIME, seconds};
 use crate::sim::{NodeId, Span};
 use crate::story::facts::{Alarm, Facts, NEVER, Trouble};
-use crate::story::phrases::rounded;
+use pieces::causes::clause;
 
 /// A time without answers for the clients of `service`.
 #[derive(Copy, Clone)]
@@ -32,26 +33,23 @@ pub(super) fn unharmed(facts: &Facts, service: NodeId) -> Outcome {
     let name = name(service);
     let moved = facts.moved(service, Site::Standby, 0);
     let alarm = facts.alarm_about(service, 0);
-    let cause = if moved.is_some_and(|at| facts.trouble(service, at, NEVER).is_some()) {
-        format!("By luck, a false alarm has moved them to the standby before {name} stops.")
-    } else if moved.is_some() {
-        format!("After a false alarm, the standby takes over from {name} without a noticeable gap.")
+    let cause = if let Some((alarm, moved)) = alarm.zip(moved) {
+        let stops = facts.trouble(service, moved, NEVER).is_some();
+        let when =
+            if stops { "before the service really stops" } else { "without a noticeable gap" };
+        format!(
+            "{} That false alarm moves them to the standby {when}.",
+            why_raised(facts, &alarm, moved)
+        )
     } else if let Some(holdup) = alarm.and_then(|it| holdup(facts, Order::Failover, &it, NEVER)) {
         format!("{holdup} So they stay with {name}, which is running despite the alarm.")
+    } else if let Some(fault) = harmless_fault(facts, service).filter(|_| alarm.is_none()) {
+        format!("{fault} So the monitor leaves the service in use.")
     } else {
         format!("Their requests need only the gateway and {name}, not the monitor.")
     };
-    let crash = facts.outages.iter().find(|it| it.node == service && it.kind == Trouble::Crash);
-    let outcome = match crash.filter(|it| moved.is_some_and(|at| at < it.from)) {
-        Some(crash) => {
-            let result = format!("{name} crashes, but its clients keep getting answers.");
-            Outcome::new(crash.from, result)
-        }
-        None => {
-            let result = format!("The clients of {name} keep getting answers.");
-            Outcome::new(facts.run.trace.last(), result)
-        }
-    };
+    let result = format!("The clients of {name} keep getting answers.");
+    let outcome = Outcome::new(facts.run.trace.last(), result);
     row(outcome.because(cause), service, "Get answers")
 }
 
@@ -77,12 +75,8 @@ pub(super) fn harmed(facts: &Facts, service: NodeId) -> Option<Outcome> {
     };
     let cause = if waits.len() > 1 { several_causes(facts, &waits) } else { cause(facts, latest) };
     let outcome = Outcome::new(latest.to, result).because(cause);
-    let roughly = rounded(rounded(total, Span::ms(10)), Span::seconds(1));
-    Some(
-        row(outcome, service, &format!("Wait {time}"))
-            .compared_as(&seconds(roughly))
-            .costing(total.0),
-    )
+    let outcome = row(outcome, service, &format!("Wait {time}"));
+    Some(outcome.measured(total.0, NOTICED.0).costing(total.0))
 }
 
 fn waits(facts: &Facts, service: NodeId) -> Vec<Wait> {
@@ -153,11 +147,15 @@ fn several_causes(facts: &Facts, waits: &[Wait]) -> String {
             .iter()
             .any(|it| facts.trouble(*it, wait.from, wait.to).is_some())
     };
+    let state =
+        |it: &Wait| facts.trouble(it.service, it.from, it.from).map_or("replaced", Trouble::state);
+    let states = [&waits[0], &waits[waits.len() - 1]].map(state);
     match waits.iter().rfind(has_other_cause) {
         Some(wait) => format!("A further fault adds to their wait. {}", cause(facts, *wait)),
         None => format!(
-            "{} stops more than once, and each time they wait for a failover or for its return.",
+            "{} is {}. Each time, they wait for a failover or for its return.",
             name(waits[0].service),
+            states.join(", and later it is "),
         ),
     }
 }
@@ -179,26 +177,21 @@ fn cause(facts: &Facts, wait: Wait) -> String {
     slow_failover(facts, wait)
 }
 
+/// Says from when the silence behind `alarm` counts, if its service stops at `outage`.
 fn silence_start(facts: &Facts, alarm: &Alarm, outage: u32) -> String {
+    let kind = match facts.trouble(alarm.service, outage, outage) {
+        Some(Trouble::Crash) => "crash",
+        Some(Trouble::Pause) => "pause",
+        None => "outage",
+    };
+    let stop = format!("{}’s {kind}", name(alarm.service));
     if alarm.since == 0 || facts.trouble(MONITOR, alarm.since, alarm.at) == Some(Trouble::Crash) {
-        "when a first heartbeat was due".to_string()
+        format!("when a first heartbeat was due, not from {stop}")
     } else if alarm.since < outage {
-        format!("a heartbeat {} before the outage", seconds(facts.run.span(alarm.since, outage)))
+        format!("a heartbeat {} before {stop}", seconds(facts.run.span(alarm.since, outage)))
     } else {
-        format!(
-            "a heartbeat arriving {} into the outage",
-            seconds(facts.run.span(outage, alarm.since))
-        )
+        format!("a heartbeat {} after {stop}", seconds(facts.run.span(outage, alarm.since)))
     }
-}
-
-/// Returns whether a missing heartbeat starts the silence before the service stops at `outage`.
-fn has_head_start(facts: &Facts, alarm: &Alarm, outage: u32) -> bool {
-    let unheard = facts.sent_heartbeat(alarm.service, alarm.since);
-    alarm.since > 0
-        && unheard.is_some_and(|it| it.sent_by < outage)
-        && facts.trouble(alarm.service, outage, outage).is_some()
-        && facts.trouble(MONITOR, alarm.since, alarm.at).is_none()
 }
 
 /// Says why the standby does not take over any sooner, or at all.
@@ -206,11 +199,13 @@ fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
     let alarm = open_alarm(facts, service, from).filter(|alarm| alarm.at <= to);
     if let Some(holdup) = alarm.and_then(|alarm| holdup(facts, Order::Failover, &alarm, to)) {
         let is_overcome = facts.moved(service, Site::Standby, from) == Some(to);
-        return holdup + if is_overcome { " The order gets through later." } else { "" };
+        return holdup + if is_overcome { " It succeeds in the end." } else { "" };
     }
     let blindness = facts.trouble(MONITOR, from, alarm.map_or(to, |alarm| alarm.at));
     let is_unknown = !facts.settings.is_enabled(Line::FirstHeartbeat)
         && facts.last_heartbeat_of(service, from).is_none();
+    let state = facts.trouble(service, from, from).map_or("starting", Trouble::state);
+    let stopped = format!("{} was {state}", name(service));
     match (alarm, blindness.map(Trouble::state)) {
         (Some(_), Some(state)) => {
             format!("The monitor is {state} for a while, and can act only once it is back.")
@@ -219,23 +214,26 @@ fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
             format!("The monitor is {state}, so it notices nothing and orders no failover.")
         }
         (Some(_), None) if to != NEVER && !facts.is_on_standby(service, to + 1) => {
-            "The service is back before the failover takes effect.".to_string()
+            format!("{stopped}, but is back before the failover takes effect.")
         }
         (Some(alarm), None) if alarm.gaps.is_none() => format!(
             "The monitor fails over at the alert threshold, after only {} of silence.",
             seconds(alarm.silence),
         ),
-        (Some(alarm), None) if has_head_start(facts, &alarm, from) => format!(
-            "By luck, a heartbeat is already missing, so the silence starts {} before the outage.",
-            seconds(facts.run.span(alarm.since, from)),
-        ),
-        (Some(alarm), None) => format!(
-            "The monitor acts after {} of silence, counted from {}.{}",
-            seconds(alarm.silence),
-            silence_start(facts, &alarm, from),
-            learned_patience(facts, service, alarm.at),
-        ),
+        (Some(alarm), None) => {
+            let silence = seconds(alarm.silence);
+            if let Some(fault) = heartbeat_fault(facts, service, alarm.since, from) {
+                let fault = clause(facts.run, fault, alarm.at);
+                return format!(
+                    "The silence begins while the service still runs, because {fault}. The monitor \
+                     acts after {silence} of it."
+                );
+            }
+            let start = silence_start(facts, &alarm, from);
+            let patience = learned_patience(facts, service, alarm.at);
+            format!("The monitor waits {silence}, counted from {start}.{patience}")
+        }
         _ if is_unknown => "The monitor ignores a service that it has never heard.".to_string(),
-        _ => "The silence does not reach the monitor’s limit for a failover.".to_string(),
+        _ => format!("{stopped}, but its silence does not reach the limit for a failover."),
     }
 }

@@ -60,7 +60,7 @@ fn why_dead(facts: &Facts, id: NodeId, death: &Report) -> String {
     let waited = death.time_to_object().unwrap_or(settings.swim.period);
     let mut recent = (0..=death.at).rev().take_while(|at| facts.run.span(*at, death.at) <= waited);
     if recent.any(|at| facts.run.is_cut_off(id, death.by, at)) {
-        "No answer crosses the cut, so members on its other side look crashed.".to_string()
+        "Pings or their answers are lost in the cut, which looks like a crash.".to_string()
     } else if !may_object {
         "With these rules, a silent member has no way to object.".to_string()
     } else if facts.trouble(id, death.at, death.at).is_some() {
@@ -118,7 +118,7 @@ fn group(facts: &Facts) -> Outcome {
         let result =
             format!("{} is running, but not in the group of {}.", member(other), member(id));
         let cause = if run.is_cut_off(other, id, last) {
-            "Each side of the cut goes on as a group of its own."
+            "The cut blocks the messages that would correct that list."
         } else {
             "News of a new instance would correct that list, but none has arrived."
         };

@@ -11,7 +11,10 @@ use super::facts::{Facts, Run};
 use crate::Detector;
 use crate::kit::words::listed;
 use crate::lesson::telling::Outcome;
-use crate::sim::NodeId;
+use crate::sim::{NodeId, Span};
+
+/// The shortest difference in a wait that counts as a change.
+const NOTICED: Span = Span::ms(250);
 
 /// Maximum number of nodes that a sentence names, and of reasons in a cause.
 const NAMED_MAX: usize = 2;
@@ -23,10 +26,12 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     }
     let mut all = Vec::new();
     let mut unharmed = Vec::new();
+    let is_involved =
+        |id| facts.alarm_about(id, 0).is_some() || alarms::harmless_fault(facts, id).is_some();
     for service in run.settings.watched() {
         match clients::harmed(facts, service) {
             Some(outcome) => all.push(outcome),
-            None if facts.alarm_about(service, 0).is_some() => {
+            None if is_involved(service) => {
                 all.push(clients::unharmed(facts, service));
             }
             None => unharmed.push(clients::unharmed(facts, service)),

@@ -1,13 +1,13 @@
-//! Traces the monitor's orders through their messages, and says what holds them up.
+//! Traces heartbeats and the monitor's orders, and says what holds them up.
 
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Message, Note, Site};
+use crate::engine::message::{MONITOR, Message, Note, Site};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
 use crate::scene::seconds;
-use crate::sim::{NodeId, Span};
-use crate::story::facts::{Alarm, Facts};
-use crate::story::meaning::noun;
+use crate::sim::NodeId;
+use crate::story::facts::{Alarm, Facts, NEVER};
+use pieces::causes::{clause, hindrance, messages};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Order {
@@ -38,47 +38,54 @@ pub(super) fn open_alarm<'r>(facts: &Facts<'r>, of: NodeId, event: u32) -> Optio
     facts.alarm_about(of, replaced.unwrap_or(0))
 }
 
-/// Says what last holds up a message of the `order` that follows `alarm`, before event `until`.
-pub(super) fn holdup(facts: &Facts, order: Order, alarm: &Alarm, until: u32) -> Option<String> {
-    let run = facts.run;
-    let usual = Span(2 * facts.settings.delay.0 + facts.wobble().0);
-    let end = run.trace.record(run.trace.last()).time;
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads).rev();
-    let obstacle = messages.find_map(|(message, payload)| {
-        let due = message.sent.after(usual);
-        let is_part = order_of(payload, message.name.to) == Some((order, alarm.service));
-        (is_part && due <= end && (alarm.at..until).contains(&message.sent_by)).then_some(())?;
-        run.obstacle_of(message, run.trace.event_at(due))
-    })?;
-    Some(describe(facts, order, obstacle))
+/// Returns the last fault that hits a heartbeat which `service` sends between two events.
+pub(super) fn heartbeat_fault(
+    facts: &Facts,
+    service: NodeId,
+    from: u32,
+    to: u32,
+) -> Option<Obstacle> {
+    let sent = messages(facts.run, to, &|it, _| {
+        it.sent_by >= from && (it.name.from, it.name.to) == (service, MONITOR)
+    });
+    sent.iter().rev().find_map(|(message, _)| hindrance(facts.run, message, to))
 }
 
-fn describe(facts: &Facts, order: Order, obstacle: Obstacle) -> String {
+/// Returns the last fault that hits the `order` that follows `alarm`, before event `until`. If
+/// that is [`NEVER`], a fault that has been overcome does not count.
+pub(super) fn obstacle(facts: &Facts, order: Order, alarm: &Alarm, until: u32) -> Option<Obstacle> {
+    let run = facts.run;
+    let event = until.min(run.trace.last());
+    let sent = messages(run, event, &|it, payload| {
+        it.sent_by >= alarm.at && order_of(payload, it.name.to) == Some((order, alarm.service))
+    });
+    let mut open = Vec::new();
+    sent.iter().rev().find_map(|(message, _)| {
+        let connection = (message.name.from, message.name.to);
+        if until == NEVER && run.obstacle_of(message, event).is_none() {
+            open.push(connection);
+        }
+        hindrance(run, message, event).filter(|_| !open.contains(&connection))
+    })
+}
+
+/// Returns a sentence about the [`obstacle`].
+pub(super) fn holdup(facts: &Facts, order: Order, alarm: &Alarm, until: u32) -> Option<String> {
+    let obstacle = obstacle(facts, order, alarm, until)?;
     let what = match order {
         Order::Failover => "failover",
-        Order::Restart => "restart",
+        Order::Restart => "replacement",
         Order::Failback => "failback",
     };
-    let noun = |node| noun(facts.run, node);
-    match obstacle {
-        Obstacle::Down(node) => {
-            format!("{} misses the {what} order while it is down.", capitalize(noun(node)))
+    let fault = capitalize(&clause(facts.run, obstacle, until.min(facts.run.trace.last())));
+    Some(match obstacle {
+        Obstacle::Lost(..) if facts.settings.is_enabled(Line::RepeatOrders) => {
+            format!(
+                "{fault}, and the {what} is retried only after {}.",
+                seconds(facts.settings.retry())
+            )
         }
-        Obstacle::Paused(node) => {
-            format!("The {what} has to wait while {} is paused.", noun(node))
-        }
-        Obstacle::Cut(from, to) => {
-            format!("The cut between {} and {} blocks the {what}.", noun(from), noun(to))
-        }
-        Obstacle::Lost(_, to) if facts.settings.is_enabled(Line::RepeatOrders) => format!(
-            "A {what} message to {} is lost, and a retry is due only after {}.",
-            noun(to),
-            seconds(facts.settings.retry()),
-        ),
-        Obstacle::Lost(_, to) => {
-            format!("A {what} message to {} is lost, and the monitor never retries.", noun(to))
-        }
-        Obstacle::SlowDisk(_) => String::new(),
-        Obstacle::Late(_, to) => format!("The network holds up a {what} message to {}.", noun(to)),
-    }
+        Obstacle::Lost(..) => format!("{fault}, and the monitor never retries the {what}."),
+        _ => format!("{fault}, which stalls the {what}."),
+    })
 }

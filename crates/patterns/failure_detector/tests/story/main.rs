@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
+
 use lesson::draw::{Item, Room};
 use lesson::lesson::telling::{Telling, ToldPart};
 use lesson::link::Link;
@@ -115,6 +117,8 @@ const SUBJECT: Subject = Subject {
         "detector=swim&members=4&do=1s.crash.M1~2s.restart.M1&note=chapter.2",
         "detector=swim&members=4&off=look-again&do=1s.split.M1~30s.heal&note=chapter.2",
         "detector=swim&members=4&loss=50%&note=chapter.2",
+        "do=3s.cut.O-S1&note=chapter.2",
+        "do=4.625s.delay.S3-M.5.426ms&note=chapter.2",
         // The meanings of message faults
         "do=0.dup.S1-M.2~0.dup.M-G.1~0.dup.M-O.1&note=chapter.2",
         "do=0.drop.S1-M.1~0.drop.S3-M.10~0.drop.S3-O.1&note=chapter.2",
@@ -124,7 +128,7 @@ const SUBJECT: Subject = Subject {
     ],
     is_true,
     has_problem,
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -303,37 +307,28 @@ fn a_part_that_names_a_service_outside_the_close_up_gets_the_overview() {
 fn a_row_names_the_cause_in_its_own_run() {
     let lesson = failure_detector::guide::lesson();
     for (query, key, cell, cause) in [
-        ("do=3.5s.split.M&note=chapter.2", "false-alarms", "4", "Every heartbeat across the cut"),
-        (
-            "do=3.5s.split.M&note=chapter.2",
-            "clients-S3",
-            "No answers",
-            "the monitor and the gateway",
-        ),
+        ("do=3.5s.split.M&note=chapter.2", "false-alarms", "4", "several services"),
+        ("do=3.5s.split.M&note=chapter.2", "clients-S3", "No answers", "cut off from the gateway"),
         ("do=4.4s.crash.G&note=chapter.2", "clients-S1", "No answers", "gateway"),
         ("do=4.4s.split.O,B&note=chapter.2", "clients-S3", "No answers", "the standby"),
         ("do=0.drop.S2-M.5&note=chapter.2", "false-alarms", "1 (Service 2)", "lost heartbeat"),
         ("do=3.5s.crash.S1~15s.crash.B", "clients-S1", "No answers", "down itself"),
         ("do=3.5s.pause.S1~5.04s.resume.S1", "clients-S1", "Wait 1.54\u{a0}s", "back before"),
-        ("do=8.625s.drop.S3-M.9", "clients-S3", "Wait 0.68\u{a0}s", "By luck"),
+        ("do=8.625s.drop.S3-M.9", "clients-S3", "Wait 0.68\u{a0}s", "was lost"),
         (problem_with!("1.9s.split.M~2s.heal"), "false-alarms", "1 (Service 2)", "delayed"),
         (problem_with!("1s.split.O,B"), "clients-S2", "Get answers", "despite the alarm"),
         (problem_with!("0.split.S2"), "in-use", "3 of 4", "none crosses the cut"),
-        (limit_with!("0.hold.S3-M.5"), "in-use", "3 of 4, late", "first heartbeat"),
         (limit_with!("0.split.S2"), "false-alarms", "2", "before its real crash"),
         (limit_with!("0.split.S4"), "false-alarms", "2", "every heartbeat of Service 4"),
         (problem_with!("0.split.O"), "in-use", "3 of 4", "Service 2 runs, but"),
         (problem_with!("2.895s.split.S2"), "false-alarms", "1 (Service 2)", "delayed"),
-        ("do=875ms.hold.S4-M.1", "false-alarms", "None", "first heartbeat of Service 4"),
+        ("do=875ms.hold.S4-M.1", "false-alarms", "None", "Service 4 to the monitor"),
         ("do=875ms.hold.S4-M.1", "false-alarms", "None", "Service 2 was once silent"),
         ("do=10.4s.crash.M", "false-alarms", "None", "within the limit"),
-        ("off=skip-outage", "next-crash", "May be noticed late", "learned an outage"),
+        ("off=skip-outage", "next-crash", "Meets a raised limit", "learned an outage"),
         ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),
         ("off=two-thresholds", "false-alarms", "1 (Service 2)", "delayed heartbeat"),
         ("do=12s.crash.M&note=chapter.2", "next-crash", "Goes unnoticed", "monitor"),
-        (problem_with!("1s.crash.O~8s.restart.O"), "in-use", "4 of 4, late", "orchestrator"),
-        ("do=3s.crash.O~12s.restart.O", "in-use", "4 of 4, late", "while it is down"),
-        (problem_with!("0.split.O,S2~7.645s.heal"), "in-use", "4 of 4, late", "hears the service"),
         (limit_with!("3.7s.split.B"), "clients-S2", "No answers", "the standby"),
         (limit_with!("450ms.crash.O"), "false-alarms", "1 (Service 3)", "pause"),
         (limit_with!("450ms.crash.O"), "in-use", "2 of 4", "orchestrator"),
@@ -365,4 +360,32 @@ fn the_scene_agrees_with_a_fault_or_a_missing_rule() {
         let items = scene.layers();
         assert!(items.iter().flat_map(Item::texts).any(|it| it.content.contains(words)), "{query}");
     }
+}
+
+#[test]
+fn a_wait_is_compared_with_the_usual_one() {
+    for (query, key, is_changed, cause) in [
+        ("do=4.625s.delay.S3-M.5.426ms&note=chapter.2", "clients-S3", true, "was delayed"),
+        ("do=7.9s.crash.S3&note=chapter.2", "clients-S3", false, "Service 3’s crash"),
+        ("do=875ms.drop.S4-M.1&note=chapter.2", "clients-S4", false, "still arrives in time"),
+        (limit_with!("0.split.S3"), "clients-S3", true, "The cut stops every heartbeat"),
+        (limit_with!("0.hold.S3-M.5"), "in-use", true, "held back"),
+        (problem_with!("1s.crash.O~8s.restart.O"), "in-use", true, "orchestrator"),
+        ("do=3s.crash.O~12s.restart.O&note=chapter.2", "in-use", true, "was down"),
+        (problem_with!("0.split.O,S2~7.645s.heal"), "in-use", true, "cut off"),
+    ] {
+        let card = SUBJECT.card(query);
+        let row = card.rows.iter().find(|row| row.key == key).expect(query);
+        assert_eq!(row.is_changed, is_changed, "{query}: {row:?}");
+        assert!(row.cause.contains(cause), "{query}: {row:?}");
+    }
+}
+
+#[test]
+fn a_service_that_is_declared_dead_before_its_pause_gets_a_part() {
+    let lesson = failure_detector::guide::lesson();
+    let trace = lesson.run(&Link::parse(concat!("failure-detector?", limit_with!("0.split.S3"))));
+    let telling = lesson.story().expect("a story").tell((2, None), &trace);
+    assert_eq!(part(&telling, "early-alarm").event, events(&trace, "suspects", "Service 3")[0]);
+    assert!(!part(&telling, "crash-and-pause").text.contains("Both stop"));
 }

@@ -1,0 +1,38 @@
+//! Tests the row about the next crash, by crashing the process of every running service.
+
+use lesson::run::trace::StretchKind;
+use lesson::sim::{NodeId, Span};
+use testing::stories::{Forecast, Sequel};
+
+pub const ALL: &[Forecast] = &[Forecast { key: "next-crash", check: next_crash }];
+
+fn next_crash(sequel: &Sequel) -> Result<(), String> {
+    let before = sequel.trace;
+    let is_running = |id: NodeId| {
+        let outages = [StretchKind::Down(id), StretchKind::Paused(id)];
+        before.stretches.iter().all(|it| it.to.is_some() || !outages.contains(&it.kind))
+    };
+    let mut stops = Vec::new();
+    for (id, actor) in (0..).map(NodeId).zip(&before.cast) {
+        if actor.name.starts_with("Service") && is_running(id) {
+            stops.push(format!("stop.{}", actor.code));
+        }
+    }
+    let trace = sequel.with(&Vec::from_iter(stops.iter().map(String::as_str)), Span(1));
+    let later = trace.records.iter().filter(|record| record.time >= sequel.start());
+    let facts: Vec<&str> = later.flat_map(|record| &record.notes).map(|note| note.fact).collect();
+    let counts = ["suspects", "failover", "starts"]
+        .map(|wanted| facts.iter().filter(|fact| **fact == wanted).count());
+    let [noticed, failovers, restarts] = counts;
+    let holds = match sequel.row.cell.as_str() {
+        "Goes unnoticed" => noticed == 0,
+        "May go unnoticed" => noticed < stops.len(),
+        "Gets no failover" => failovers == 0,
+        "Gets no restart" => noticed > 0 && restarts == 0,
+        "May get no restart" => noticed > 0 && restarts < stops.len(),
+        "Is handled" | "Meets a raised limit" => counts.iter().all(|count| *count >= stops.len()),
+        other => panic!("no test for “{other}”"),
+    };
+    let got = format!("{noticed} noticed, {failovers} failovers and {restarts} restarts");
+    if holds { Ok(()) } else { Err(format!("of {} crashes, {got}", stops.len())) }
+}

@@ -239,7 +239,7 @@ fn a_row_names_the_cause_in_its_own_run() {
             "do=11ms.crash.S1~5s.restart.S1&note=chapter.2",
             "phone-2",
             "2 likes",
- "has reached Server 2",
+            "has reached Server 2",
         ),
         ("do=5ms.crash.S2&note=chapter.2", "likes", "1 of 2", "User C"),
         ("do=20ms.split.S1&note=chapter.2", "phone-1", "1 like", "cut"),
@@ -262,12 +262,12 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("merge=last-writer-wins", "phone-2", "1 like", "later timestamp"),
         ("off=own-entry", "servers", "Equal, but wrong", "one entry"),
         ("do=5ms.crash.S2", "servers", "Out of sync", "Server 2 is down"),
-("do=0.cut.S1-S2", "network", "Cut one way", "the other direction is open"),
-("do=0.cut.S1-S2", "phone-1", "2 likes", "has reached Server 1"),
-("do=0.cut.S1-S2", "phone-2", "1 like", "messages from Server 1 to Server 2"),
-("do=20ms.double.S1.B", "phone-1", "4 likes", "clicks, not users"),
-(limit_with!("30ms.crash.S1~30ms.crash.S2"), "likes", "1 of 3", "Users B and C"),
-("do=5ms.pause.S2", "likes", "1 of 2", "still waiting"),
+        ("do=0.cut.S1-S2", "network", "Cut one way", "the other direction is open"),
+        ("do=0.cut.S1-S2", "phone-1", "2 likes", "has reached Server 1"),
+        ("do=0.cut.S1-S2", "phone-2", "1 like", "messages from Server 1 to Server 2"),
+        ("do=20ms.double.S1.B", "phone-1", "4 likes", "clicks, not users"),
+        (limit_with!("30ms.crash.S1~30ms.crash.S2"), "likes", "1 of 3", "Users B and C"),
+        ("do=5ms.pause.S2", "likes", "1 of 2", "still waiting"),
     ] {
         let trace = lesson.run(&Link::parse(&format!("vector-clock?{query}")));
         let outcomes = lesson.story().expect("a story").outcomes(&trace);

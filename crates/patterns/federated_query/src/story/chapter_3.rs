@@ -181,7 +181,6 @@ fn second_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) -> 
         feed.name
     ));
     part.say(market::aged_rows(query));
-    market::add_delay(run, part, feed, query);
     Some(())
 }
 

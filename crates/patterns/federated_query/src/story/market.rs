@@ -95,30 +95,8 @@ pub(super) fn next_result(
         let live = marked(&mut part, price.live, feed.color);
         part.say(format!("The result shows {symbol} at {shown}, although it trades at {live}."));
         part.say(why_stale(run, price)?);
-        add_delay(run, &mut part, feed, query);
     }
     Some(part)
-}
-
-/// Names the sources besides `source` at which `query` retries after a timeout.
-pub(super) fn other_timeouts(run: &Run, query: &Query, source: u8) -> Option<String> {
-    let others = query.sub_queries.iter().filter(|it| it.source != source);
-    let mut late = others.filter(|it| it.retry.is_some_and(|retry| retry.why == Why::TimedOut));
-    let first = late.next()?.source;
-    if late.any(|it| it.source != first) {
-        return Some("other sources".to_string());
-    }
-    Some(run.settings.source_name(first))
-}
-
-/// Adds the reason for a wait that `feed` has not caused, if `part` has room for it.
-pub(super) fn add_delay(run: &Run, part: &mut ToldPart, feed: &Feed, query: &Query) {
-    const WORDS_BEFORE_MAX: usize = 32;
-    if let Some(sources) = other_timeouts(run, query, feed.source)
-        && part.text.split(' ').count() <= WORDS_BEFORE_MAX
-    {
-        part.say(format!("A timeout at {sources} delays the result."));
-    }
 }
 
 /// Explains a warning on a result whose sources all met the bound.

@@ -10,7 +10,7 @@ use crate::sim::NodeId;
 use crate::sim::fault::MessageFault;
 use crate::text::short_duration;
 
-pub(super) const LAPTOP: &str = "the manager's laptop";
+const LAPTOP: &str = "the manager's laptop";
 
 /// A primary has the name of its source, which may still answer without it.
 pub(super) const NOUNS: &[(&str, &str)] = &[

@@ -1,85 +1,89 @@
 //! The state in which a run ends: what later queries would get while its faults last.
 
 use super::Told;
-use super::obstacles::{clause, name};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::Harm;
+use crate::lesson::telling::{Harm, Obstacle};
 use crate::run::trace::{Ending, StretchKind};
-use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
 use crate::story::facts::is_central;
-use pieces::causes::barrier;
+use pieces::causes::{barrier, clause, one_way_barrier};
 
-/// The most words for the effects of several harms, which leaves room for two causes.
-const EFFECT_WORDS_MAX: usize = 14;
-/// The first word of the cell for each kind of harm.
-const MISSING: &str = "Without";
-const AGING: &str = "Old";
-const WAITING: &str = "Wait";
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Flaw {
+    Missing,
+    Aging,
+    Waiting,
+}
+
+/// The lasting harm at one source.
+struct Trouble {
+    source: u8,
+    flaw: Flaw,
+    obstacle: Obstacle,
+    /// A clause about what follows from the obstacle.
+    effect: &'static str,
+}
 
 pub(super) fn tell(run: &Run) -> Told {
     let end = run.trace.last();
     if let Some(obstacle) = barrier(run, MANAGER, ENGINE, end) {
-        let cause = format!("{}, and every query needs that machine.", clause(run, obstacle));
+        let cause =
+            format!("{}, and there is no other way to a result.", clause(run, obstacle, end));
         let harm = Harm { failures: usize::MAX, cost: 0 };
         return Told { harm, ..Told::new(end, "would get no result", "No result", &cause) };
     }
     // The chapters explain the feed that they follow, so the causes at other sources come first.
     let mut sources = run.settings.split.queried.clone();
     sort_by_key(&mut sources, |source| *source == run.settings.last_feed());
-    let mut harms: Vec<Told> = sources.iter().filter_map(|source| harm(run, *source)).collect();
-    if let [first, second, ..] = &harms[..] {
-        let mut machines = (ENGINE.0 + 1..run.trace.cast.len() as u16).map(NodeId);
-        let cause = if machines.all(|id| run.is_cut_off(ENGINE, id, end)) {
-            format!("{} is cut off from every source.", name(run, ENGINE))
-        } else {
-            format!("{} {}", first.cause, second.cause)
-        };
-        let harm = Harm {
-            failures: harms.iter().map(|it| it.harm.failures).sum(),
-            cost: harms.len() as u64,
-        };
-        return Told { harm, ..Told::new(end, &all_effects(&harms), &joint_cell(&harms), &cause) };
-    }
-    harms.pop().unwrap_or_else(|| {
-        Told::new(end, "would work as usual", "Work as usual", why_usual(run)).right(0)
-    })
+    let all: Vec<Trouble> = sources.iter().filter_map(|source| trouble(run, *source)).collect();
+    let (predicate, cell) = match &all[..] {
+        [] => {
+            return Told::new(end, "would work as usual", "Work as usual", why_usual(run)).right(0);
+        }
+        [only] => effect_of_one(run, only),
+        _ => effect_of_several(&all),
+    };
+    let failures = all.iter().filter(|it| it.flaw != Flaw::Waiting).count();
+    let harm = Harm { failures, cost: all.len() as u64 };
+    Told { harm, ..Told::new(end, &predicate, &cell, &cause(run, &all)) }
 }
 
-/// Returns an adjective for each kind of flaw that `harms` give a result.
-fn flaws(harms: &[Told]) -> Vec<&'static str> {
-    let kinds = [(MISSING, "partial"), (AGING, "old"), (WAITING, "late")].into_iter();
-    let present = kinds.filter(|(start, _)| harms.iter().any(|it| it.cell.starts_with(start)));
-    present.map(|(_, flaw)| flaw).collect()
-}
-
-fn joint_cell(harms: &[Told]) -> String {
-    if harms.iter().all(|it| it.cell.starts_with(MISSING)) {
-        return format!("{MISSING} {} sources", harms.len());
-    }
-    match &flaws(harms)[..] {
-        [only] => format!("{} at {} sources", capitalize(only), harms.len()),
-        several => capitalize(&several.join(", ")),
+/// Returns the predicate and the cell.
+fn effect_of_one(run: &Run, trouble: &Trouble) -> (String, String) {
+    let full = run.settings.source_name(trouble.source);
+    let short = run.settings.short_source_name(trouble.source);
+    match trouble.flaw {
+        Flaw::Missing => (format!("would lack {full}"), format!("Without {short}")),
+        Flaw::Aging => {
+            (format!("would get ever older data from {full}"), format!("Old {short} data"))
+        }
+        Flaw::Waiting => ("would wait for a timeout".into(), "Wait for a timeout".into()),
     }
 }
 
-/// Joins the predicates of `harms`, or sums them up if that would be too long.
-fn all_effects(harms: &[Told]) -> String {
-    let mut effects: Vec<&str> =
-        harms.iter().map(|it| it.predicate.trim_start_matches("would ")).collect();
-    effects.dedup();
-    let effects = listed(&effects);
-    if effects.split(' ').count() > EFFECT_WORDS_MAX {
-        return format!(
-            "would have trouble with {} sources and get {} results",
-            harms.len(),
-            listed(&flaws(harms))
-        );
+fn effect_of_several(all: &[Trouble]) -> (String, String) {
+    let kinds = [(Flaw::Missing, "partial"), (Flaw::Aging, "old"), (Flaw::Waiting, "slow")];
+    let present = kinds.into_iter().filter(|(flaw, _)| all.iter().any(|it| it.flaw == *flaw));
+    let adjectives: Vec<&str> = present.map(|(_, adjective)| adjective).collect();
+    let cell = match adjectives[..] {
+        [_] if all[0].flaw == Flaw::Missing => format!("Without {} sources", all.len()),
+        [only] => format!("{only} at {} sources", all.len()),
+        _ => adjectives.join(", "),
+    };
+    (format!("would get {} results", listed(&adjectives)), capitalize(&cell))
+}
+
+fn cause(run: &Run, all: &[Trouble]) -> String {
+    let end = run.trace.last();
+    if all.len() > 2 {
+        let obstacles: Vec<Obstacle> = all.iter().map(|it| it.obstacle).collect();
+        return super::obstacles::joint_clause(run, &obstacles, end) + ".";
     }
-    format!("would {effects}")
+    let sentence = |it: &Trouble| format!("{}, {}.", clause(run, it.obstacle, end), it.effect);
+    Vec::from_iter(all.iter().map(|it| capitalize(&sentence(it)))).join(" ")
 }
 
 fn why_usual(run: &Run) -> &'static str {
@@ -90,50 +94,42 @@ fn why_usual(run: &Run) -> &'static str {
     } else if is_central(run) {
         "At the end, the central database can reach every source for its next copy."
     } else {
-        "At the end, every source that the query needs can be reached."
+        "At the end, the engine can reach an up-to-date machine of every source."
     }
 }
 
-/// Tells the lasting harm at one source, if it has any.
-fn harm(run: &Run, source: u8) -> Option<Told> {
+/// Follows a sub-query through the machines of `source`, in the order in which they are asked.
+fn trouble(run: &Run, source: u8) -> Option<Trouble> {
     let it = run.settings;
     let end = run.trace.last();
-    let (full, short) = (it.source_name(source), it.short_source_name(source));
     let primary = it.replica(source, 0);
-    let aging = |cause: String| {
-        let predicate = format!("would get ever older data from {full}");
-        Told::new(end, &predicate, &format!("{AGING} {short} data"), &cause)
-    };
-    let missing = |cause: String| {
-        Told::new(end, &format!("would lack {full}"), &format!("{MISSING} {short}"), &cause)
-    };
-    let at_primary = barrier(run, ENGINE, primary, end).map(|obstacle| clause(run, obstacle));
-    let replicas = (1..it.replicas).map(|index| it.replica(source, index));
-    let at_replica = replicas.clone().find_map(|id| barrier(run, ENGINE, id, end));
-    let mut reachable = replicas.filter(|id| barrier(run, ENGINE, *id, end).is_none());
-    let has_bound = it.is_enabled(Line::RejectOld) && !is_central(run);
-    if let Some(why) = at_primary {
-        return Some(if is_central(run) {
-            aging(format!("{why}, so the central copy gets nothing new from there."))
-        } else if reachable.next().is_none() {
-            missing(format!("{why}, and no replica can answer."))
-        } else if has_bound {
-            missing(format!("{why}, so its replica gets too old for the bound."))
-        } else {
-            aging(format!("{why}, so its replica answers without getting updates."))
-        });
+    let at_primary = barrier(run, ENGINE, primary, end);
+    let found = |flaw, obstacle, effect| Some(Trouble { source, flaw, obstacle, effect });
+    if is_central(run) {
+        let copies = &run.end.world.node(ENGINE).engine()?.copies;
+        let flaw =
+            if copies.keys().any(|key| key.0 == source) { Flaw::Aging } else { Flaw::Missing };
+        return found(flaw, at_primary?, "so the central copy gets nothing new from there");
     }
-    if let Some(stale) = reachable.find(|id| run.end.is_cut(primary, *id) && !has_bound) {
-        return Some(aging(format!("{} stays cut off from its primary.", name(run, stale))));
+    let mut timeout = None;
+    for replica in (1..it.replicas).map(|index| it.replica(source, index)) {
+        let silence = barrier(run, ENGINE, replica, end);
+        let Some(obstacle) = silence.or(one_way_barrier(run, primary, replica, end)) else {
+            return found(Flaw::Waiting, timeout?, "so another replica answers after the timeout");
+        };
+        if silence.is_none() && !it.is_enabled(Line::RejectOld) {
+            return found(Flaw::Aging, obstacle, "so the replica answers without getting updates");
+        }
+        if !it.is_enabled(Line::NextReplica) {
+            return found(Flaw::Missing, obstacle, "and no other machine is asked");
+        }
+        timeout = timeout.or(silence);
     }
-    let why = clause(run, at_replica.filter(|_| !is_central(run))?);
-    if !it.is_enabled(Line::NextReplica) {
-        return Some(missing(format!("{why}, and no other machine is asked.")));
+    match at_primary {
+        Some(obstacle) if timeout.is_none() && it.replicas > 1 => {
+            found(Flaw::Missing, obstacle, "and its replica gets too old for the bound")
+        }
+        Some(obstacle) => found(Flaw::Missing, obstacle, "and no replica can answer"),
+        None => found(Flaw::Waiting, timeout?, "so the primary answers after the timeout"),
     }
-    let next = if it.replicas == 2 { "its primary" } else { "another machine" };
-    let cause = format!("{why}, so {next} answers after the timeout.");
-    Some(
-        Told::new(end, "would wait for a timeout", &format!("{WAITING} for a timeout"), &cause)
-            .right(1),
-    )
 }

@@ -12,14 +12,15 @@ use crate::Workload;
 use crate::engine::cast::MANAGER;
 use crate::engine::message::{Command, Note};
 use crate::kit::words::capitalize;
-use crate::lesson::telling::{Harm, Obstacle, Outcome};
+use crate::lesson::telling::{Harm, Outcome};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{Span, Time};
+use pieces::causes::because;
 
 type Order<'r> = crate::lesson::telling::Order<'r, crate::Federation>;
 
-/// The shortest wait that the manager notices.
-const LONG_WAIT: Span = Span::ms(400);
+/// The shortest added wait or age that the manager notices.
+const NOTICED: Span = Span::ms(300);
 const ORDINALS: [&str; 5] = ["first", "second", "third", "fourth", "fifth"];
 
 /// An outcome before it has a subject.
@@ -30,6 +31,8 @@ struct Told {
     cell: String,
     cause: String,
     harm: Harm,
+    /// The wait for a reply, if one comes.
+    wait: Option<Span>,
 }
 
 impl Told {
@@ -42,6 +45,7 @@ impl Told {
             cell: cell.into(),
             cause: capitalize(cause),
             harm,
+            wait: None,
         }
     }
 
@@ -53,7 +57,9 @@ impl Told {
     fn outcome(self, key: &str, subject: &str) -> Outcome {
         let mut outcome = Outcome::new(self.event, format!("{subject} {}.", self.predicate));
         outcome.harm = self.harm;
-        outcome.because(self.cause).row(key, subject, &self.cell)
+        let outcome = outcome.because(self.cause).row(key, subject, &self.cell);
+        let Some(wait) = self.wait else { return outcome };
+        outcome.waited(wait, NOTICED)
     }
 }
 
@@ -102,13 +108,13 @@ fn commands<'r>(run: &Run<'r>, is_wanted: fn(&Command) -> bool) -> Vec<(Time, Or
 fn taken<'r>(run: &Run<'r>, order: &Order) -> Result<(u32, &'r Note), (u32, String)> {
     let start = order.event.filter(|_| order.act.void.is_none());
     start.and_then(|event| first_note(run, event, &|_| true)).ok_or_else(|| {
-        let state = if order.act.void.is_some() { Obstacle::Down } else { Obstacle::Paused };
-        let cause = format!("{}, so she cannot send it.", obstacles::clause(run, state(MANAGER)));
-        (order.event.unwrap_or(order.due), cause)
+        let event = order.event.unwrap_or(run.trace.last());
+        let why = because(run, run.stoppage(MANAGER, order.due), event);
+        (event, format!("She cannot send it{why}."))
     })
 }
 
-/// Counts the queries with a correct and prompt result, and explains the last other one.
+/// Counts the queries with a correct result, and explains the last other one.
 fn summary(run: &Run) -> Outcome {
     let (mut good, mut total) = (0, 0);
     let mut cause = "Only the queries that her laptop sends are counted.".to_string();
@@ -116,14 +122,14 @@ fn summary(run: &Run) -> Outcome {
         let Note::Asked { op } = note else { continue };
         let told = queries::tell(run, op.number, *event, run.trace.record(*event).time);
         total += 1;
-        if told.cell == queries::CORRECT {
+        if told.harm == Harm::default() {
             good += 1;
         } else {
             cause = told.cause;
         }
     }
     let cell = format!("{good} of {total}");
-    let result = format!("The manager gets a correct and prompt result for {cell} queries.");
+    let result = format!("The manager gets a correct result for {cell} queries.");
     Outcome::new(run.trace.last(), result)
         .because(cause)
         .row("queries", "Good results", &cell)

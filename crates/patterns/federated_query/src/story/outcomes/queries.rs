@@ -1,33 +1,30 @@
 //! The result of one query, and the causes of its flaws and of its wait.
 
-use super::obstacles::{CUT_BLOCKS, clause, failed_attempts, hindered, name, why_behind};
-use super::{LONG_WAIT, Told, commands};
+use super::obstacles::{Failure, attempt_of, describe, failed_attempts, hindered, why_behind};
+use super::{NOTICED, Told, commands};
 use crate::Asked;
 use crate::engine::algorithm::Line;
 use crate::engine::answer::{Consistency, Read};
 use crate::engine::cast::{ENGINE, MANAGER};
-use crate::engine::message::{Command, Message, Why};
+use crate::engine::message::{Command, Message, Note};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::{Stretch, StretchKind};
 use crate::sim::{Span, Time};
 use crate::story::Run;
 use crate::story::facts::feed::Feed;
-use crate::story::facts::query::{Origin, Query};
+use crate::story::facts::query::{Origin, Query, sent_by};
 use crate::story::facts::{interruption, is_central};
-use crate::story::market::other_timeouts;
 use crate::story::script::FALL;
-use crate::text::short_duration;
-
-pub(super) const CORRECT: &str = "Correct";
+use pieces::causes::{self, clause, outage};
 
 pub(super) fn no_result(event: u32, cause: &str) -> Told {
-    Told::new(event, "gives the manager no result", "No result", cause)
+    Told::new(event, "returns no result", "No result", cause)
 }
 
 /// Tells the query with this number, which is `due` at some time and sent at the event `asked`.
 pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
-    let obstacles = hindered(run, &|message| match message {
+    let obstacles = hindered(run, run.trace.last(), &|message| match message {
         Message::Ask { number: it } => *it == number,
         Message::Answer(answer) => answer.number == number,
         _ => false,
@@ -35,38 +32,18 @@ pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
     let Some(query) = Query::find(run, number) else { return unanswered(run, asked, &obstacles) };
     let mut told = quality(run, &query);
     let wait = run.trace.record(query.received).time.since(due);
-    let is_partial = !query.answer.absent.is_empty();
-    let hold_up = hold_up(run, &query, wait, &obstacles);
-    if told.cause.is_empty() && (wait < LONG_WAIT || hold_up.is_some()) {
+    let holdup = hold_up(run, &query, wait, &obstacles).or_else(|| slow_source(run, &query));
+    if let Some(holdup) = holdup {
+        let rest = Some(told.cause).filter(|it| !it.is_empty()).or_else(|| caught_up(run, &query));
+        told.cause = format!("{} {}", capitalize(&holdup), rest.unwrap_or_default()).trim().into();
+    } else if told.cause.is_empty() {
         told.cause = how_served(run, &query);
-    } else if told.cause.is_empty() && !is_partial {
-        told.cause = caught_up(run, &query).unwrap_or_default();
     }
-    if wait < LONG_WAIT {
-        return told;
-    }
-    if is_partial && hold_up.is_none() {
-        if times_out_repeatedly(run, &query) {
-            told.cause += &format!(" The timeouts add up, so she waits {}.", short_duration(wait));
-        }
-        return told;
-    }
-    told.predicate += &format!(" after {}", short_duration(wait));
-    told.harm.cost += 1;
-    told.cell = format!("{}, late", if is_partial { "Partial" } else { &told.cell });
-    let why = capitalize(&hold_up.unwrap_or_else(|| slowest_source(run, &query)));
-    told.cause = format!("{why} {}", told.cause).trim_end().to_string();
-    told
-}
-
-/// Whether some sub-query lasts for two timeouts or longer.
-fn times_out_repeatedly(run: &Run, query: &Query) -> bool {
-    query.sub_queries.iter().any(|it| run.span(it.sent, it.ended) >= run.settings.timeout.times(2))
+    Told { wait: Some(wait), ..told }
 }
 
 fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, Obstacle)]) -> Told {
-    let first = obstacles.first().map_or(run.trace.last(), |(event, _)| *event);
-    let last = obstacles.last().map_or(first, |(event, _)| *event);
+    let last = obstacles.last().map_or(run.trace.last(), |(event, _)| *event);
     if let Some((event, Obstacle::Down(_))) = interruption(run, MANAGER, asked, last) {
         return no_result(event, "Her laptop crashes and forgets the open query.");
     }
@@ -74,51 +51,48 @@ fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, Obstacle)]) -> Told {
         let has_no_copy =
             run.end.world.node(ENGINE).engine().is_some_and(|it| it.copies.is_empty());
         if is_central(run) && has_no_copy {
-            return no_result(asked, "No table reaches the central database before its timeout.");
+            return no_result(last, "No table reaches the central database before its timeout.");
         }
-        return no_result(asked, "She stops waiting.");
+        return no_result(last, "She stops waiting.");
     };
-    let event = interruption(run, ENGINE, asked, first).map_or(first, |(event, _)| event);
     let retries =
         if obstacles.len() > 1 { ", so sending the query again does not help" } else { "" };
-    no_result(event, &format!("{}{retries}.", clause(run, obstacle)))
+    no_result(last, &format!("{}{retries}.", clause(run, obstacle, last)))
 }
 
 /// Explains a `wait` that is due to the manager's laptop, the engine or the way between them.
 fn hold_up(run: &Run, query: &Query, wait: Span, obstacles: &[(u32, Obstacle)]) -> Option<String> {
-    let obstacle = if wait > query.wait(run) {
-        Obstacle::Paused(MANAGER)
-    } else {
-        let first = obstacles.first().copied();
-        first.or_else(|| interruption(run, ENGINE, query.asked, query.answered))?.1
-    };
-    let why = clause(run, obstacle);
+    let pause = (wait > query.wait(run)).then_some(Obstacle::Paused(MANAGER));
+    let first = obstacles.first().map(|(_, obstacle)| *obstacle);
+    let obstacle = pause.or(first).or(outage(run.trace, ENGINE, query.asked, query.answered))?;
+    let why = clause(run, obstacle, query.received);
     Some(match obstacle {
-        Obstacle::Paused(id) => format!("The query waits until {} resumes.", name(run, id)),
-        _ if query.wait(run) < run.settings.manager_timeout() => format!("{why}."),
-        _ => format!("At first {why}, but a retry gets through."),
+        Obstacle::Paused(_) | Obstacle::Late(..) => format!("{why}, so she has to wait."),
+        _ => format!("{why}, but a retry gets through."),
     })
 }
 
-fn slowest_source(run: &Run, query: &Query) -> String {
-    let slowest = query.sub_queries.iter().max_by_key(|it| run.span(it.sent, it.ended));
-    let is_queued = run.span(query.asked, query.planned) > run.span(query.planned, query.answered);
-    let Some(slowest) = slowest.filter(|_| !is_queued) else {
-        return "The query has to wait its turn.".to_string();
-    };
-    match (slowest.retry, failed_attempts(run, query, slowest.source).last()) {
-        (Some(retry), Some(why)) if retry.why == Why::TimedOut => {
-            let is_primary = run.settings.replica_of(retry.to) == 0;
-            let next = if is_primary { "the primary" } else { "another replica" };
-            let others = other_timeouts(run, query, slowest.source);
-            let others = others.map(|it| format!(", likewise at {it}")).unwrap_or_default();
-            format!("{why}, so the engine times out and asks {next}{others}.")
-        }
-        _ => {
-            let source = run.settings.source_name(slowest.source);
-            format!("The join waits for {source}, its slowest source.")
-        }
+/// Names what holds up the sources that do answer `query`.
+fn slow_source(run: &Run, query: &Query) -> Option<String> {
+    let answering: Vec<u8> = query.answer.reads.iter().map(|read| read.source).collect();
+    let mut failures = failed_attempts(run, query, &answering);
+    failures.retain(|it| !matches!(it, Failure::TooOld(_)));
+    if !failures.is_empty() {
+        let next = if run.settings.replicas == 2 { "a primary" } else { "another machine" };
+        let why = describe(run, &failures, query.received);
+        return Some(format!("{why}, so the engine waits, then asks {next}."));
     }
+    let slowest = query.sub_queries.iter().max_by_key(|it| run.span(it.sent, it.ended))?;
+    let read = query.read(slowest.source)?;
+    let own = (query.answer.number, read.sub_query);
+    let is_own = |it: &Message| attempt_of(it).is_some_and(|id| (id.query, id.sub_query) == own);
+    let pause = outage(run.trace, read.from, slowest.sent, sent_by(run, slowest.ended)?);
+    if let Some(obstacle) = hindered(run, slowest.ended, &is_own).pop().map(|it| it.1).or(pause) {
+        return Some(format!("{}, so the join waits.", clause(run, obstacle, query.received)));
+    }
+    let mut earlier = run.notes(0).iter().take_while(|it| it.0 < slowest.ended);
+    earlier.find(|(_, node, note)| *node == read.from && matches!(note, Note::Speed(_)))?;
+    Some(format!("The join waits for {}, its slowest source.", causes::noun(run, read.from)))
 }
 
 /// Tells the worst flaw of the result. A correct one has a cause only if it is lucky.
@@ -133,7 +107,7 @@ fn quality(run: &Run, query: &Query) -> Told {
         Asked::Largest | Asked::Crowded => "ranking of holdings",
     };
     let told = |result: String, cell: &str, cause: &str| {
-        Told::new(query.received, &format!("gives the manager {result}"), cell, cause)
+        Told::new(query.received, &format!("returns {result}"), cell, cause)
     };
     if !answer.absent.is_empty() {
         let names = match &answer.names_of(&answer.missing)[..] {
@@ -149,13 +123,14 @@ fn quality(run: &Run, query: &Query) -> Told {
             [only] => (partial, format!("Without {}", it.short_source_name(only))),
             _ => (partial, format!("Without {} sources", answer.missing.len())),
         };
+        let mut cause = why_partial(run, query);
         if let Some(read) = outdated_read(run, query).filter(|_| !answer.rows.rows().is_empty()) {
             result += &format!(", with old {} prices", it.short_source_name(read.source));
+            cause += " The old prices come from an outdated copy.";
             if !answer.missing.is_empty() {
                 cell = "Partial, old prices".into();
             }
         }
-        let mut cause = why_partial(run, query);
         if answer.missing.is_empty() {
             cause += " The result no longer names what is missing.";
         }
@@ -174,8 +149,11 @@ fn quality(run: &Run, query: &Query) -> Told {
                          update was earlier. So they look newer than they are.";
             return told(format!("a {noun} that misstates its age"), "Wrong age", cause);
         }
+        if let Some(cause) = frozen_prices(run, query).filter(|_| answer.stale.is_empty()) {
+            return told("old prices that cannot be checked".into(), "Old, cannot check", &cause);
+        }
         if answer.stale.is_empty() {
-            return told(format!("a correct {noun}"), CORRECT, luck(run, query)).right(0);
+            return told(format!("a correct {noun}"), "Correct", &luck(run, query)).right(0);
         }
         let cause = "By then, some rows are older than the freshness bound.";
         return told(format!("a {noun} marked as stale"), "Marked stale", cause).right(1);
@@ -189,7 +167,7 @@ fn quality(run: &Run, query: &Query) -> Told {
             let why = why_behind(run, read.from, query.planned);
             let ignores_bound = it.freshness.is_some() && !it.is_enabled(Line::RejectOld);
             let check = if ignores_bound { " It no longer checks the bound." } else { "" };
-            format!("{} answers with old prices, because {why}.{check}", name(run, read.from))
+            format!("{} has old prices, because {why}.{check}", causes::noun(run, read.from))
         }
     };
     if answer.stale.contains(&read.source) {
@@ -216,7 +194,7 @@ fn outdated_read<'q>(run: &Run, query: &'q Query) -> Option<&'q Read> {
 
 /// Whether the rows of `read` are noticeably older than their stamp says.
 fn hides_age(read: &Read) -> bool {
-    read.as_of.since(read.true_as_of) >= LONG_WAIT
+    read.as_of.since(read.true_as_of) >= NOTICED
 }
 
 /// Whether the result claims that its prices are from one moment, although they are not.
@@ -230,50 +208,55 @@ fn why_partial(run: &Run, query: &Query) -> String {
     let it = run.settings;
     let lacking =
         query.answer.absent.iter().map(|at| it.split.parts[usize::from(*at)].query.source);
-    // The chapters explain the feed that they follow, so any other source is the news.
-    let source = lacking.min_by_key(|source| *source == it.last_feed()).unwrap_or(0);
-    match &failed_attempts(run, query, source)[..] {
+    let failures = failed_attempts(run, query, &Vec::from_iter(lacking));
+    let why = describe(run, &failures, query.received);
+    match failures[..] {
         [] => String::new(),
-        [only] if it.replicas == 1 => format!("{only}, and that source has no replica."),
-        [only] if !it.is_enabled(Line::NextReplica) => {
-            format!("{only}, and the engine no longer tries another machine.")
+        [_] if it.replicas == 1 => format!("{why}, and that source has no replica."),
+        [_] if !it.is_enabled(Line::NextReplica) => {
+            format!("{why}, and the engine no longer tries another machine.")
         }
-        [only] => format!("{only}."),
-        [first, .., last] => {
-            let shortened = last.strip_prefix(CUT_BLOCKS).filter(|_| first.starts_with(CUT_BLOCKS));
-            format!("{first}, and {}.", shortened.unwrap_or(last))
-        }
+        _ => format!("{why}."),
     }
 }
 
 /// Says that a fault has kept the script's prices from falling by `event`, if it has.
-pub(super) fn no_fall(run: &Run, event: u32) -> Option<&'static str> {
-    let (due, fall) = commands(run, |it| *it == Command::Tick(FALL)).into_iter().next()?;
+pub(super) fn no_fall(run: &Run, event: u32) -> Option<String> {
+    let (_, fall) = commands(run, |it| *it == Command::Tick(FALL)).into_iter().next()?;
     let has_fallen = fall.act.void.is_none() && fall.event.is_some_and(|at| at < event);
-    let is_overdue = !has_fallen && due < run.trace.record(event).time;
-    is_overdue.then_some(
-        "That is luck: prices were due to fall, but their feed was not running then. So the \
-         old prices are still about right.",
-    )
+    let stoppage = run.stoppage(fall.node, fall.due).filter(|_| !has_fallen && fall.due < event)?;
+    Some(format!("{}, so the fall in prices is not published.", clause(run, stoppage, event)))
+}
+
+/// Explains a result with the prices of a feed that has been stopped since before their fall.
+fn frozen_prices(run: &Run, query: &Query) -> Option<String> {
+    let it = run.settings;
+    let read = query.read(it.last_feed()).filter(|read| it.depends_on(query.answer, read))?;
+    run.stoppage(it.replica(read.source, 0), query.planned)?;
+    Some(no_fall(run, query.planned)? + " Her prices are from before.")
 }
 
 /// Names the luck to which a result owes being correct, if any.
-fn luck(run: &Run, query: &Query) -> &'static str {
+fn luck(run: &Run, query: &Query) -> String {
     let it = run.settings;
-    let Some(read) = query.read(it.last_feed()) else { return "" };
+    let Some(read) = query.read(it.last_feed()) else { return String::new() };
     if query.misses_jump(run, read) {
-        return "That is luck: none of its rows uses the stale feed's prices.";
+        return "That is luck: none of its rows uses the stale feed's prices.".into();
     }
     if !follows_fall(run, query) {
         return no_fall(run, query.planned).unwrap_or_default();
     }
+    let is_crash = |(_, obstacle)| obstacle == Obstacle::Down(ENGINE);
     let is_cut = run.is_cut_off(read.from, it.replica(read.source, 1), query.planned);
     match query.origin(run, read) {
-        Origin::Copy => "By luck, a new copy has been made since the prices fell.",
-        Origin::Primary if is_cut && it.replicas > 1 && it.freshness.is_none() => {
-            "By luck, she avoids the replica's old prices."
+        Origin::Copy if interruption(run, ENGINE, 0, query.planned).is_some_and(is_crash) => {
+            "After the crash, a new copy has brought the fallen prices.".into()
         }
-        _ => "",
+        Origin::Copy => "By luck, a new copy has been made since the prices fell.".into(),
+        Origin::Primary if is_cut && it.replicas > 1 && it.freshness.is_none() => {
+            "By luck, she avoids the replica's old prices.".into()
+        }
+        _ => String::new(),
     }
 }
 
@@ -290,18 +273,21 @@ fn caught_up(run: &Run, query: &Query) -> Option<String> {
     let has_caught_up = query.origin(run, read) == Origin::Replica
         && follows_fall(run, query)
         && run.trace.stretches.iter().any(is_healed_cut);
-    let replica = name(run, read.from);
+    let replica = causes::noun(run, read.from);
     has_caught_up
         .then(|| format!("By then the network has healed, so {replica} has the new prices."))
 }
 
-/// Says where a correct and prompt result comes from.
+/// Says where a correct result comes from.
 fn how_served(run: &Run, query: &Query) -> String {
     let it = run.settings;
     let rejected = query.sub_queries.iter().filter(|sub| sub.rejected_age.is_some());
     let read = rejected.filter_map(|sub| query.read(sub.source));
     if let Some(read) = read.min_by_key(|read| read.source == it.last_feed()) {
-        return format!("A replica is too old, so {} answers instead.", name(run, read.from));
+        return format!(
+            "A replica is too old, so {} answers instead.",
+            causes::noun(run, read.from)
+        );
     }
     let all_from = |origin| query.answer.reads.iter().all(|read| query.origin(run, read) == origin);
     let text = if all_from(Origin::Copy) {
@@ -315,7 +301,7 @@ fn how_served(run: &Run, query: &Query) -> String {
     } else if let Some(recovery) = caught_up(run, query) {
         let mut primaries = query.answer.reads.iter().map(|read| it.replica(read.source, 0));
         if let Some(outage) = primaries.find_map(|id| run.stoppage(id, query.planned)) {
-            let outage = capitalize(&clause(run, outage));
+            let outage = capitalize(&clause(run, outage, query.planned));
             return format!("{outage}, but its replica has missed no big change. {recovery}");
         }
         return recovery;

@@ -1,12 +1,12 @@
 //! The proceeds of one sale, and their cause.
 
-use super::obstacles::{clause, hindered, name};
+use super::Told;
+use super::obstacles::hindered;
 use super::queries::no_fall;
-use super::{LONG_WAIT, Told};
 use crate::engine::answer::Answer;
 use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Message, Note};
-use crate::kit::words::dollars;
+use crate::kit::words::{capitalize, dollars};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::Ending;
 use crate::scene::format::price;
@@ -14,7 +14,7 @@ use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
-use pieces::causes::barrier;
+use pieces::causes::{barrier, because, clause, noun, outage};
 
 pub(super) fn no_sale(event: u32, cause: &str) -> Told {
     Told::new(event, "does not take place", "No sale", cause)
@@ -37,7 +37,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     }
     let is_order = |it: &Message| matches!(it, Message::Sell { number, .. } if *number == order);
     let is_reply = |it: &Message| matches!(it, Message::Sold { number, .. } if *number == order);
-    let hindrance = hindered(run, &|it| is_order(it) || is_reply(it)).pop();
+    let hindrance = hindered(run, run.trace.last(), &|it| is_order(it) || is_reply(it)).pop();
     let messages = run.trace.letters.iter().zip(run.end.payloads);
     let replies: Vec<_> = messages.filter(|(_, it)| is_reply(it)).map(|(it, _)| it).collect();
     let repeats = run.events(|note| matches!(note, Note::SoldAgain { .. }));
@@ -46,23 +46,21 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
         return Told::new(again.sent_by, "is carried out twice", "Sold twice", cause);
     }
     if let Some(mut told) = replies.iter().find_map(|reply| proceeds(run, start, reply.ending)) {
-        if run.trace.record(told.event).time.since(due) >= LONG_WAIT {
-            told.cell += ", late";
-            told.harm.cost += 1;
-            let is_deferred = run.trace.record(start).time > due;
-            let pause = is_deferred.then_some((start, Obstacle::Paused(MANAGER)));
-            if let Some((_, obstacle)) = hindrance.or(pause) {
-                told.cause += &format!(" The sale ends late, because {}.", clause(run, obstacle));
-            }
+        let is_deferred = run.trace.record(start).time > due;
+        let pause = is_deferred.then_some((start, Obstacle::Paused(MANAGER)));
+        if let Some((_, obstacle)) = hindrance.or(pause) {
+            told.cause += &format!(" She waits, because {}.", clause(run, obstacle, told.event));
         }
+        told.wait = Some(run.trace.record(told.event).time.since(due));
         return told;
     }
     // If every message arrives, only a crash can have made the laptop forget the order.
-    let (event, obstacle) = hindrance.unwrap_or((start, Obstacle::Down(MANAGER)));
-    let why = clause(run, obstacle);
-    let is_overtaken = matches!(obstacle, Obstacle::Down(id) if run.stoppage(id, start).is_none());
-    if replies.is_empty() && is_overtaken && run.span(start, event) >= LONG_WAIT {
-        return no_sale(event, &format!("Her order is held up on its way, and by then {why}."));
+    let (event, obstacle) = hindrance.unwrap_or((run.trace.last(), Obstacle::Down(MANAGER)));
+    let why = clause(run, obstacle, event);
+    let is_slowed =
+        run.trace.letters.iter().any(|it| it.sent_by == start && run.is_slowed(it, event));
+    if replies.is_empty() && is_slowed && matches!(obstacle, Obstacle::Down(_)) {
+        return no_sale(event, &format!("Her order is delayed on its way, and by then {why}."));
     }
     if replies.is_empty() {
         return no_sale(
@@ -76,8 +74,10 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
 
 /// Says that the manager has no result at `event`, and names any fault that keeps one from her.
 fn why_no_result(run: &Run, event: u32) -> String {
-    let obstacle = barrier(run, MANAGER, ENGINE, event);
-    let why = obstacle.map(|it| format!(", because {}", clause(run, it))).unwrap_or_default();
+    let attempts =
+        hindered(run, event, &|it| matches!(it, Message::Ask { .. } | Message::Answer(_)));
+    let obstacle = barrier(run, MANAGER, ENGINE, event).or(attempts.last().map(|it| it.1));
+    let why = because(run, obstacle.or(outage(run.trace, MANAGER, 0, event)), event);
     format!("She has no result on her screen to choose a holding from{why}.")
 }
 
@@ -92,7 +92,7 @@ fn proceeds(run: &Run, start: u32, ending: Ending) -> Option<Told> {
     if paid == expected {
         cause += ", and that is the live price.";
         if let Some(luck) = no_fall(run, event) {
-            cause = format!("{cause} {luck}");
+            cause = format!("{cause} {}", capitalize(&luck));
         }
         return Some(
             Told::new(event, "brings what the manager expects", "As expected", &cause).right(0),
@@ -115,6 +115,6 @@ fn price_origin(run: &Run, answer: &Answer, source: u8, event: u32) -> Option<St
     Some(match query.origin(run, read) {
         Origin::Copy => "the central copy".to_string(),
         Origin::Cache => "the engine's cache".to_string(),
-        _ => name(run, read.from),
+        _ => noun(run, read.from),
     })
 }

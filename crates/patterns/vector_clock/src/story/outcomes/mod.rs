@@ -9,8 +9,8 @@ use super::facts::Run;
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::engine::slot::{likes, server};
-use crate::lesson::telling::{Obstacle, Outcome};
 use crate::kit::words::capitalize;
+use crate::lesson::telling::{Obstacle, Outcome};
 use crate::sim::{NodeId, Span};
 use pieces::causes;
 
@@ -33,7 +33,9 @@ fn network(run: &Run) -> Outcome {
     let pairs = run.settings.ids().flat_map(|from| run.settings.ids().map(move |to| (from, to)));
     let cuts = pairs.filter(|(from, to)| run.is_cut_off(*from, *to, last));
     let Some((from, to)) = cuts.min_by_key(|(from, to)| !run.is_cut_off(*to, *from, last)) else {
-        return row("Connected", "In the end, no connection is blocked.").because("Every connection is open in both directions.").lasting();
+        return row("Connected", "In the end, no connection is blocked.")
+            .because("Every connection is open in both directions.")
+            .lasting();
     };
     let (cell, comfort) = if run.is_cut_off(to, from, last) {
         ("Cut both ways", "a running server needs no other to accept a like")
@@ -47,7 +49,10 @@ fn network(run: &Run) -> Outcome {
 fn servers(run: &Run, taps: &[taps::Tap]) -> Outcome {
     let last = run.trace.last();
     let row = |cell: &str, result: &str, cause: &str| {
-        Outcome::new(last, result).because(cause).row("servers", "The servers’ copies", cell).lasting()
+        Outcome::new(last, result)
+            .because(cause)
+            .row("servers", "The servers’ copies", cell)
+            .lasting()
     };
     let ids = || run.settings.ids();
     let post = |id: NodeId| &run.end.world.node(id).feed.post;

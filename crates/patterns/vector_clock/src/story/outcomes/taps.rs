@@ -68,14 +68,16 @@ pub(super) fn likes_of(users: &[&str]) -> String {
 /// Accounts for every like that no server counts.
 pub(super) fn why_uncounted(taps: &[Tap]) -> Option<String> {
     let mut sentences = Vec::new();
-    let fates = [(Fate::Lost, "lost", "down at the time"), (Fate::Stuck, "still waiting", "paused")];
+    let fates =
+        [(Fate::Lost, "lost", "down at the time"), (Fate::Stuck, "still waiting", "paused")];
     for (fate, result, state) in fates {
         let alike = || taps.iter().filter(|tap| tap.fate == fate);
         let Some(first) = alike().next() else { continue };
         let users: Vec<&str> = alike().map(|tap| tap.user).collect();
         let verb = if users.len() == 1 { "is" } else { "are" };
         let is_one = alike().all(|tap| tap.server == first.server);
-        let servers = if is_one { server(first.server) + " is" } else { "their servers are".into() };
+        let servers =
+            if is_one { server(first.server) + " is" } else { "their servers are".into() };
         let likes = capitalize(&likes_of(&users));
         sentences.push(format!("{likes} {verb} {result}, because {servers} {state}."));
     }
@@ -99,10 +101,13 @@ fn likes_share_a_number(run: &Run) -> bool {
 pub(super) fn outcome(run: &Run, taps: &[Tap]) -> Option<Outcome> {
     let latest = taps.iter().map(|tap| tap.event).max()?;
     let cell = format!("{} of {}", counted_users(taps).len(), taps.len());
-    let row = |event, result: &str| Outcome::new(event, result).row("likes", "Likes accepted", &cell);
+    let row =
+        |event, result: &str| Outcome::new(event, result).row("likes", "Likes accepted", &cell);
     let failures = taps.iter().filter(|tap| tap.fate != Fate::Counted);
     if let Some(event) = failures.map(|tap| tap.event).max() {
-        return Some(row(event, "Not every like is accepted.").because(why_uncounted(taps)?).failed());
+        return Some(
+            row(event, "Not every like is accepted.").because(why_uncounted(taps)?).failed(),
+        );
     }
     let cause = if likes_share_a_number(run) {
         "But two likes get the same number in the shared entry. So even without an exchange, \

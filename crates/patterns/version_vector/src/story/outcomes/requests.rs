@@ -2,7 +2,6 @@
 
 use super::NOTICED;
 use crate::VersionVectors;
-use pieces::causes::{because, clause, hindrance, messages, timed};
 use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Command, Note, Read, StoredWrite};
@@ -13,6 +12,7 @@ use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::{news, true_stock};
 use crate::text::names::{describe_movement, items};
+use pieces::causes::{because, clause, hindrance, messages, timed};
 
 pub(super) const BLIND_WRITES: &str =
     "A write ignores the record and starts from the opening stock.";

@@ -1,19 +1,19 @@
 //! Traces what keeps a write from reaching a warehouse, and how that warehouse catches up.
 
+use super::NOTICED;
 use crate::checks::guarantees::{all_warehouses, has_seen_all};
 use crate::engine::message::{Command, Message, Note};
 use crate::engine::record::Record;
 use crate::engine::vectors::causal_order;
 use crate::engine::version::letter;
+use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::{Obstacle, Outcome};
+use crate::run::trace;
+use crate::sim::sorted::sort_by_key;
 use crate::sim::{Dot, NodeId, Status};
 use crate::story::Run;
 use crate::story::facts::news;
 use crate::text::names::letters;
-use crate::kit::words::{capitalize, listed};
-use crate::run::trace;
-use crate::sim::sorted::sort_by_key;
-use super::NOTICED;
 use pieces::causes::{clause, hindrance, holdups, is_one_way, messages};
 
 /// A write that a warehouse ends without.

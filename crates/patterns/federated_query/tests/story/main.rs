@@ -1,5 +1,7 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
+mod forecasts;
+
 use federated_query::Federation;
 use federated_query::guide::lesson;
 use lesson::draw::{Color, Room};
@@ -85,6 +87,10 @@ const OTHER_RUNS: &[&str] = &[
     changed!(1, "do=7.3s.split.FA1"),
     changed!(2, "do=5s.split.FA1"),
     changed!(3, "~5s.crash.FB2"),
+    changed!(2, "do=5600000us.split.M~6434657us.pause.R1"),
+    changed!(2, "replicas=3&do=9s.crash.FA2"),
+    changed!(2, "do=0.delay.P2-E.1.400ms"),
+    changed!(2, "do=9s.split.M,E"),
     // Message faults, and the causes that they lead to
     changed!(2, "do=0.drop.M-E.1"),
     changed!(2, "do=0.drop.M-FB1.1"),
@@ -108,7 +114,7 @@ const SUBJECT: Subject = Subject {
     other_runs: OTHER_RUNS,
     is_true,
     has_problem: |_, id| panic!("no oracle for {id}"),
-    forecasts: &[],
+    forecasts: forecasts::ALL,
 };
 
 testing::story_tests!(SUBJECT);
@@ -208,33 +214,40 @@ fn a_second_replica_helps_under_every_bound_for_which_it_is_advised() {
 fn each_row_has_its_cell_and_names_its_cause() {
     for (query, subject, cell, cause) in [
         ("do=2.013271s.crash.R1", "The first query", "Correct", "no primary"),
-        ("do=2.013271s.crash.R1", "Later queries", "Old Analytics data", "primary of Analytics"),
-        ("do=1s.crash.R2", "The first query", "Correct, late", "replica of Analytics is down"),
-        ("do=3s.crash.FB1", "The second query", "Correct", "luck: prices were due to fall"),
+        ("do=2.013271s.crash.R1", "Later queries", "Old Analytics data", "Analytics primary"),
+        ("do=1s.crash.R2", "The first query", "Correct", "Analytics replica is down"),
+        ("do=3s.crash.FB1", "The second query", "Old, cannot check", "not published"),
         ("do=5s.crash.FB1", "The third query", "Old prices", "primary is down"),
-        ("do=5s.crash.FB2", "The sale", "As expected", "primary of Feed B"),
+        ("do=5s.crash.FB2", "The sale", "As expected", "Feed B's primary"),
         (changed!(1, "do=0.drop.FA1-E.1"), "The first query", "Correct", "asks its source"),
-        ("do=1s.split.P1,P2", "The first query", "Empty", "and with the primary"),
+        ("do=1s.split.P1,P2", "The first query", "Empty", "and Portfolio DB's primary"),
         ("off=time-at-source", "The second query", "Old, looks fresh", "time of the reply"),
         ("off=one-moment", "The second query", "Old, mix not noted", "Nobody compares"),
         (changed!(3, "&off=say-missing"), "The third query", "Partial, no warning", "no longer"),
-        (changed!(3, "~0.delay.M-FB1.1.3s"), "The sale", "No sale", "held up on its way"),
-        ("do=0.hold.P2-E.1", "The first query", "Correct, late", "held back"),
-        (changed!(1, "do=0.drop.E-M.1"), "The first query", "Old prices, late", "central copy"),
+        (changed!(3, "~0.delay.M-FB1.1.3s"), "The sale", "No sale", "delayed on its way"),
+        ("do=0.hold.P2-E.1", "The first query", "Correct", "held back"),
+        (changed!(1, "do=0.drop.E-M.1"), "The first query", "Old prices", "central copy"),
         (changed!(3, "&off=time-at-source"), "The first query", "Wrong age", "look newer"),
-        ("do=1s.split.E", "The sale", "No sale", "because the cut"),
-        ("do=1s.crash.FA1", "The third query", "Correct", "primary of Feed A is down"),
-        ("do=1s.crash.FA2", "The third query", "Correct, late", "Feed B has the new prices"),
-        ("do=3.8s.split.FB2,P2", "The second query", "Correct, late", "likewise at Portfolio DB"),
+        ("do=1s.split.E", "The sale", "No sale", "is cut off"),
+        ("do=1s.crash.FA1", "The third query", "Correct", "Feed A's primary is down"),
+        ("do=1s.crash.FA2", "The third query", "Correct", "replica has the new prices"),
+        ("do=3.8s.split.FB2,P2", "The second query", "Correct", "Portfolio DB's replica and"),
         (changed!(1, "do=7.3s.split.FA1"), "Later queries", "Work as usual", "no message had to"),
-        (changed!(3, "~9s.split.P1,FA1"), "Later queries", "Without 3 sources", "of Feed A"),
-        (changed!(3, "~8.8s.split.P2,R2"), "Later queries", "Partial, late", "primary answers"),
+        (changed!(3, "~9s.split.P1,FA1"), "Later queries", "Without 3 sources", "Feed A's"),
+        (
+            changed!(3, "~8.8s.split.P2,R2"),
+            "Later queries",
+            "Partial, slow",
+            "the Analytics replica",
+        ),
         ("off=next-replica&do=9s.crash.FA2", "Later queries", "Without Feed A", "no other machine"),
-        ("do=2.056723s.split.FA1,FA2", "The second query", "Partial, old prices", "of Feed A"),
-        (changed!(3, "~7s.crash.FB2"), "The third query", "Without Feed B", "timeouts add up"),
+        ("do=2.056723s.split.FA1,FA2", "The second query", "Partial, old prices", "Feed A's"),
+        (changed!(3, "~7s.crash.FB2"), "The third query", "Without Feed B", "replica is down and"),
+        (changed!(1, "do=47.624ms.crash.FB1"), "The third query", "Old, cannot check", "is down"),
+        ("do=9s.cut.E-FA1", "Later queries", "Work as usual", "every source"),
         ("do=3s.pause.M", "The sale", "No sale", "paused"),
         (changed!(1, "do=7.22s.crash.FB1"), "Later queries", "Old Feed B data", "central copy"),
-        (changed!(3, "~2s.split.E"), "The second query", "Partial, late", "retry"),
+        (changed!(3, "~2s.split.E"), "The second query", "Without Feed B", "retry"),
         (changed!(3, "~2s.crash.FA1"), "The second query", "Without Feed A", "too old"),
     ] {
         let outcomes = lesson().story().expect("a story").outcomes(&run(query));
@@ -278,7 +291,17 @@ fn the_screen_shows_the_latest_result_while_an_earlier_query_is_open() {
 #[test]
 fn a_fault_changes_the_outcomes_only_if_the_manager_notices_it() {
     assert_eq!(results("do=1s.crash.R1"), results(""));
-    assert_ne!(results("do=1s.crash.R2"), results(""));
+    for (fault, is_changed) in [
+        ("1s.crash.R1", false),
+        ("1s.crash.R2", true),
+        ("0.delay.P2-E.1.50ms", false),
+        ("0.delay.P2-E.1.400ms", true),
+    ] {
+        let card = SUBJECT.card(&format!("do={fault}&note=chapter.2"));
+        let row = card.rows.iter().find(|row| row.subject == "The first query").expect(fault);
+        assert_eq!(row.is_changed, is_changed, "{fault}");
+        assert_eq!(row.now.starts_with("Correct after"), is_changed, "{fault}");
+    }
 }
 
 #[test]

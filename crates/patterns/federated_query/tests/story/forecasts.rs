@@ -1,10 +1,11 @@
 //! Tests the row about later queries, by sending one long after the run's end.
 
 use federated_query::Federation;
-use federated_query::protocol::Note;
 use lesson::lesson::telling::Run;
-use lesson::sim::Span;
+use lesson::sim::{Protocol, Span};
 use testing::stories::{Forecast, Sequel};
+
+type Note = <Federation as Protocol>::Note;
 
 pub const ALL: &[Forecast] = &[Forecast { key: "later", check: later_query }];
 

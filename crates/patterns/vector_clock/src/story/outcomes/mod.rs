@@ -8,7 +8,7 @@ mod taps;
 use super::facts::Run;
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
-use crate::engine::slot::{likes, server};
+use crate::engine::slot::likes;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::sim::{NodeId, Span};

@@ -11,10 +11,11 @@ const DELAY_MS: u32 = 300;
 
 /// Returns one text for each thing that the card has revealed.
 pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
+    let [without, with] = card.column_labels();
     let spoken = |row @ Row { subject, usual, now, .. }: &Row| {
         let cause = if row.has_own_part(session) { "" } else { &row.cause };
         let trend = row.trend.word();
-        format!("{subject}. {}: {usual}. Now: {now} ({trend}). {cause}", card.usual_column)
+        format!("{subject}. {without}: {usual}. {with}: {now} ({trend}). {cause}")
     };
     let rows = card.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
     let broken = card.broken.as_ref().filter(|broken| session.reveals(broken.event));
@@ -23,6 +24,8 @@ pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
     all.extend(broken.map(|broken| format!("Now broken: {}.", broken.title)));
     all.extend(broken.and_then(|broken| broken.remark.clone()));
     all.extend(card.revealed_luck(session).map(|luck| luck.text.to_string()));
+    let remarks = card.revealed_remarks(session).into_iter();
+    all.extend(remarks.map(|remark| format!("{} {}", remark.lead, remark.text)));
     all
 }
 

@@ -6,7 +6,7 @@ use super::earlier::Earlier;
 use super::heading::heading;
 use super::scrolling::use_news_in_view;
 use super::table::Table;
-use crate::browser::{adopt_styles, href, is_phone};
+use crate::browser::{adopt_styles, href};
 use crate::by_address::ByAddress;
 use crate::free_play::icons::{LEFT_ARROW, glyph, outline};
 use crate::panel::Panel;
@@ -16,7 +16,7 @@ use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::live::Style;
 use patternscope::patterns::catalog;
-use patternscope::session::what_if::WhatIf;
+use patternscope::session::what_if::{Remark, WhatIf};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -37,7 +37,7 @@ pub fn Card(panel: &Panel) -> Html {
     let has_news = is_open && is_in_column && card.rows.iter().any(|row| row.is_news(session));
     let class =
         classes!("fault-card", is_folded.then_some("folded"), has_news.then_some("has-news"));
-    let explained = explained_keys(session, card);
+    let explained = Vec::from_iter(card.explained_rows(session).iter().map(|row| row.key.clone()));
     let fold = is_folded.setter();
     let broken = card.broken.as_ref().filter(|broken| session.reveals(broken.event));
     html! {
@@ -49,7 +49,8 @@ pub fn Card(panel: &Panel) -> Html {
                         { "What if" }{ icon(if is_open { "up" } else { "down" }) }</button>
                 </h2>
                 <ul>{ for card.headings.iter().map(|it| heading(session, it)) }</ul>
-                <button class="quiet" data-test="undo-fault" onclick={on_undo(panel, card)}>
+                <button class="quiet" data-test="undo-fault" onclick={on_undo(panel, card)}
+                    title="Go back to the run as it was before your last change">
                     { card.undo_label() }</button>
                 if let Some(summary) = card.summary(session).filter(|_| is_open && is_in_column) {
                     <p class="fault-summary" data-test="fault-summary">{ summary }</p>
@@ -58,9 +59,10 @@ pub fn Card(panel: &Panel) -> Html {
             if is_open {
                 if card.is_late { { late_remark(panel, card) } }
                 { luck_remark(session, card) }
+                { for card.revealed_remarks(session).into_iter().map(remark) }
                 if !card.rows.is_empty() {
                     <Table panel={panel.clone()} card={ByAddress(card.clone())} {explained}
-                        now_column="Now" />
+                        now_column={card.column_labels()[1]} />
                 }
                 if let Some(broken) = broken {
                     <p class="fault-broken" data-test="now-broken">
@@ -77,13 +79,6 @@ pub fn Card(panel: &Panel) -> Html {
             <Announcer sentences={revealed_sentences(session, card)} />
         </section>
     }
-}
-
-/// Returns the keys of the rows whose causes are open. On a phone, a row pushes the part that tells
-/// it out of view, so it repeats the cause.
-fn explained_keys(session: &Session, card: &WhatIf) -> Vec<String> {
-    let told = card.rows.iter().filter(|row| row.is_being_told(session) && is_phone());
-    card.explained_rows(session).into_iter().chain(told).map(|row| row.key.clone()).collect()
 }
 
 /// Returns whether the card is folded. It makes room for a newer card until the next part.
@@ -123,6 +118,14 @@ fn on_open(
     })
 }
 
+fn remark(Remark { lead, text, .. }: &Remark) -> Html {
+    html! {
+        <p class="fault-remark fault-fate" data-test="fate">
+            <b>{ *lead }</b>{ " " }{ prose(text) }
+        </p>
+    }
+}
+
 fn late_remark(panel: &Panel, card: &Rc<WhatIf>) -> Html {
     html! {
         <div class="fault-remark" data-test="late">
@@ -156,8 +159,9 @@ fn buttons(panel: &Panel, card: &Rc<WhatIf>) -> Html {
             <div class="fault-foot">
                 if can_repair {
                     <button class="quiet" data-test="repair-fault"
+                        title="End your faults at this moment. What has happened so far stays."
                         onclick={on_open(panel, card, WhatIf::repaired)}>
-                        { glyph(Style::Repair) }{ "Repair" }</button>
+                        { glyph(Style::Repair) }{ "Repair from here" }</button>
                 }
                 if session.can_branch() {
                     <a class="quiet" data-test="continue-free"

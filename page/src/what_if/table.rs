@@ -7,7 +7,7 @@ use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::icon::icon;
 use patternscope::session::what_if::{Row, Trend, WhatIf};
-use patternscope::session::{Action, Guess};
+use patternscope::session::{Action, Guess, Session};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -64,7 +64,7 @@ pub fn Table(Props { panel, card, now_column, explained }: &Props) -> Html {
     };
     let row = |(index, row): (usize, &Row)| {
         if session.reveals(row.event) {
-            revealed(row, explained, toggle(index, row))
+            revealed(session, row, explained, toggle(index, row))
         } else {
             covered(panel, row)
         }
@@ -74,7 +74,7 @@ pub fn Table(Props { panel, card, now_column, explained }: &Props) -> Html {
             <thead>
                 <tr>
                     <td />
-                    <th scope="col">{ card.0.usual_column }</th>
+                    <th scope="col">{ card.0.column_labels()[0] }</th>
                     <th scope="col">{ *now_column }</th>
                 </tr>
             </thead>
@@ -107,11 +107,17 @@ fn covered(panel: &Panel, row: &Row) -> Html {
     }
 }
 
-fn revealed(row: &Row, explained: &[String], toggle: Callback<MouseEvent>) -> Html {
+fn revealed(
+    session: &Session,
+    row: &Row,
+    explained: &[String],
+    toggle: Callback<MouseEvent>,
+) -> Html {
     let has_cause = !row.cause.is_empty();
     let is_explained = explained.contains(&row.key);
+    let news = row.is_news(session).then_some("fault-news");
     html! {
-        <tbody class={classes!(is_explained.then_some("explained"))} data-test="fault-row">
+        <tbody class={classes!(is_explained.then_some("explained"), news)} data-test="fault-row">
             <tr class={classes!(has_cause.then_some("has-cause"))}
                 onclick={has_cause.then_some(toggle)}>
                 <th scope="row">

@@ -27,7 +27,7 @@ fn crashes_stay_in_the_chapter_and_are_undone_one_by_one() {
     assert_eq!(page.count("[data-test=now], [data-test=undo], [data-test=differs]"), 0);
     crash(&page, 2);
     page.wait_count(HEADING, 2);
-    page.wait_text(CARD, "Without them");
+    page.wait_text(CARD, "Without your faults");
     page.click(UNDO);
     page.wait_count(HEADING, 1);
     page.wait_text(HEADING, "Clinic B");
@@ -45,7 +45,7 @@ fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
     page.wait_text(".fault-card .cause", "Clinic");
     let now = page.text("[data-test=now]");
     assert_eq!(page.text("[data-test=usual]"), now);
-    page.wait_text("[data-test=what-if-news][role=status]", &format!("Now: {now}"));
+    page.wait_text("[data-test=what-if-news][role=status]", &format!("With your fault: {now}"));
     assert_eq!(page.count(".predict, .verdict"), 0, "the question has lapsed");
     page.click(REVEAL);
     page.wait_gone(REVEAL);
@@ -194,7 +194,7 @@ fn a_worse_result_says_so_and_a_closing_part_keeps_the_card() {
     let page = Page::open(BLOCKED_BANK);
     page.click(LAST_PART);
     page.wait_text("[data-test=trend]", "worse");
-    assert_eq!(page.text(UNDO), "Remove");
+    assert_eq!(page.text(UNDO), "Remove fault");
     assert_eq!(page.axe(), [""; 0]);
     page.visit("#/quorum?do=20.411ms.crash.B&note=chapter.2");
     page.wait_text(HEADING, "Clinic B");

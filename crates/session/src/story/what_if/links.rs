@@ -89,15 +89,6 @@ impl Session {
 }
 
 impl WhatIf {
-    /// Returns the label of the button that [takes back](WhatIf::undo) the latest change.
-    pub fn undo_label(&self) -> &'static str {
-        match self.edits.additions().count() {
-            _ if !self.edits.rules.is_empty() => "Restore rule",
-            1 => "Remove",
-            _ => "Remove last",
-        }
-    }
-
     /// Returns the action that takes back the latest change. The repairs of one click count as one.
     pub fn undo(&self, session: &Session) -> Option<Action> {
         if let Some(rule) = self.edits.rules.last() {

@@ -6,6 +6,7 @@
 
 mod earlier;
 mod headings;
+mod labels;
 mod links;
 mod no_change;
 mod printed;
@@ -31,7 +32,7 @@ use std::rc::Rc;
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).
 pub struct WhatIf {
     pub headings: Vec<Heading>,
-    /// The heading of the column for the run without the changes.
+    /// The name of the run without the changes in `--story`.
     pub usual_column: &'static str,
     pub rows: Vec<Row>,
     /// Whether the latest fault comes after the end of every request.

@@ -1,4 +1,4 @@
-//! The remarks below the card's rows, which say what became of the reader's faults.
+//! The remarks above the card's rows, which say what became of the reader's faults.
 
 use super::WhatIf;
 use super::no_change::NoChange;

@@ -7,15 +7,15 @@ use patternscope::link::Link;
 use patternscope::session::{Action, Session};
 use test_catalog::catalog;
 
-fn at(link: &str) -> Session {
+pub(super) fn at(link: &str) -> Session {
     open(Link::parse(link))
 }
 
-fn ids(session: &Session) -> Vec<&'static str> {
+pub(super) fn ids(session: &Session) -> Vec<&'static str> {
     session.chapter().unwrap().1.parts.iter().map(|part| part.id).collect()
 }
 
-fn text<'s>(session: &'s Session, id: &str) -> &'s str {
+pub(super) fn text<'s>(session: &'s Session, id: &str) -> &'s str {
     let part = session.trace.beats.iter().find(|part| part.name == id);
     &part.unwrap_or_else(|| panic!("no {id} in {}", session.printed_story())).text
 }
@@ -137,7 +137,7 @@ fn the_script_follows_the_settings_beside_the_readers_own_faults() {
 }
 
 /// Returns the chapter with this number, with `faults` after its script.
-fn with_faults(pattern: &str, number: usize, faults: &[&str]) -> Session {
+pub(super) fn with_faults(pattern: &str, number: usize, faults: &[&str]) -> Session {
     let chapters = catalog().get(pattern).unwrap().storyboard().unwrap().chapters;
     let mut link = chapters[number - 1].link(pattern);
     link.acts.extend(faults.iter().map(|fault| fault.to_string()));

@@ -6,6 +6,7 @@ mod changes;
 mod cold_opening;
 mod failure_detector;
 mod fast_forward;
+mod fate;
 mod federated_query;
 mod idempotency;
 mod inserted_parts;

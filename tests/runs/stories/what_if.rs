@@ -189,12 +189,12 @@ fn a_full_card_keeps_the_request_that_breaks_the_guarantee() {
 }
 
 #[test]
-fn requests_that_fail_at_the_same_event_each_get_a_part() {
+fn requests_that_fail_at_the_same_event_are_each_told() {
     let crashed = at("message-queue?do=250ms.crash.B&note=chapter.2");
     let parts = &crashed.chapter().unwrap().1.parts;
     let told = parts.iter().filter(|part| part.id.starts_with("other-course"));
     for person in ["Ana", "Ben"] {
-        assert!(told.clone().any(|part| part.title.starts_with(person)), "{person}");
+        assert!(told.clone().any(|part| part.text.contains(&format!("{person} gets"))), "{person}");
     }
 }
 

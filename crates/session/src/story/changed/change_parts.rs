@@ -19,10 +19,14 @@ const WHY_A_RULE: &str = "This run goes without it. Here is why the rule exists:
 
 impl Teller<'_> {
     pub(super) fn tell_changes(&self, telling: &mut Telling) {
+        if !self.trace.end.is_final() {
+            // A part at the last event would take it for the run's end.
+            telling.cut_at(telling.parts.partition_point(|it| it.event < self.trace.last()).max(1));
+        }
         self.tell_faults(telling);
         self.tell_void_faults(telling);
-        self.tell_clashes(telling);
         self.tell_consequences(telling);
+        self.tell_clashes(telling);
         self.tell_rules(telling);
         if let Some(notice) = limit::notice(self.trace, self.edits) {
             let part = ToldPart::new(LIMIT, self.trace.last(), "The run hits its limit");

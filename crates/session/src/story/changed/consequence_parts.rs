@@ -1,11 +1,12 @@
 //! Gives a part to the first consequence of each fault of the reader, unless a part shows it.
 
 use super::additions::Addition;
+use super::comparison::row_in;
 use super::fault_texts::FaultTexts;
 use super::impact::{Hit, hits};
 use super::{Teller, numbered};
 use crate::kit::words::capitalize;
-use crate::lesson::telling::{Telling, ToldPart, label};
+use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
 use crate::live::duration;
 use crate::run::trace::{Ending, Message};
 use crate::sim::simulation::Loss;
@@ -17,7 +18,7 @@ impl Teller<'_> {
     pub(super) fn tell_consequences(&self, telling: &mut Telling) {
         for (number, fault) in self.edits.faults.iter().enumerate() {
             let Some((event, hit)) = self.first_hit(fault) else { continue };
-            let is_shown = telling.parts.iter().any(|part| part.event == event);
+            let is_shown = telling.parts.iter().any(|it| it.event == event && self.shows(it, hit));
             if is_shown || event < telling.parts[0].event {
                 continue;
             }
@@ -27,7 +28,21 @@ impl Teller<'_> {
         }
     }
 
-    fn first_hit(&self, fault: &Addition) -> Option<(u32, Hit<'_>)> {
+    /// Whether `part`, which is at the event of `hit`, leaves nothing to tell about it.
+    fn shows(&self, part: &ToldPart, hit: Hit) -> bool {
+        if !part.rows.is_empty() {
+            let mut rows = part.rows.iter().filter_map(|key| row_in(&self.comparison().now, key));
+            return rows.any(|row| !row.is_lasting);
+        }
+        match hit {
+            // The scene does not show a wait or a repetition.
+            Hit::Delayed(_) | Hit::Repeated(_) | Hit::Written(_) => false,
+            Hit::Postponed(..) => !part.id.starts_with(ADDED_FAULTS),
+            Hit::Lost(_) | Hit::Queued(_) | Hit::Refused(..) => true,
+        }
+    }
+
+    pub(super) fn first_hit(&self, fault: &Addition) -> Option<(u32, Hit<'_>)> {
         let baseline = self.edits.baseline.as_deref()?;
         hits(fault, self.trace, baseline).into_iter().find(|(_, hit)| !hit.is_usual(baseline))
     }
@@ -55,7 +70,7 @@ impl FaultTexts<'_> {
                 let receiver = self.noun(message.name.to);
                 let it = self.message(message);
                 let wait = duration(record.time.since(message.sent));
-                let text = format!("{it} reaches {receiver} {wait} after it was sent.");
+                let text = format!("{it} reaches {receiver} now, {wait} after it was sent.");
                 ("The delayed message arrives".to_string(), text)
             }
             Hit::Repeated(message) => {

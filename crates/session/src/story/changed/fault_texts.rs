@@ -13,8 +13,8 @@ use crate::run::trace::{Message, PlannedIntervention};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::NodeId;
 
-/// Maximum number of nodes that a title names.
-const NAMED_MAX: usize = 3;
+/// Maximum number of nodes that a text lists.
+pub(crate) const NAMED_MAX: usize = 3;
 
 #[derive(Copy, Clone)]
 pub(crate) struct FaultTexts<'t> {
@@ -100,8 +100,8 @@ impl FaultTexts<'_> {
             Act::Cut(from, to) => return self.cut_meaning(from, to, fault.event),
             Act::Clock(_, offset, rate) => return clock_texts::meaning(*offset, *rate),
             Act::Disk(_, Some(_)) => {
-                "A step that needs its data safely on this disk has to wait that long. The node \
-                 keeps running, and the network is as fast as before."
+                "This matters only where the node waits for a write to reach its disk (fsync). It \
+                 keeps running meanwhile, and the network is as fast as before."
             }
             Act::Disk(_, None) => "Its writes take their usual time again.",
             Act::Message(_, kind) => return self.message_meaning(fault, *kind),

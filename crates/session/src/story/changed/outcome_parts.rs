@@ -100,14 +100,18 @@ impl Teller<'_> {
         part
     }
 
-    fn comparison(&self) -> &Comparison {
+    pub(super) fn comparison(&self) -> &Comparison {
         self.edits.comparison(self.story, self.trace)
     }
 
-    /// Returns the event of the last written part or fault. The final state comes after it.
+    /// Returns the event of the last written part, or of the last one about a fault.
     fn last_told(&self, telling: &Telling) -> u32 {
-        let faults = self.edits.faults.iter().map(|fault| fault.event);
-        faults.chain(telling.parts.last().map(|part| part.event)).max().unwrap_or(0)
+        let mut last = telling.parts.last().map(|part| part.event);
+        for fault in &self.edits.faults {
+            let hit = self.first_hit(fault).map(|(event, _)| event);
+            last = last.max(Some(fault.event)).max(hit).max(fault.end(self.trace));
+        }
+        last.unwrap_or(0)
     }
 
     fn event_of(&self, outcome: &Outcome) -> u32 {

@@ -10,7 +10,7 @@ use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Ending, Message, PlannedIntervention, Stretch, StretchKind};
 use crate::sim::simulation::Loss;
-use crate::sim::time::NodeId;
+use crate::sim::time::{NodeId, Span};
 use std::mem::discriminant;
 
 pub(crate) struct Clash {
@@ -56,10 +56,12 @@ impl<'t> Clashes<'t> {
             return None;
         }
         let (usual_event, action) = self.omitted_fault().or_else(|| self.omitted_loss())?;
-        let event = self.trace.event_at(self.baseline.record(usual_event).time);
+        let time = self.baseline.record(usual_event).time;
+        let event = self.trace.event_at(time);
         let text = format!(
-            "Without your fault, the chapter {action}. That waits for a situation which does not \
-             arise in your run, so it is left out."
+            "Without your fault, the chapter {action} at {}. It waits for a certain situation to \
+             do so, which has not come about in your run.",
+            duration(Span(time.0))
         );
         let title = "The chapter leaves out a fault";
         Some(Clash { event: event.max(self.edits.onset()), title, text })

@@ -12,6 +12,7 @@ mod no_change;
 mod printed;
 mod remarks;
 mod rows;
+mod substitutes;
 mod update;
 
 pub use headings::{Heading, Mark, Repaired};
@@ -90,7 +91,8 @@ impl Session {
             _ => None,
         });
         let mut rows = rows::table(comparison, edits, texts, violation);
-        rows::wait_for_parts(&mut rows, comparison, self.chapter()?.1);
+        let (_, telling) = self.chapter()?;
+        rows::wait_for_parts(&mut rows, comparison, telling);
         let broken = now_broken([&self.trace, baseline], edits, &rows);
         let spared = edits.rules.last().filter(|_| broken.is_none());
         let card = WhatIf {
@@ -103,7 +105,7 @@ impl Session {
             remarks: Vec::new(),
             edits: edits.clone(),
         };
-        Some(WhatIf { remarks: card.find_remarks(texts), ..card })
+        Some(WhatIf { remarks: card.find_remarks(texts, telling), ..card })
     }
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.

@@ -1,11 +1,12 @@
 //! Explains why the reader's faults change no result: what each has met, and how long the requests
 //! have waited for that. Every sentence is read from the two runs.
 
+use super::substitutes::substitute;
 use crate::kit::words::{capitalize, counted};
 use crate::link::intervention::Act;
 use crate::live::duration;
 use crate::run::Trace;
-use crate::run::trace::{Message, RecordKind, Stretch, StretchKind};
+use crate::run::trace::{RecordKind, Stretch, StretchKind};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::{NodeId, Span};
 use crate::story::changed::additions::Addition;
@@ -22,12 +23,13 @@ pub(super) struct NoChange<'t> {
 impl NoChange<'_> {
     pub fn explain(&self, edits: &Edits, comparison: &Comparison) -> Option<String> {
         let mut sentences = Vec::new();
-        let mut has_met_something = false;
+        let mut may_delay = false;
         for fault in edits.faults.iter().filter(|fault| !fault.is_repair()) {
             let all = hits(fault, self.texts.trace, self.baseline);
             let mut own = all.clone();
             own.retain(|(_, hit)| !hit.is_usual(self.baseline));
-            has_met_something |= !own.is_empty();
+            may_delay |= own.iter().any(|(_, hit)| !matches!(hit, Hit::Repeated(_)));
+            may_delay |= matches!(fault.act, Act::Message(_, MessageFault::Hold));
             if all.is_empty() {
                 sentences.extend(self.without_hits(fault));
             } else if own.is_empty() {
@@ -36,7 +38,7 @@ impl NoChange<'_> {
                 sentences.extend(self.with_hits(fault, &own));
             }
         }
-        if has_met_something {
+        if may_delay {
             sentences.extend(self.waits(comparison, edits.onset()));
         }
         sentences.dedup();
@@ -49,10 +51,7 @@ impl NoChange<'_> {
         let noun = fault.noun();
         let (node, subject) = match stretch.kind {
             StretchKind::Skewed(node) => return Some(self.clock(node)),
-            StretchKind::Slow(node) => {
-                let name = capitalize(&self.texts.noun(node));
-                return Some(format!("{name} completes no disk write while your fault lasts."));
-            }
+            StretchKind::Slow(node) => return Some(self.idle_disk(stretch, node)),
             StretchKind::Cut(_) if matches!(fault.act, Act::Cut(..)) => {
                 (None, "message travels in the blocked direction".to_string())
             }
@@ -99,8 +98,21 @@ impl NoChange<'_> {
         Some(match kind {
             MessageFault::Duplicate => format!("No second copy of {it} arrives."),
             MessageFault::Deliver => format!("Only the time at which {it} arrives is different."),
-            _ => format!("{it} never arrives{}.", self.replacement(message)),
+            _ => format!("{it} never arrives{}.", substitute(self.texts, message)),
         })
+    }
+
+    fn idle_disk(&self, stretch: &Stretch, node: NodeId) -> String {
+        let name = self.texts.noun(node);
+        let writes = self.baseline.records.iter().filter(|it| it.kind == RecordKind::Forced);
+        let mut own = writes.filter(|it| it.node == Some(node));
+        if own.clone().next().is_none() {
+            format!("No step of {name} waits for a disk in this simulated run.")
+        } else if own.any(|write| is_during(self.texts.trace, stretch, write.time)) {
+            format!("Your fault holds up a write of {name}, but that alters no result.")
+        } else {
+            format!("{} has no disk write to wait for while your fault lasts.", capitalize(&name))
+        }
     }
 
     fn clock(&self, node: NodeId) -> String {
@@ -140,23 +152,26 @@ impl NoChange<'_> {
             Hit::Lost(message) if count == 1 => {
                 let receiver = texts.noun(message.name.to);
                 let it = texts.message(message);
-                format!("{it} does not reach {receiver}{}.", self.replacement(message))
+                format!("{it} does not reach {receiver}{}.", substitute(self.texts, message))
             }
             Hit::Lost(message) => {
                 let it = texts.message(message);
-                format!("Your {noun} stops {messages}, first {it}{}.", self.replacement(message))
+                let substitute = substitute(texts, message);
+                format!("Your {noun} stops {messages}. The first is {it}{substitute}.")
             }
             Hit::Queued(message) => {
                 let receiver = texts.noun(message.name.to);
-                let fate = match arrival(message) {
-                    Some(_) => ", which catches up when it resumes".to_string(),
-                    None => self.replacement(message),
-                };
-                format!("Your pause holds up {messages} for {receiver}{fate}.")
+                if arrival(message).is_some() {
+                    format!("Your pause holds up {messages}, which {receiver} handles afterwards.")
+                } else {
+                    let it = texts.message(message);
+                    format!("{it} stays unread at {receiver}{}.", substitute(texts, message))
+                }
             }
             Hit::Delayed(message) => {
                 let wait = duration(texts.trace.record(event).time.since(message.sent));
-                format!("{} still arrives, after {wait}.", texts.message(message))
+                let it = texts.message(message);
+                format!("{it} arrives after {wait}{}.", substitute(texts, message))
             }
             Hit::Repeated(message) => texts.repetition(event, message),
             Hit::Postponed(node, act) if act.event.is_some() && act.void.is_none() => {
@@ -170,22 +185,6 @@ impl NoChange<'_> {
                 format!("The disk of {} still completes {writes}.", texts.noun(node))
             }
         })
-    }
-
-    /// Returns a clause about the message that arrives in place of `lost`, if there is one.
-    fn replacement(&self, lost: &Message) -> String {
-        let is_later = |it: &&Message| {
-            (it.name.from, it.name.to) == (lost.name.from, lost.name.to) && it.sent > lost.sent
-        };
-        let is_alike = |it: &&Message| it.label == lost.label || (it.is_routine && lost.is_routine);
-        let mut alike = self.texts.trace.letters.iter().filter(is_later).filter(is_alike);
-        let Some(next) = alike.find(|it| arrival(it).is_some()) else { return String::new() };
-        let gap = duration(next.sent.since(lost.sent));
-        if next.label == lost.label {
-            format!(", but the same message is sent again {gap} later, and arrives")
-        } else {
-            format!(", but {} follows {gap} later, and arrives", self.texts.quoted(next))
-        }
     }
 
     /// Compares the times of the results. One that is read at a run's end has no time of its own.
@@ -203,7 +202,7 @@ impl NoChange<'_> {
             }
         }
         Some(match longest? {
-            Span(0) => "No result has to wait for that.".to_string(),
+            Span(0) => "Every result comes as early as without your fault.".to_string(),
             wait => format!("The same results come at most {} later.", duration(wait)),
         })
     }

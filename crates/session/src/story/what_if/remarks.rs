@@ -3,6 +3,7 @@
 use super::WhatIf;
 use super::no_change::NoChange;
 use crate::Session;
+use crate::lesson::telling::Telling;
 use crate::story::changed::fault_texts::FaultTexts;
 use crate::story::changed::limit;
 use crate::story::changed::script_clashes::Clashes;
@@ -23,13 +24,15 @@ impl WhatIf {
         self.remarks.iter().filter(|it| session.reveals(it.event) && !is_told(it)).collect()
     }
 
-    pub(super) fn find_remarks(&self, texts: FaultTexts) -> Vec<Remark> {
+    pub(super) fn find_remarks(&self, texts: FaultTexts, telling: &Telling) -> Vec<Remark> {
         if let Some(text) = limit::notice(texts.trace, &self.edits) {
             return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
         }
         let mut all = Vec::from_iter(self.why_no_change(texts));
         if let Some(clashes) = Clashes::new(texts, &self.edits) {
-            for clash in clashes.early_repairs().into_iter().chain(clashes.omission()) {
+            // A chapter that does not fit has a part for it.
+            let omission = clashes.omission().filter(|_| telling.fits);
+            for clash in clashes.early_repairs().into_iter().chain(omission) {
                 all.push(Remark { lead: "Side effect:", text: clash.text, event: clash.event });
             }
         }
@@ -38,8 +41,7 @@ impl WhatIf {
 
     fn why_no_change(&self, texts: FaultTexts) -> Option<Remark> {
         let comparison = self.edits.comparison(texts.story, texts.trace);
-        let has_change = self.broken.is_some() || self.rows.iter().any(|row| row.is_changed);
-        if has_change || comparison.is_late(self.edits.onset()) {
+        if self.broken.is_some() || self.rows.iter().any(|row| row.is_changed) {
             return None;
         }
         let baseline = self.edits.baseline.as_deref()?;

@@ -1,0 +1,180 @@
+//! Checks that the story and the **What if** card say what became of the reader's fault.
+
+use super::changes::{at, ids, text, with_faults};
+use patternscope::run::trace::{Ending, RecordKind};
+use patternscope::session::{Action, Session};
+use test_catalog::catalog;
+
+const EFFECT: &str = "fault-added-effect";
+const CLASH: &str = "fault-added-clash";
+
+fn event_of(session: &Session, id: &str) -> Option<u32> {
+    session.trace.beats.iter().find(|part| part.name == id)?.at
+}
+
+fn assert_told(session: &Session, id: &str, words: &str) {
+    assert!(text(session, id).contains(words), "{words}: {}", session.printed_story());
+}
+
+fn assert_remarked(session: &Session, words: &str) {
+    let remarks = session.what_if().unwrap().remarks;
+    let is_found = remarks.iter().any(|remark| remark.text.contains(words));
+    assert!(is_found, "{words}: {}", session.printed_story());
+}
+
+#[test]
+fn rows_with_one_title_do_not_share_a_part() {
+    let mut session =
+        with_faults("state-machine-replication", 2, &["400ms.alert.S1", "900ms.alert.S2"]);
+    let rows = session.what_if().unwrap().rows;
+    let mut told = 0;
+    for row in &rows {
+        session = session.update(&catalog(), row.show(&session));
+        for other in rows.iter().filter(|other| other.is_being_told(&session)) {
+            assert!(other.event <= session.cursor, "{}", session.printed_story());
+            told += 1;
+        }
+    }
+    assert!(told > 0);
+}
+
+#[test]
+fn a_card_without_a_change_says_why() {
+    for (pattern, chapter, faults, reason) in [
+        ("failure-detector", 2, &["0.drop.S4-M.1"][..], "another one follows"),
+        ("paxos", 1, &["0.drop.M-A.1"], "gets through to Acceptor B and Acceptor C"),
+        ("paxos", 1, &["0.drop.A-M.1"], "two other replies"),
+        ("paxos", 1, &["0.drop.M-A.99"], "is never sent"),
+        ("caching", 2, &["0.dup.B-C.1"], "its state stays the same"),
+        ("quorum", 2, &["0.crash.E"], "is lost without it too"),
+        ("vector-clock", 2, &["0.disk.S2.500ms"], "No step of Server 2 waits for a disk"),
+        ("two-phase-commit", 2, &["1ms.split.N2", "2ms.heal"], "is over before any message"),
+    ] {
+        let session = with_faults(pattern, chapter, faults);
+        assert_remarked(&session, reason);
+        let card = session.what_if().unwrap();
+        assert!(card.revealed_remarks(&session).is_empty(), "{}", session.link);
+        assert_eq!(card.revealed_remarks(&session.update(&catalog(), Action::End)).len(), 1);
+    }
+}
+
+#[test]
+fn the_first_message_or_request_that_a_fault_stops_gets_a_part() {
+    let cut = with_faults("failure-detector", 3, &["0.split.S3"]);
+    let first = cut.trace.letters.iter().find(|it| Some(it.name.from) == cut.trace.node("S3"));
+    let Ending::Lost(event, _) = first.unwrap().ending else { panic!("it crosses the cut") };
+    assert_eq!(event_of(&cut, EFFECT), Some(event));
+    assert_told(&with_faults("two-phase-commit", 2, &["0.disk.C.2s"]), EFFECT, "2.00\u{a0}s");
+    assert_told(&with_faults("paxos", 1, &["0.pause.C"]), EFFECT, "Acceptor C, which is paused");
+    assert_eq!(event_of(&with_faults("quorum", 2, &["0.crash.E"]), EFFECT), None);
+}
+
+#[test]
+fn the_story_says_when_the_script_overrides_a_fault() {
+    let paused = with_faults("quorum", 3, &["0.pause.C"]);
+    assert_told(&paused, "fault-added-ended", "ends your pause after 1\u{a0}ms");
+    let mark = paused.what_if().unwrap().headings[0].repaired.unwrap();
+    assert_eq!(mark.label, "Ended by the chapter");
+    let cut = with_faults("version-vector", 3, &["50ms.split.C"]);
+    assert_told(&cut, "fault-added-ended", "ends your cut after 50\u{a0}ms");
+    assert_told(&with_faults("quorum", 2, &["0.crash.E"]), CLASH, "stopped it already");
+    assert_told(&with_faults("quorum", 2, &["5ms.crash.E"]), "fault-added-void", "down already");
+}
+
+#[test]
+fn a_restart_before_the_delayed_crash_is_too_early() {
+    let session = with_faults("two-phase-commit", 1, &["10ms.pause.C", "350ms.resume.C"]);
+    assert_eq!(session.trace.record(event_of(&session, CLASH).unwrap()).time.0, 300_000);
+    assert_remarked(&session, "restart comes too early");
+}
+
+#[test]
+fn a_fault_of_the_script_that_no_longer_happens_is_named() {
+    for (pattern, chapter, fault, omitted) in [
+        ("two-phase-commit", 1, "0.crash.N1", "the chapter crashes the coordinator"),
+        ("idempotency", 2, "0.crash.S", "the chapter drops “Paid”"),
+    ] {
+        let story = with_faults(pattern, chapter, &[fault]).printed_story();
+        assert_eq!(story.matches(omitted).count(), 1, "{story}");
+    }
+}
+
+#[test]
+fn a_run_at_its_limit_names_the_unreached_fault_and_has_no_final_state() {
+    let unreached = "never reaches “Node A crashes” at 600\u{a0}s";
+    assert_told(&at("raft?note=chapter.2&do=600s.crash.A"), "fault-added-limit", unreached);
+    let session = at("raft?note=chapter.2&do=234ms.crash.B~600s.crash.A");
+    assert_remarked(&session, unreached);
+    let last = session.trace.last();
+    assert!(session.what_if().unwrap().rows.iter().all(|row| row.event < last));
+    assert_eq!(session.trace.beats.iter().filter(|part| part.at == Some(last)).count(), 1);
+}
+
+#[test]
+fn a_fault_is_not_late_before_or_during_a_sync() {
+    for (fault, is_late) in [
+        ("18ms.split.B", false),
+        ("19ms.pause.A", false),
+        ("40.001ms.split.B", false),
+        ("40.001ms.pause.B", false),
+        ("1s.disk.B.5ms", true),
+    ] {
+        let card = with_faults("version-vector", 1, &[fault]).what_if().unwrap();
+        assert_eq!(card.is_late, is_late, "{fault}");
+    }
+}
+
+#[test]
+fn the_final_state_comes_after_every_request() {
+    let session = with_faults("vector-clock", 2, &["0.crash.S1"]);
+    let request = session.trace.records.iter().rposition(|it| it.kind == RecordKind::Command);
+    let rows = session.what_if().unwrap().rows;
+    let state = rows.iter().find(|row| row.subject == "The servers").unwrap();
+    assert!(state.event as usize >= request.unwrap());
+}
+
+#[test]
+fn only_a_repair_at_the_instant_of_its_fault_says_that_no_time_has_passed() {
+    for (repair, is_instant) in [("0.restart.S1", true), ("1ms.restart.S1", false)] {
+        let session = with_faults("vector-clock", 2, &["0.crash.S1", repair]);
+        assert_eq!(text(&session, "fault-added-2").contains("No time has passed"), is_instant);
+    }
+}
+
+#[test]
+fn clocks_disks_and_one_way_cuts_are_named_exactly() {
+    for (fault, heading) in [
+        ("0.clock.S2.0,50%", "The clock of Server 2 runs at half speed"),
+        ("0.clock.S2.0,110%", "The clock of Server 2 runs at 110% speed"),
+        ("0.clock.S2.-20ms,100%", "The clock of Server 2 is set 20\u{a0}ms behind"),
+        ("0.disk.S2.50ms", "The disk of Server 2 takes 50\u{a0}ms per write"),
+        ("0.cut.S1-S2", "One-way cut from Server 1 to Server 2"),
+    ] {
+        let card = with_faults("vector-clock", 2, &[fault]).what_if().unwrap();
+        assert_eq!(card.headings[0].text, heading);
+    }
+    let both = with_faults("vector-clock", 2, &["0.cut.S1-S2", "1ms.cut.S2-S1"]);
+    assert_told(&both, "fault-added", "other direction stays open");
+    assert!(!text(&both, "fault-added-2").contains("stays open"));
+}
+
+#[test]
+fn a_request_that_is_not_made_has_a_cause() {
+    let rows = with_faults("quorum", 2, &["0.crash.A"]).what_if().unwrap().rows;
+    assert!(rows.iter().find(|row| row.now == "Not made").unwrap().cause.contains("your crash"));
+}
+
+#[test]
+fn short_results_share_a_part_and_links_to_their_parts_still_open() {
+    for number in 1..=3 {
+        let session = at(&format!("idempotency?do=0.crash.S&note=chapter.2&at=16.{number}"));
+        assert_eq!((session.cursor, session.complaints().count()), (16, 0));
+        assert!(!ids(&session).contains(&"other-course-3"), "{}", session.printed_story());
+    }
+}
+
+#[test]
+fn several_faults_make_no_part_too_long() {
+    let session = with_faults("federated-query", 2, &["5600000us.split.M", "6434657us.pause.R1"]);
+    assert!(session.trace.beats.iter().all(|part| part.text.split(' ').count() <= 55));
+}

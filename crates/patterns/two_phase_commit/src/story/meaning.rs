@@ -1,6 +1,6 @@
 //! The meaning of the reader's faults for the bank, under each protocol.
 
-use super::facts::{Outage, Run};
+use super::facts::{Outage, Run, loss};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::nodes::{COORDINATOR, Node};
@@ -83,7 +83,9 @@ fn meets_outage(run: &Run, index: usize) -> bool {
     let is_earlier = |event| run.trace.record(event).time.0 < due;
     let is_down = Outage::find(run, 0)
         .is_some_and(|outage| is_earlier(outage.crash) && !outage.restart.is_some_and(is_earlier));
-    message.name.to == COORDINATOR && is_down
+    // A delay can carry it past the restart.
+    let is_saved = run.is_slowed(message, run.trace.last()) && loss(message).is_none();
+    message.name.to == COORDINATOR && is_down && !is_saved
 }
 
 fn second_copy(lesson: &TwoPhaseCommit, message: &Message) -> Option<&'static str> {

@@ -115,7 +115,11 @@ fn released_locks(run: &Run, all: &[&Transaction]) -> Option<Outcome> {
     };
     let result = format!("{} locked {time}.", were(&time.nodes));
     let end = transaction.last_change();
-    let fault = match spared.first().and_then(|id| transaction.why_silent(*id, end)) {
+    let is_unasked = |id: &&NodeId| {
+        !transaction.notes().any(|(_, by, it)| by == *id && matches!(it, Note::Voted { .. }))
+    };
+    let fault = match spared.iter().find(is_unasked).and_then(|id| transaction.why_silent(*id, end))
+    {
         Some(silence) => format!("{} never locked. {silence}", were(&spared)),
         None => transaction.setbacks(end).unwrap_or_default(),
     };
@@ -129,7 +133,7 @@ fn released_locks(run: &Run, all: &[&Transaction]) -> Option<Outcome> {
 fn why_released(transaction: &Transaction) -> Option<String> {
     transaction.notes().rev().find_map(|(_, by, note)| match *note {
         Note::Applied { decision, why: Why::Told(source), .. } => {
-            Some(format!("A prepared node unlocks when {decision} arrives from {}.", node(source)))
+            Some(format!("The last lock stays until {decision} arrives from {}.", node(source)))
         }
         Note::Applied { why: Why::Impatience, .. } => {
             Some("A node in doubt now aborts and unlocks instead of asking.".to_string())

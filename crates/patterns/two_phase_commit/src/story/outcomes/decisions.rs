@@ -6,9 +6,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, account, node};
+use crate::kit::words::capitalize;
 use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
 use crate::story::facts::Outage;
+use pieces::causes::clause;
 
 impl Transaction<'_> {
     /// Returns each time that a node makes or applies the `wanted` decision, with its reason.
@@ -95,7 +97,10 @@ impl Transaction<'_> {
         let obstacle = match self.silence(event) {
             Some(silence) => silence,
             None if is_queued => "Another transaction holds a lock that it needs.".to_string(),
-            None => self.setbacks(event).unwrap_or_default(),
+            None => match self.run.stoppage(COORDINATOR, event) {
+                Some(stop) => capitalize(&format!("{}.", clause(self.run, stop, event))),
+                None => self.setbacks(event).unwrap_or_default(),
+            },
         };
         sentences(&obstacle, &mechanism)
     }

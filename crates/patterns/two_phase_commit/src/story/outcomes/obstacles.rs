@@ -91,8 +91,9 @@ impl<'r> Transaction<'r> {
         };
         let mut missing = all.iter().filter(|(_, content)| !has_arrived(content));
         let mishap = missing.find_map(|sent| self.mishap(*sent, event));
-        let (latest, _) = all.last()?;
-        if mishap.is_some() || latest.name.from == id {
+        let (latest, content) = all.last()?;
+        let is_decision = matches!(content, Message::Commit { .. } | Message::Abort { .. });
+        if mishap.is_some() || is_decision || latest.name.from == id {
             return mishap;
         }
         let obstacle = outage(run.trace, id, latest.sent_by, event).or(run.slow_disk(id, event))?;
@@ -153,7 +154,7 @@ impl<'r> Transaction<'r> {
             None if self.in_doubt().is_empty() => String::new(),
             None => sentences(
                 &self.undecided_crash().unwrap_or_default(),
-                "A prepared node waits for a decision that never comes.",
+                "A prepared node waits for a decision, and none has come.",
             ),
         };
         (last, sentences(&reason, &self.why_waiting()))
@@ -214,7 +215,11 @@ impl<'r> Transaction<'r> {
     /// Explains why the nodes that are in doubt never learn a decision.
     pub(super) fn why_waiting(&self) -> String {
         let run = self.run;
+        let last = run.trace.last();
         let mut needed = self.in_doubt();
+        if run.stoppage(COORDINATOR, last).is_some() {
+            needed.retain(|id| self.why_silent(*id, last).is_some());
+        }
         if self.history.decisions.is_empty() {
             let backups = run.settings.participants + 1..run.trace.cast.len() as u16;
             needed.extend(backups.map(NodeId));
@@ -225,7 +230,9 @@ impl<'r> Transaction<'r> {
                     answering ABORT."
                 .to_string();
         }
-        let fault = fault.or_else(|| self.silence(run.trace.last()));
+        let unfinished =
+            || Some(format!("{} The run ends during that wait.", self.setbacks(last)?));
+        let fault = fault.or_else(|| self.silence(last)).or_else(unfinished);
         sentences(&fault.unwrap_or_default(), &skipped_rule(run))
     }
 

@@ -169,8 +169,10 @@ fn has_text(record: &Record, text: &str) -> bool {
 }
 
 fn wait_of_last_read_ms(trace: &Trace) -> f64 {
-    let time = |fact| with_note(trace, fact).last().expect(fact).time;
-    time("shown").since(time("reads")).as_ms()
+    // The database answers in order, but the network may delay an earlier result past Ana’s.
+    let result = trace.letters.iter().filter(|it| Some(it.name.from) == trace.node("D")).nth(7);
+    let arrival = trace.end_time(result.expect("a result")).expect("its arrival");
+    arrival.since(with_note(trace, "reads").last().expect("a read").time).as_ms()
 }
 
 fn nearest_option(wait_ms: f64) -> String {

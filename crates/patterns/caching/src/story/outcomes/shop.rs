@@ -3,7 +3,7 @@
 use super::obstacles::{because_of_slow_fill, outage, undelivered};
 use crate::engine::message::{Message, Note, Price};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
-use crate::kit::words::{capitalize, listed};
+use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
 use crate::sim::NodeId;
 use crate::story::Run;
@@ -54,7 +54,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
         return outcome
             .because("In the end, both servers reach a machine that has the current price.");
     }
-    let mut cause = capitalize(&format!("{}.", listed(&clauses)));
+    let mut cause = capitalize(&format!("{}.", clauses.join(", and ")));
     if lacks_copy(run, SERVER_A) || lacks_copy(run, SERVER_B) {
         cause += " By then, the cache has no copy to fall back on.";
     }

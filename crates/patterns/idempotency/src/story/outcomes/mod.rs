@@ -140,5 +140,5 @@ fn next_purchase(run: &Run) -> Outcome {
     if clauses.is_empty() {
         return outcome.because("In the end, requests, replies and orders all have an open path.");
     }
-    outcome.because(format!("{}.", capitalize(&listed(&clauses)))).failed()
+    outcome.because(format!("{}.", capitalize(&clauses.join(", and ")))).failed()
 }

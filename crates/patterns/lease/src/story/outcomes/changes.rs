@@ -4,6 +4,7 @@ use super::holders::{how_obtained, why_no_lease, writing_barrier};
 use super::{Order, TOLERANCE, ordered_price, overwritten, setback, why_not_begun};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
+use crate::engine::roles::A;
 use crate::kit::words::listed;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::Ending;
@@ -28,6 +29,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
         );
     };
     let Update { began, ended, token, .. } = *update;
+    let ended = first_loss(run, update).filter(|_| update.fate == Fate::Missing).unwrap_or(ended);
     let writer = node(order.node);
     let obstacle = setback(run, &[order.node, run.settings.store()], began, ended);
     let obstacle = obstacle.or(run.stoppage(order.node, ended));
@@ -68,8 +70,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
             }
         }
     };
-    let event = first_loss(run, update).filter(|_| update.fate == Fate::Missing).unwrap_or(ended);
-    let outcome = Outcome::new(event, result).because(cause).row(&order.key, &subject, cell);
+    let outcome = Outcome::new(ended, result).because(cause).row(&order.key, &subject, cell);
     Some(match update.fate {
         Fate::Stored if overwritten(updates, update).is_some() => outcome.failures(2),
         Fate::Stored => timed(run, outcome, order.time?, TOLERANCE),
@@ -98,6 +99,10 @@ fn why_accepted(run: &Run, update: &Update) -> String {
         return format!("{writer} needs only the store to save a price.");
     }
     if time_left(run, update.op.at, update.ended).is_some() {
+        // Only a successor that writes before the first lease could expire needs explaining.
+        if update.op.at == A || run.span(0, update.began) > run.settings.lease {
+            return format!("{writer} holds a valid lease, and its write reaches the store.");
+        }
         return how_obtained(run, update.op.at, update.ended);
     }
     let mut rivals = run.settings.clients().filter(|id| *id != update.op.at);

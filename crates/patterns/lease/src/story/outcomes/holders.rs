@@ -107,11 +107,7 @@ pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
         }
         Some((.., Note::TooLate { .. })) => "Grants arrive too late to be used.".to_string(),
         Some((.., Note::Denied { why: Why::Held(holder) })) => {
-            let why = because(run, loss_of_lease(run, *holder, event), event);
-            format!(
-                "The lease was last reserved for {}, which does not use it{why}.",
-                node(*holder)
-            )
+            format!("When {name} last asked, the lease was still reserved for {}.", node(*holder))
         }
         _ => {
             let why = because(run, lease_setback(run, id, event), event);

@@ -71,7 +71,9 @@ fn why_not_begun(run: &Run, order: &Order) -> String {
 /// Returns the latest fault that hits a message among the nodes of `path` between two events.
 fn setback(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<Obstacle> {
     let all = messages(run, to, &|it, _| {
-        it.sent_by >= from && path.contains(&it.name.from) && path.contains(&it.name.to)
+        (from..to).contains(&it.sent_by)
+            && path.contains(&it.name.from)
+            && path.contains(&it.name.to)
     });
     all.iter().rev().find_map(|(message, _)| hindrance(run, message, to))
 }

@@ -96,7 +96,7 @@ impl Subject {
         faults
     }
 
-    /// Whether `blame` hits the course of the request, or its result differs without those faults.
+    /// Whether `blame` hits the course of the request, or its faults change the result.
     fn touches(&self, blame: &Blame, case: &Case, outcome: &Outcome) -> bool {
         let session = &case.session;
         let trace = &session.trace;
@@ -104,15 +104,17 @@ impl Subject {
         if blame.touches(trace, &session.link, &course(trace, &row.key, outcome.event)) {
             return true;
         }
-        let mut link = session.link.clone();
-        for fault in case.faults.iter().filter(|it| blame.kind.comes_from(it)) {
-            link.acts.retain(|act| !act.ends_with(fault));
-        }
-        let spared = self.open(link);
-        !self.outcomes(&spared).iter().any(|other| {
-            other.row == outcome.row
-                && spared.trace.record(other.event).time == trace.record(outcome.event).time
-        })
+        let is_blamed = |fault: &str| blame.kind.comes_from(fault);
+        let is_same_without = |is_removed: &dyn Fn(&str) -> bool| {
+            let mut link = session.link.clone();
+            for fault in case.faults.iter().filter(|fault| is_removed(fault)) {
+                link.acts.retain(|act| !act.ends_with(fault));
+            }
+            self.outcomes(&self.open(link)).iter().any(|other| other.row == outcome.row)
+        };
+        // Either of two faults may suffice.
+        let suffices = is_same_without(&|fault| !is_blamed(fault)) && !is_same_without(&|_| true);
+        suffices || !is_same_without(&is_blamed)
     }
 
     /// Returns the names that each node may have in a sentence.

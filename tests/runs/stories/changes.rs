@@ -180,8 +180,9 @@ fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
                 let mut link = faulty.leads_to(&action).unwrap();
                 link.acts.retain(|act| !act.starts_with("777ms."));
                 // The fault may stall requests, which the link then makes last.
-                let kept = link.skips.len() - expected.skips.len();
-                link.skips.truncate(expected.skips.len());
+                let added = link.skips.split_off(expected.skips.len());
+                // A kept fault is only a skip with a time.
+                let kept = added.iter().filter(|skip| !skip.ends_with('s')).count();
                 link.acts.truncate(link.acts.len() - kept);
                 assert!(link.same_experiment(&expected), "{link} is not {expected}");
             }

@@ -134,7 +134,7 @@ fn a_setting_gets_no_credit_for_a_fault_that_misses() {
     assert!(lost.what_if().unwrap().rows.iter().any(|row| row.is_changed));
     assert_eq!(credit(&set(&lost, "write_back", "off")), None);
     // On a faster network, the write has arrived before it can be dropped.
-    let slow = at("quorum?latency=constant&timeout=30ms&do=12ms.drop.A-B.1&note=chapter.2");
+    let slow = at("quorum?latency=constant&timeout=30ms&do=9ms.drop.A-B.1&note=chapter.2");
     assert!(slow.what_if().unwrap().rows.iter().any(|row| row.is_changed));
     assert_eq!(credit(&set(&slow, "delay", "1ms")), None);
 }

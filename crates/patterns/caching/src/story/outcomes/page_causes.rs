@@ -274,7 +274,12 @@ fn stuck_holder(run: &Run, orders: &[Order], read: &Read, wait: u32) -> Option<S
 fn stuck_fill(run: &Run, read: &Read, event: u32) -> Option<String> {
     let is_fill = |it| is_lookup(read, it) || matches!(it, Message::Set(..));
     match read.result {
-        Ok(_) if read.ended <= event => undelivered(run, event, &is_fill),
+        Ok(_) if read.ended <= event => {
+            let obstacle = undelivered(run, event, &is_fill)?;
+            let began = run.trace.record(read.began).time;
+            let delay = delay(run, began, read.ended, &|it| is_query(read, it));
+            Some(delay.map(|it| format!("{it}, and ")).unwrap_or_default() + &obstacle)
+        }
         _ => stuck_query(run, read, event).or_else(|| undelivered(run, event, &is_fill)),
     }
 }

@@ -127,13 +127,14 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     };
     let Some(holder) = holder_at(run, last) else {
         let running = lease.clients().filter(|id| run.stoppage(*id, last).is_none());
-        let cause = match running.min_by_key(|id| lease_barrier(run, *id, last).is_some()) {
-            Some(id) => why_no_lease(run, id, last),
-            None => format!(
-                "No node is left to take over{}.",
-                because(run, run.stoppage(B, last), last)
-            ),
-        };
+        let cause =
+            match running.min_by_key(|id| (lease_barrier(run, *id, last).is_some(), *id == A)) {
+                Some(id) => why_no_lease(run, id, last),
+                None => format!(
+                    "No node is left to take over{}.",
+                    because(run, run.stoppage(B, last), last)
+                ),
+            };
         return row("The run ends without a lease holder.", "None", cause).failed();
     };
     let name = node(holder);

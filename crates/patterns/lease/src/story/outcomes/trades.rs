@@ -3,7 +3,7 @@
 use super::holders::lease_obstacle;
 use super::{Order, TOLERANCE, ordered_price, overwritten, setback, stored_before, why_not_begun};
 use crate::engine::algorithm::Line;
-use crate::kit::words::{capitalize, listed};
+use crate::kit::words::capitalize;
 use crate::lesson::telling::Outcome;
 use crate::sim::NodeId;
 use crate::story::Run;
@@ -166,7 +166,7 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
     let cause = if clauses.is_empty() {
         "Both traders reach every node, and each node has a price or can fetch one.".to_string()
     } else {
-        format!("{}.", capitalize(&listed(&clauses)))
+        format!("{}.", capitalize(&clauses.join(", and ")))
     };
     let share = format!("{open} of {routes} routes");
     let result = format!("In the end, trades work on {share} from a trader to a node.");

@@ -74,7 +74,8 @@ fn in_transit(run: &Run, banks: &Banks) -> Option<Outcome> {
     let amount = Some(initial_total(run.settings) - balances).filter(|amount| *amount != 0)?;
     let cell = format!("{} {}", money(amount.abs()), if amount > 0 { "stuck" } else { "extra" });
     let result = format!("The balances add up to {} in the end.", money(balances));
-    Some(row(run, &cell, &result, "The total stays wrong for as long as a transfer is half done."))
+    let cause = "The total stays wrong for as long as a transfer is half done.";
+    Some(row(run, &cell, &result, &sentences(cause, &standstill(run, &[]).unwrap_or_default())))
 }
 
 fn pending(run: &Run, banks: &Banks) -> Option<Outcome> {
@@ -146,13 +147,14 @@ fn why_released(transaction: &Transaction) -> Option<String> {
 }
 
 fn unharmed(run: &Run, all: &[&Transaction]) -> Outcome {
+    let silence = all.first().and_then(|it| it.silence(it.last_change())).unwrap_or_default();
     if run.settings.has_voting_phase() {
         let cause = if run.settings.is_enabled(Line::Lock) {
             "A node locks its account only when it prepares, and no node gets that far."
         } else {
             "Locking is off, so two transfers at once could spend the same money."
         };
-        return row(run, "Never locked", "No account is ever locked.", cause);
+        return row(run, "Never locked", "No account is ever locked.", &sentences(cause, &silence));
     }
     let transfers = all.iter().filter(|it| it.history.task == Task::Transfer);
     let cause = match transfers.map(|transfer| transfer.fate()).max() {
@@ -160,5 +162,5 @@ fn unharmed(run: &Run, all: &[&Transaction]) -> Outcome {
         Some(Fate::Canceled) => "A canceled transfer leaves every balance as it was.",
         _ => "By luck, no debit takes effect, so no money can get lost on the way.",
     };
-    row(run, "No money lost", "The bank still has all its money.", cause)
+    row(run, "No money lost", "The bank still has all its money.", &sentences(&silence, cause))
 }

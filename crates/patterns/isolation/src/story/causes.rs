@@ -29,7 +29,8 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
             let is_overbooked = run.end.world.history().boat.overbooked() > 0;
             let is_affected =
                 wait.is_some() || (has_seats && !is_overbooked && !sells_beside_ana(run, request));
-            let fault = own.or_else(|| theirs().filter(|_| is_affected));
+            let fault =
+                theirs().filter(|_| is_affected && (wait.is_some() || own.is_none())).or(own);
             let is_held = !holdups(run, Time(0), event).is_empty();
             let lock = || Some(format!("{} {} waits for the lock.", theirs()?, name(clerk)));
             let fault = fault.or_else(|| lock().filter(|_| is_held));

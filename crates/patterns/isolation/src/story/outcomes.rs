@@ -140,8 +140,10 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
         }
         (None, [writer]) => match stopped_clerk(run) {
             Some(other) => format!(
-                "Only {writer} commits a change to the tickets. It is the fault that stops \
-                 {other}, not the isolation level."
+                "Only {writer} commits a change to the tickets. {} It is the fault that stops \
+                 {}, not the isolation level.",
+                trouble(run, other, run.trace.last()).unwrap_or_default(),
+                name(other)
             ),
             None => format!("Only {writer} commits a change to the tickets."),
         },
@@ -159,7 +161,7 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
 }
 
 /// Returns a clerk whom a fault stops before any conflict or a full boat does.
-fn stopped_clerk(run: &Run) -> Option<&'static str> {
+fn stopped_clerk(run: &Run) -> Option<NodeId> {
     let is_cut_short = |it: &Request| {
         !it.is_committed
             && it.progress != Progress::RolledBack
@@ -172,7 +174,7 @@ fn stopped_clerk(run: &Run) -> Option<&'static str> {
             && requests::all_of(run.end, *clerk).iter().all(is_cut_short)
             && trouble(run, *clerk, run.trace.last()).is_some()
     };
-    [ANA, BEN].into_iter().find(is_stopped).map(name)
+    [ANA, BEN].into_iter().find(is_stopped)
 }
 
 /// Whether a fault, and not the database, has stopped one of two overlapping sales.

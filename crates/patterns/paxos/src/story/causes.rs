@@ -10,6 +10,7 @@ use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, codes, person};
 use crate::engine::message::Note;
 use crate::lesson::telling::Order;
+use crate::settings::Variant;
 use crate::sim::OpId;
 use pieces::causes::{clause, outage};
 
@@ -22,7 +23,7 @@ pub(super) fn order_of<'r>(run: &Run<'r>, request: OpId, event: u32) -> Option<O
 }
 
 /// Returns a clause about the crash or the pause that has stopped the robot of `request`.
-pub(super) fn stoppage(run: &Run, request: OpId, event: u32) -> Option<String> {
+fn stoppage(run: &Run, request: OpId, event: u32) -> Option<String> {
     let stop = outage(run.trace, request.at, order_of(run, request, event)?.due, event)?;
     Some(clause(run, stop, event))
 }
@@ -33,21 +34,21 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
         Note::Abandoned(it) if it.request() == request.id => Round::of(run.end, it),
         _ => None,
     });
-    let timeout = failed.as_ref().and_then(|it| timeout(run, it, "An earlier try"));
-    let rejection = timeout.is_none().then(|| "The other's higher ballot forces a retry.".into());
-    let setback = timeout.or_else(|| failed.as_ref().and_then(|_| why_stalled(run)));
     let stop = stoppage(run, request.id, request.ended).map(|it| format!("{it}."));
     let faults = Obstacles::of_request(run, request.id, request.ended).clause(run, request.ended);
-    let despite = faults.filter(|_| setback.is_none());
-    let despite = despite.map(|it| format!("A quorum replies although {it}."));
-    let has_won = color == request.own_color || failed.is_some();
+    let has_won = color == request.own_color && run.settings.0.protocol != Variant::Latest;
     let is_unchecked = !run.settings.0.is_on(Line::CheckAccept);
     let rule = is_unchecked.then(|| "No acceptor rejects an Accept anymore.".to_string());
     let rival = rivals_trouble(run, request).filter(|_| has_won).or(rule);
     let origin = Some(origin(run, request, round, color));
-    let all = match failed {
-        Some(_) => [stop, setback, rival.or(rejection), origin, despite],
-        None => [stop, origin, despite, rival, None],
+    let all = match failed.map(|it| timeout(run, &it, "An earlier try")) {
+        None => [stop, origin, faults.map(|it| format!("A quorum replies although {it}.")), rival],
+        Some(timeout @ Some(_)) => [stop, timeout, origin, None],
+        Some(None) => {
+            let faults = faults.map(|it| format!("On the way, {it}."));
+            let fault = why_stalled(run).or(rival).or(faults);
+            [stop, fault, Some(rejection(run, request)), origin]
+        }
     };
     all.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
@@ -92,7 +93,11 @@ fn origin(run: &Run, request: &Request, round: &Round, color: Paint) -> String {
     }
     let mut reports = round.promises.iter().filter_map(|reply| reply.vote);
     let finding = if round.adopted.is_some() {
-        format!("and must adopt the reported {color}")
+        let holders = round.promises.iter().filter(|it| it.vote == round.adopted);
+        format!(
+            "and must adopt {color}, accepted by {}",
+            codes(&holders.map(|it| it.from).collect())
+        )
     } else if !reports.any(|report| report.color != color) {
         "and learns of no other color".to_string()
     } else if settings.is_on(Line::Adopt) {
@@ -108,24 +113,33 @@ fn rival_of(request: &Request) -> OpId {
     OpId { at: if request.id.at == MIA { TOM } else { MIA }, ..request.id }
 }
 
+/// Returns the other robot's fate, if that is decided before `request` ends.
+fn rivals_fate(run: &Run, request: &Request) -> Option<Fate> {
+    let theirs = requests(run.end).into_iter().rfind(|it| it.id == rival_of(request))?;
+    (theirs.ended < request.ended).then_some(theirs.fate)
+}
+
+fn rejection(run: &Run, request: &Request) -> String {
+    let name = person(rival_of(request).at);
+    if rivals_fate(run, request) == Some(Fate::GaveUp) && request.tries > 2 {
+        return format!("The robots duel until {name} gives up.");
+    }
+    format!("{name}'s higher ballot closes an earlier try.")
+}
+
 /// Says what keeps the other robot from painting before `request` does.
 fn rivals_trouble(run: &Run, request: &Request) -> Option<String> {
     let rival = rival_of(request);
-    let name = person(rival.at);
-    let theirs = requests(run.end).into_iter().rfind(|it| it.id == rival);
-    match theirs.filter(|it| it.ended < request.ended).map(|it| it.fate) {
-        Some(Fate::Painted(_)) => None,
-        Some(Fate::GaveUp) if request.tries > 2 => {
-            Some(format!("The robots close each other's ballots until {name} gives up."))
-        }
-        _ => {
-            let faults = Obstacles::of_request(run, rival, request.ended);
-            let is_short = faults.spared(run) < run.settings.0.largest_quorum();
-            let faults = faults.clause(run, request.ended).filter(|_| is_short);
-            let why = stoppage(run, rival, request.ended).or(faults)?;
-            Some(format!("{name} does not finish first, because {why}."))
-        }
+    if let Some(Fate::Painted(_)) = rivals_fate(run, request) {
+        return None;
     }
+    if let Some(stop) = stoppage(run, rival, request.ended) {
+        return Some(format!("{stop}, and does not finish first."));
+    }
+    let faults = Obstacles::of_request(run, rival, request.ended);
+    let is_short = faults.spared(run) < run.settings.0.largest_quorum();
+    let why = faults.clause(run, request.ended).filter(|_| is_short)?;
+    Some(format!("{}'s ballot lacks a quorum, because {why}.", person(rival.at)))
 }
 
 /// Explains the end of `round`, unless that is a Reject.

@@ -65,7 +65,8 @@ impl Obstacles {
                 continue;
             }
             let (way, verbs, state) = words;
-            let number = usize::from(group.len() > 1);
+            let is_blocked = way.is_some() && matches!(obstacle, Obstacle::Cut(..));
+            let number = usize::from(group.len() > 1 || is_blocked);
             let noun = way.map(|way| format!("{} {way} ", ["a message", "messages"][number]));
             let subject = noun.unwrap_or_default() + &codes(&group);
             clauses.push(format!("{subject} {} {state}", verbs[number]));

@@ -13,7 +13,8 @@ use crate::lesson::telling::Obstacle;
 use crate::sim::NodeId;
 use pieces::causes::{because, outage};
 
-pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> String {
+/// Explains a missing answer, as seen from the event `now`.
+pub(super) fn why_unanswered(run: &Run, visit: &Visit, now: u32) -> String {
     if let Some(obstacle) = run.stoppage(APP, visit.ended) {
         let outage = clause(run, obstacle, visit.ended);
         return capitalize(&format!("{outage}, so it cannot pass on a reply."));
@@ -24,7 +25,7 @@ pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> String {
     let is_slowed = obstacle.is_none_or(|it| matches!(it, Obstacle::Late(..)));
     let is_stuck = is_slowed && (obstacle.is_none() || visit.served(run).is_none());
     wait_at(run, visit, node, visit.ended).filter(|_| is_stuck).unwrap_or_else(|| {
-        let why = reasons(run, "because", obstacle.as_slice(), visit.ended);
+        let why = reasons(run, "because", obstacle.as_slice(), now);
         format!("No reply comes within {timeout}{why}.")
     })
 }
@@ -32,8 +33,8 @@ pub(super) fn why_unanswered(run: &Run, visit: &Visit) -> String {
 /// Says what an answered request has waited for, if anything.
 pub(super) fn why_slow(run: &Run, visit: &Visit) -> Option<String> {
     let (served, node) = visit.served(run)?;
-    let why = reasons(run, "although", &obstacles(run, visit, node), visit.ended);
-    let own = (!why.is_empty()).then(|| format!("The reply comes before the timeout{why}."));
+    let why = reasons(run, "because", &obstacles(run, visit, node), visit.ended);
+    let own = (!why.is_empty()).then(|| format!("The request has to wait{why}."));
     own.or_else(|| wait_at(run, visit, node, served - 1))
 }
 

@@ -62,12 +62,12 @@ impl Obstacles {
         if message.name.to != clinic {
             self.senders.insert(clinic);
         }
-        // A cut makes no difference to a clinic that is down anyway.
+        // A loss makes no difference to a clinic that is down anyway.
         let is_down = |at| run.stoppage(message.name.to, at) == Some(Obstacle::Down(clinic));
         match (obstacle, message.ending) {
             (Obstacle::Down(id), _) => self.down.insert(id),
             (Obstacle::Paused(id), _) => self.paused.insert(id),
-            (Obstacle::Cut(..), Ending::Lost(at, _)) if is_down(at) => self.down.insert(clinic),
+            (_, Ending::Lost(at, _)) if is_down(at) => self.down.insert(clinic),
             (Obstacle::Cut(..), _) => self.cut.insert(clinic),
             (Obstacle::Lost(..), _) => self.lost.insert(clinic),
             _ if message.held.is_some() => self.held.insert(clinic),

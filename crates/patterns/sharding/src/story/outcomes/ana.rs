@@ -45,7 +45,7 @@ fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -
     };
     let cart = visit.request.key;
     let asked = last_asked(run, visit);
-    let mut cause = why_unanswered(run, visit);
+    let mut cause = why_unanswered(run, visit, visit.ended);
     if let Some(Move { from, to, .. }) = Move::of(run, cart) {
         let has_left = asked == from && Progress::after(run, visit.began).sent.contains(&cart);
         let is_owner_out = barrier(run, APP, to, visit.ended).is_some();

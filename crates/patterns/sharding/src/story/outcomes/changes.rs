@@ -110,8 +110,8 @@ pub(super) fn blockages(run: &Run, began: u32) -> Vec<Obstacle> {
 }
 
 fn why_finished(run: &Run, hits: &[Obstacle], event: u32) -> String {
-    let why = reasons(run, "and", hits, event);
-    let cause = format!("The coordinator waits until every node reports back{why}.");
+    let why = reasons(run, "but", hits, event);
+    let cause = format!("The change has to wait for every node’s report{why}.");
     let nodes = coordinator(run.end.world).map.involved().iter();
     let out: Vec<_> = nodes.filter(|it| barrier(run, COORDINATOR, *it, event).is_some()).collect();
     let has_loss = hits.iter().any(|it| !matches!(it, Obstacle::Paused(_) | Obstacle::Late(..)));
@@ -122,7 +122,7 @@ fn why_finished(run: &Run, hits: &[Obstacle], event: u32) -> String {
     } else if !out.is_empty() && Order::all(run, COORDINATOR).len() == 1 {
         format!("{cause} The fault does not stop the report from {}.", named(&out))
     } else {
-        cause
+        format!("{cause} All reports arrive in the end.")
     }
 }
 

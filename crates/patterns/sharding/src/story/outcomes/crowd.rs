@@ -9,7 +9,7 @@ use crate::sim::Span;
 use crate::story::Run;
 use crate::story::causes::{why_missing, why_slow, why_unanswered};
 use crate::story::facts::visits::{Visit, visits};
-use crate::story::obstacles::named;
+use crate::story::obstacles::{named, of_messages, reasons};
 use crate::story::phrases::shoppers_get;
 use pieces::causes::{barrier, because, outage};
 
@@ -39,7 +39,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     let sample = flawed.iter().rev().step_by(flawed.len() / SAMPLE + 1);
     let causes = sample.filter_map(|visit| match visit.answer {
         Some(_) => why_missing(run, visit),
-        None => Some(why_unanswered(run, visit)),
+        None => Some(why_unanswered(run, visit, event)),
     });
     let cause = if unsent > 0 {
         stopped(run, APP, event, APPS_ROLE)
@@ -62,8 +62,11 @@ fn fans_node(run: &Run, flawed: &[&Visit]) -> Option<String> {
 fn all_answered(run: &Run, visits: &[Visit], cell: &str) -> Outcome {
     let wait_of = |visit: &Visit| run.span(visit.began, visit.ended);
     let slowest = visits.iter().max_by_key(|visit| wait_of(visit));
-    let cause = slowest.and_then(|visit| why_slow(run, visit));
     let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
+    let hits = of_messages(run, event, &|_, it| it.request().is_some());
+    let hits = reasons(run, "although", &hits, event);
+    let cause = (!hits.is_empty()).then(|| format!("No request times out{hits}."));
+    let cause = cause.or_else(|| why_slow(run, slowest?));
     let mut cause = cause.unwrap_or("No request has to wait long for its cart’s owner.".into());
     let nodes = run.settings.all_nodes();
     let out: Vec<_> = nodes.iter().filter(|it| barrier(run, APP, *it, event).is_some()).collect();
@@ -76,5 +79,5 @@ fn all_answered(run: &Run, visits: &[Visit], cell: &str) -> Outcome {
     Outcome::new(event, "Even the shopper who waits longest gets an answer.")
         .because(cause)
         .row("crowd", "The crowd", cell)
-        .waited(slowest.map_or(Span(0), wait_of), NOTICED)
+        .waited(slowest.map_or(Span(0), wait_of), NOTICED.times(3))
 }

@@ -16,7 +16,7 @@ use crate::lesson::telling::{Obstacle, Outcome};
 use crate::sim::{NodeId, Span};
 
 /// The change in a wait that a shopper notices.
-const NOTICED: Span = Span::ms(300);
+const NOTICED: Span = Span::ms(100);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = ana::outcomes(run);

@@ -122,7 +122,9 @@ pub(super) fn coordination(run: &Run) -> Outcome {
         run.stoppage(COORDINATOR, end).is_none() && cut_off * 2 <= nodes.len() as usize;
     let result = if is_working { "stays in service" } else { "ends up out of service" };
     Outcome::new(end, format!("The coordinator {result}."))
-        .because(format!("It is {state}. Nodes need it to join or leave, but it serves no cart."))
+        .because(format!(
+            "The coordinator is {state}. It lets nodes join or leave, but serves no cart."
+        ))
         .row("coordinator", "The coordinator", cell)
         .costing(u64::from(!is_working))
         .lasting()

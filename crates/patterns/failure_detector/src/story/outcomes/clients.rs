@@ -146,6 +146,8 @@ fn several_causes(facts: &Facts, waits: &[Wait]) -> String {
         [GATEWAY, STANDBY, MONITOR]
             .iter()
             .any(|it| facts.trouble(*it, wait.from, wait.to).is_some())
+            || open_alarm(facts, wait.service, wait.from)
+                .is_some_and(|alarm| holdup(facts, Order::Failover, &alarm, wait.to).is_some())
     };
     let state =
         |it: &Wait| facts.trouble(it.service, it.from, it.from).map_or("replaced", Trouble::state);

@@ -2,12 +2,12 @@
 //! clauses in lower case.
 
 use crate::engine::message::{Message, Note, SubId};
-use crate::kit::words::listed;
+use crate::kit::words::{listed, spelled};
 use crate::lesson::telling::Obstacle;
 use crate::run::trace::Ending;
 use crate::sim::NodeId;
 use crate::story::Run;
-use crate::story::facts::query::Query;
+use crate::story::facts::query::{Query, SubQuery};
 use pieces::causes::{clause, hindrance, messages, noun, one_way_barrier, outage};
 
 /// The reason why an attempt brings no rows in time.
@@ -39,18 +39,26 @@ pub(super) fn joint_clause(run: &Run, obstacles: &[Obstacle], event: u32) -> Str
     listed(&clauses)
 }
 
-/// Returns one clause about `failures`. It names all faults, and at most two other reasons.
+/// Returns one clause about `failures`.
 pub(super) fn describe(run: &Run, failures: &[Failure], event: u32) -> String {
     let mut obstacles = Vec::new();
-    let mut clauses = Vec::new();
+    let mut old = Vec::new();
+    let mut slow = Vec::new();
     for failure in failures {
         match *failure {
             Failure::Fault(obstacle) => obstacles.push(obstacle),
-            Failure::TooOld(node) => clauses.push(format!("{} is too old", noun(run, node))),
-            Failure::TooSlow(node) => clauses.push(format!("{} is too slow", noun(run, node))),
+            Failure::TooOld(node) => old.push(node),
+            Failure::TooSlow(node) => slow.push(node),
         }
     }
-    clauses.truncate(2);
+    let mut clauses = Vec::new();
+    for (nodes, kind, flaw) in [(old, "replicas", "old"), (slow, "machines", "slow")] {
+        match nodes[..] {
+            [] => {}
+            [only] => clauses.push(format!("{} is too {flaw}", noun(run, only))),
+            _ => clauses.push(format!("{} {kind} are too {flaw}", spelled(nodes.len()))),
+        }
+    }
     clauses.extend((!obstacles.is_empty()).then(|| joint_clause(run, &obstacles, event)));
     clauses.join(", and ")
 }
@@ -78,9 +86,16 @@ pub(super) fn failed_attempts(run: &Run, query: &Query, sources: &[u8]) -> Vec<F
     for (event, _, note) in run.notes(query.planned).iter().take_while(|it| it.0 <= query.answered)
     {
         let &Note::Sent { id, source, to, .. } = note else { continue };
-        let mut reads = query.answer.reads.iter();
-        let has_rows = reads.any(|read| read.sub_query == id.sub_query && read.from == to);
-        if id.query == query.answer.number && sources.contains(&source) && !has_rows {
+        let read = query.answer.reads.iter().find(|read| read.sub_query == id.sub_query);
+        let has_rows = read.is_some_and(|read| read.from == to);
+        // The rows of an earlier attempt may arrive before this one has had its time.
+        let is_cut_short = |it: &SubQuery| run.span(*event, it.ended) < run.settings.timeout;
+        let is_overtaken = read.is_some() && query.sub_query(source).is_some_and(is_cut_short);
+        if id.query == query.answer.number
+            && sources.contains(&source)
+            && !has_rows
+            && !is_overtaken
+        {
             let why = why_no_rows(run, id, to, *event);
             if !all.contains(&why) {
                 all.push(why);

@@ -55,9 +55,7 @@ fn unanswered(run: &Run, asked: u32, obstacles: &[(u32, Obstacle)]) -> Told {
         }
         return no_result(last, "She stops waiting.");
     };
-    let retries =
-        if obstacles.len() > 1 { ", so sending the query again does not help" } else { "" };
-    no_result(last, &format!("{}{retries}.", clause(run, obstacle, last)))
+    no_result(last, &format!("No attempt gets a reply, because {}.", clause(run, obstacle, last)))
 }
 
 /// Explains a `wait` that is due to the manager's laptop, the engine or the way between them.
@@ -80,7 +78,7 @@ fn slow_source(run: &Run, query: &Query) -> Option<String> {
     if !failures.is_empty() {
         let next = if run.settings.replicas == 2 { "a primary" } else { "another machine" };
         let why = describe(run, &failures, query.received);
-        return Some(format!("{why}, so the engine waits, then asks {next}."));
+        return Some(format!("{why}, so the engine times out and asks {next}."));
     }
     let slowest = query.sub_queries.iter().max_by_key(|it| run.span(it.sent, it.ended))?;
     let read = query.read(slowest.source)?;
@@ -216,6 +214,7 @@ fn why_partial(run: &Run, query: &Query) -> String {
         [_] if !it.is_enabled(Line::NextReplica) => {
             format!("{why}, and the engine no longer tries another machine.")
         }
+        [Failure::Fault(_), Failure::Fault(_)] => format!("{why}, so both time out."),
         _ => format!("{why}."),
     }
 }

@@ -8,13 +8,13 @@ use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Message, Note};
 use crate::kit::words::{capitalize, dollars};
 use crate::lesson::telling::Obstacle;
-use crate::run::trace::Ending;
+use crate::run::trace::{self, Ending};
 use crate::scene::format::price;
 use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
-use pieces::causes::{barrier, because, clause, noun, outage};
+use pieces::causes::{self, barrier, because, clause, messages, noun, outage};
 
 pub(super) fn no_sale(event: u32, cause: &str) -> Told {
     Told::new(event, "does not take place", "No sale", cause)
@@ -27,7 +27,8 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
         _ => (0, false),
     });
     if !has_result {
-        return no_sale(start, &why_no_result(run, start));
+        let why = because(run, why_no_result(run, start), start);
+        return no_sale(start, &format!("She has no result to choose a holding from{why}."));
     }
     if matches!(note, Note::NothingToSell) {
         return no_sale(
@@ -45,14 +46,10 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
         let cause = "The order arrives twice, and the feed does not check its number.";
         return Told::new(again.sent_by, "is carried out twice", "Sold twice", cause);
     }
-    if let Some(mut told) = replies.iter().find_map(|reply| proceeds(run, start, reply.ending)) {
-        let is_deferred = run.trace.record(start).time > due;
-        let pause = is_deferred.then_some((start, Obstacle::Paused(MANAGER)));
-        if let Some((_, obstacle)) = hindrance.or(pause) {
-            told.cause += &format!(" She waits, because {}.", clause(run, obstacle, told.event));
-        }
-        told.wait = Some(run.trace.record(told.event).time.since(due));
-        return told;
+    let pause = (run.trace.record(start).time > due).then_some(Obstacle::Paused(MANAGER));
+    let holdup = hindrance.map(|(_, obstacle)| obstacle).or(pause);
+    if let Some(told) = replies.iter().find_map(|it| proceeds(run, start, it.ending, holdup)) {
+        return Told { wait: Some(run.trace.record(told.event).time.since(due)), ..told };
     }
     // If every message arrives, only a crash can have made the laptop forget the order.
     let (event, obstacle) = hindrance.unwrap_or((run.trace.last(), Obstacle::Down(MANAGER)));
@@ -72,33 +69,34 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     Told::new(event, "is never confirmed to the manager", "Not confirmed", &cause)
 }
 
-/// Says that the manager has no result at `event`, and names any fault that keeps one from her.
-fn why_no_result(run: &Run, event: u32) -> String {
+/// Returns the fault that has kept a result from the manager until `event`.
+fn why_no_result(run: &Run, event: u32) -> Option<Obstacle> {
     let attempts =
         hindered(run, event, &|it| matches!(it, Message::Ask { .. } | Message::Answer(_)));
     let obstacle = barrier(run, MANAGER, ENGINE, event).or(attempts.last().map(|it| it.1));
-    let why = because(run, obstacle.or(outage(run.trace, MANAGER, 0, event)), event);
-    format!("She has no result on her screen to choose a holding from{why}.")
+    obstacle.or([MANAGER, ENGINE].into_iter().find_map(|id| outage(run.trace, id, 0, event)))
 }
 
 /// Tells the sale from `start`, if the reply with this `ending` confirms it.
-fn proceeds(run: &Run, start: u32, ending: Ending) -> Option<Told> {
+fn proceeds(run: &Run, start: u32, ending: Ending, holdup: Option<Obstacle>) -> Option<Told> {
     let Ending::Arrived(event) = ending else { return None };
     let (_, note) = first_note(run, event, &|_| true).filter(|(at, _)| *at == event)?;
     let &Note::Sold { shares, expected, paid, ref answer, .. } = note else { return None };
     let source = run.settings.source_of(run.trace.record(run.trace.record(event).cause?).node?);
-    let origin = price_origin(run, answer, source, start)?;
+    let (origin, lag) = price_origin(run, answer, source, start)?;
+    let wait = holdup.map(|it| format!("she waits, because {}.", clause(run, it, event)));
+    let lag = lag.filter(|_| paid != expected);
+    let lag = lag.map(|it| format!("her price is behind because {}.", clause(run, it, event)));
+    let fault = wait.or(no_fall(run, event)).or(lag);
+    let fault = fault.map(|it| format!(" {}", capitalize(&it))).unwrap_or_default();
     let mut cause = format!("She relies on {} from {origin}", price(expected));
     if paid == expected {
-        cause += ", and that is the live price.";
-        if let Some(luck) = no_fall(run, event) {
-            cause = format!("{cause} {}", capitalize(&luck));
-        }
+        cause += &format!(", and that is the live price.{fault}");
         return Some(
             Told::new(event, "brings what the manager expects", "As expected", &cause).right(0),
         );
     }
-    cause += &format!(", but the live price is {}.", price(paid));
+    cause += &format!(", but the live price is {}.{fault}", price(paid));
     let direction = if paid < expected { "less" } else { "more" };
     let cell = format!("{} {direction}", dollars(((paid - expected).abs() * shares + 50) / 100));
     let predicate = format!("brings {direction} than the manager expects");
@@ -106,15 +104,27 @@ fn proceeds(run: &Run, start: u32, ending: Ending) -> Option<Told> {
 }
 
 /// Names where the prices of `source` in `answer` come from, which is on the screen at `event`.
-fn price_origin(run: &Run, answer: &Answer, source: u8, event: u32) -> Option<String> {
+/// Also returns the first fault that has kept newer ones away.
+fn price_origin(
+    run: &Run,
+    answer: &Answer,
+    source: u8,
+    event: u32,
+) -> Option<(String, Option<Obstacle>)> {
     if asked(run, answer.number + 1).is_some_and(|next| next < event) {
-        return Some("an earlier query, as the latest has no result yet".to_string());
+        return Some(("an earlier query".to_string(), why_no_result(run, event)));
     }
     let query = Query::find(run, answer.number)?;
     let read = query.read(source)?;
-    Some(match query.origin(run, read) {
+    let primary = run.settings.replica(source, 0);
+    let updates = messages(run, event, &|it, _| (it.name.from, it.name.to) == (primary, read.from));
+    let is_missed = |it: &&(&trace::Message, &Message)| run.obstacle_of(it.0, event).is_some();
+    let missed = updates.iter().rev().take_while(is_missed).last();
+    let lag = missed.and_then(|(update, _)| causes::hindrance(run, update, event));
+    let origin = match query.origin(run, read) {
         Origin::Copy => "the central copy".to_string(),
         Origin::Cache => "the engine's cache".to_string(),
         _ => noun(run, read.from),
-    })
+    };
+    Some((origin, lag))
 }

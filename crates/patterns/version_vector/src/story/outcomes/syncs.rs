@@ -135,7 +135,7 @@ pub(super) fn why_behind(run: &Run) -> Vec<String> {
         let change = if alike().all(|it| it.writer == gap.writer) {
             format!("{}'s change", letter(gap.writer))
         } else {
-            "changes made elsewhere".to_string()
+            "some of the changes".to_string()
         };
         let verb = if ids.len() == 1 { "misses" } else { "miss" };
         let sentence = match &gap.fault {

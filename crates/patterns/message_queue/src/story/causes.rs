@@ -28,20 +28,15 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
         job_before(run, packer, at).filter(|job| job.order == order)?;
         return Some((at, format!("{packer} crashes between committing and shipping.")));
     }
-    let (at, cause) = match lost_call(run, order) {
-        Some((at, Loss::Down)) => (at, "Packer 1 is down when the shop calls it."),
-        Some((at, _)) => {
-            let (call, _) = messages(run, at, &|_, it| *it == Message::Order(order)).pop()?;
-            let why = because(run, hindrance(run, call, at), at);
-            let anyway = if is_down(run, PACKER_1, at) { " Packer 1 is down anyway." } else { "" };
-            return Some((at, format!("The shop’s only call does not arrive{why}.{anyway}")));
-        }
-        None => {
-            let ordered = event_of(run, 0, Note::Ordered(order))?;
-            (crash(run, PACKER_1, ordered)?.from, "Packer 1 crashes with the only copy.")
-        }
+    let Some((at, loss)) = lost_call(run, order) else {
+        let at = crash(run, PACKER_1, event_of(run, 0, Note::Ordered(order))?)?.from;
+        return Some((at, "Packer 1 crashes with the only copy.".into()));
     };
-    Some((at, cause.to_string()))
+    let (call, _) = messages(run, at, &|_, it| *it == Message::Order(order)).pop()?;
+    let why = because(run, hindrance(run, call, at), at);
+    let is_moot = loss != Loss::Down && is_down(run, PACKER_1, at);
+    let anyway = if is_moot { " Packer 1 is down anyway." } else { "" };
+    Some((at, format!("The shop’s only call does not arrive{why}.{anyway}")))
 }
 
 /// Says where `order` waits, and names the first obstacle on the rest of its way.

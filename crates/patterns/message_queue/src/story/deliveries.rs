@@ -34,8 +34,8 @@ pub(super) fn why_shipped(run: &Run, parcels: &[Order]) -> Option<String> {
     let reasons = [
         journey.outage(run),
         journey.mishap(run),
-        journey.takeover(run),
         luck,
+        journey.takeover(run),
         journey.extra_work(run),
     ];
     let reasons: Vec<String> = reasons.into_iter().flatten().take(2).collect();
@@ -139,7 +139,8 @@ impl Journey {
         run.trace.letters.iter().zip(run.end.payloads).rev().find_map(|(message, content)| {
             let (from, to) = (message.name.from, message.name.to);
             let until = self.needs_until(run, from)?.min(self.needs_until(run, to)?);
-            if matches!(content, Message::Heartbeat | Message::Stored(_)) {
+            let is_later = matches!(content, Message::Order(it) if it.number > self.order.number);
+            if is_later || matches!(content, Message::Heartbeat | Message::Stored(_)) {
                 return None;
             }
             let obstacle = hindrance(run, message, self.shipped)?;
@@ -181,7 +182,7 @@ impl Journey {
     /// Tells the last rebalance that takes the order's partition from another, silent packer.
     fn takeover(&self, run: &Run) -> Option<String> {
         let (_, why) = self.former_owner(run, self.order)?;
-        Some(format!("{why}. A rebalance gives its partition to {}.", self.packer))
+        Some(format!("{why}, so a rebalance gives its partition to {}.", self.packer))
     }
 
     /// Tells of an order that the packer has inherited from a further packer, and ships first.
@@ -214,10 +215,13 @@ fn timeout(run: &Run, packer: PackerId, event: u32) -> String {
     let node = run.settings.node_of(packer);
     let last = messages(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER)).pop();
     let mishap = last.and_then(|(message, _)| hindrance(run, message, event));
-    let stoppage = run.stoppage(node, event);
-    let also = stoppage.and(mishap).map(|it| format!(" and {}", clause(run, it, event)));
-    let why = because(run, stoppage.or(mishap), event);
-    format!("{packer} times out{why}{}", also.unwrap_or_default())
+    let state = match run.stoppage(node, event) {
+        Some(Obstacle::Down(_)) => "down",
+        Some(_) => "paused",
+        None => return format!("{packer} times out{}", because(run, mishap, event)),
+    };
+    let after = mishap.map(|it| format!(" while {}", clause(run, it, event)));
+    format!("{packer} is {state} and times out{}", after.unwrap_or_default())
 }
 
 fn has_open_poll(run: &Run, node: NodeId, event: u32) -> bool {
@@ -229,7 +233,11 @@ fn idle_packer(run: &Run, order: Order) -> Option<String> {
     appended(run, order).filter(|(_, partition)| *partition == 0)?;
     let takes = run.events(|note| matches!(note, Note::Took(_)));
     let is_idle = takes.iter().all(|at| packer_of(run, *at) != Some(PACKER_1));
-    is_idle.then(|| "Packer 1 never gets an order, so it cannot repeat one.".to_string())
+    let node = run.settings.node_of(PACKER_1);
+    let at = shipped(run, order)?;
+    let own = messages(run, at, &|it, _| [it.name.from, it.name.to].contains(&node));
+    let why = because(run, own.iter().find_map(|(it, _)| hindrance(run, it, at)), at);
+    is_idle.then(|| format!("Packer 1 never gets an order to repeat{why}."))
 }
 
 /// Tells of a packer that has also taken one of `parcels`, but can no longer ship it.
@@ -252,40 +260,28 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> String {
     if !run.settings.queue {
         return "The call arrives twice, and the dock does not check for repeats.".into();
     }
-    let takes = run.events(|note| *note == Note::Took(order));
-    let reason = match takes[..] {
-        [.., previous, last] => interruption(run, previous, last),
-        _ => None,
-    };
-    let reason = reason.unwrap_or("Packing is interrupted".to_string());
-    let mishap = setback_before_repeat(run, order).map(|it| it + " ").unwrap_or_default();
-    format!("{mishap}{reason}. {order} is not committed yet, so it is packed again.")
+    why_retaken(run, order).unwrap_or_default()
 }
 
-/// Tells the message that holds up the commit of `order`, if that is not the first order to repeat.
-fn setback_before_repeat(run: &Run, order: Order) -> Option<String> {
-    let (_, first) = run.first(0, |note| match *note {
-        Note::ShippedAgain(it) => Some(it),
-        _ => None,
-    })?;
-    let journey = Journey::of(run, &[order]).filter(|_| first != order)?;
-    let retaken = run.events(|note| *note == Note::Took(order)).pop()?;
-    Journey { taken: retaken, shipped: retaken, ..journey }.mishap(run)
-}
-
-/// Returns a clause about the rebalance or the crash that interrupts the work begun at `from`.
-fn interruption(run: &Run, from: u32, to: u32) -> Option<String> {
+/// Tells the crash or the rebalance before `order` is last taken, and what holds up its commit.
+fn why_retaken(run: &Run, order: Order) -> Option<String> {
+    let [.., from, to] = run.events(|note| *note == Note::Took(order))[..] else { return None };
     let worker = packer_of(run, from)?;
-    let mut notes = run.notes(from).iter().take_while(|(at, ..)| *at < to);
-    let rebalance = notes.find_map(|&(at, _, note)| match note {
-        Note::Rebalanced { packer, cause: Cause::Silent, .. } => {
-            (packer == worker).then(|| timeout(run, packer, at))
-        }
-        Note::Rebalanced { packer, .. } => Some(format!("{packer} rejoins and causes a rebalance")),
+    let earlier = run.notes(0).iter().filter(|(at, ..)| *at < to);
+    let rebalances = earlier.filter_map(|&(at, _, note)| match note {
+        Note::Rebalanced { packer, cause, .. } => Some((at, packer, cause)),
         _ => None,
     });
-    rebalance
-        .or(crash(run, worker, from).filter(|it| it.from < to).map(|_| format!("{worker} crashes")))
+    let nearest = rebalances.min_by_key(|(at, ..)| (*at < from, at.abs_diff(from)));
+    let reason = match nearest {
+        _ if crash(run, worker, from).is_some_and(|it| it.from < to) => format!("{worker} crashes"),
+        Some((at, packer, Cause::Silent)) => timeout(run, packer, at),
+        other => format!("{} rejoins and causes a rebalance", other?.1),
+    };
+    let journey = Journey { taken: to, shipped: to, ..Journey::of(run, &[order])? };
+    let outage = journey.outage(run).filter(|_| matches!(nearest, Some((.., Cause::Joined))));
+    let holdup = journey.mishap(run).or(outage).map(|it| it + " ").unwrap_or_default();
+    Some(format!("{holdup}{reason}. {order} is not committed yet, so it is packed again."))
 }
 
 pub(super) fn why_overtaken(run: &Run, order: Order, later: Order) -> String {

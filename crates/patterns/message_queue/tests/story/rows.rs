@@ -30,7 +30,7 @@ const CASES: &[[&str; 4]] = &[
         "off=dedup&skip=all&do=0.split.P2~100ms.order.S.Ana~600ms.pause.P1~5s.resume.P1",
         "Ana’s orders",
         "2 shipped, 1 extra",
-        "Packer 1 times out",
+        "paused and times out",
     ],
     [
         "queue=off&skip=all&do=0.pause.S~100ms.crash.P1~200ms.order.S.Ana\

@@ -158,7 +158,7 @@ fn leader_is_spared(run: &Run, story: &mut Telling) -> Option<()> {
     run.settings.working_leader(run.end.world)?;
     let reason = match replaceable_leader(run, last) {
         Some(_) => "With your changes, this run leaves that crash out",
-        None => "This run leaves that crash out, and too few nodes remain to survive it",
+        None => "This run leaves that crash out, and too few healthy nodes would remain",
     };
     story.part("leader-fails", last, "The chapter ends early").focus(LOGS).say(format!(
         "Next, the chapter would crash the leader. {reason}. The machine is \

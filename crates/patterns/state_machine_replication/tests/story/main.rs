@@ -103,6 +103,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(1, "", "~0.cut.B-S2"),
     "do=234.328ms.crash.B&skip=9.1.145083s&note=chapter.2",
     "do=750ms.crash.A~750ms.crash.B&note=chapter.2",
+    "do=0.pause.C&note=chapter.2",
     "do=400ms.disk.C.10s&note=chapter.2",
     "do=300ms.read.OP&note=chapter.2",
     "do=0.cut.C-ES~900ms.crash.A~900ms.crash.B~900ms.crash.C&note=chapter.2",

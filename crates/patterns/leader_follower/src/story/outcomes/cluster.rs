@@ -57,8 +57,7 @@ pub(super) fn failover_setbacks(run: &Run, event: u32) -> Vec<Obstacle> {
 fn why_unfinished(run: &Run, start: u32) -> String {
     let last = run.trace.last();
     if run.events(|note| matches!(note, Note::Chose { .. })).pop() > Some(start) {
-        let faults = setbacks(run, last, &|_, it| matches!(it, Message::Promote { .. }));
-        let why = reasons(run, "because", &faults, last);
+        let why = because(run, failover_setbacks(run, last).pop(), last);
         return format!("The chosen node does not learn of its promotion{why}.");
     }
     let mut faults = setbacks(run, last, &|it, _| it.sent_by == start);
@@ -159,7 +158,7 @@ pub(super) fn followers(run: &Run) -> Outcome {
         let node = name(id);
         if let Some(obstacle) = one_way_barrier(run, leader, id, last) {
             let fault = capitalize(&clause(run, obstacle, last));
-            causes.push(format!("{fault}, so {node} gets no further changes."));
+            causes.push(format!("{fault}, so that follower gets no further changes."));
         } else if follower.epoch > newest.epoch && is_on(run, Line::Fence) {
             causes.push(format!("{node} has heard of a failover, so it rejects the old leader."));
         } else if follower.end != newest.end && !is_on(run, Line::Resend) {

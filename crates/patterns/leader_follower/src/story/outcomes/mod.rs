@@ -11,6 +11,7 @@ use crate::engine::protocol::newest_leader;
 use crate::kit::words::listed;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace;
+use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span};
 use pieces::causes::{clause, hindrance, messages};
 
@@ -32,10 +33,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     }
     // The save's cause explains a failed failover, so a full card can best spare that row.
     if lacks_new_leader(run) {
-        let (requests, failovers): (Vec<_>, Vec<_>) =
-            orders.into_iter().partition(|order| USERS.contains(&order.node));
-        orders = requests;
-        orders.extend(failovers);
+        sort_by_key(&mut orders, |order| u32::from(!USERS.contains(&order.node)));
     }
     for order in &orders {
         all.push(if USERS.contains(&order.node) {

@@ -148,21 +148,20 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
         let why = why_unsaved(run, read);
         return format!("That is still current. The leader has taken no change{why}.");
     }
-    if page.missed.as_ref().is_some_and(|save| save.position.epoch < page.reply.position.epoch) {
-        return "The new leader’s log lacks the saved change.".to_string();
-    }
     let copies = copy_setbacks(run, read.node, answered);
     let why = reasons(run, "because", &copies, answered);
+    let is_lost =
+        page.missed.as_ref().is_some_and(|it| it.position.epoch < page.reply.position.epoch);
+    let loss = is_lost.then_some("The new leader’s log lacks the saved change.");
     if read.held.is_some() {
-        if lacks_new_leader(run) {
-            let why = reasons(run, "because", &failover_setbacks(run, answered), answered);
-            return format!(
-                "No follower takes over{why}. So {node} holds the read for the old leader’s copy."
-            );
-        }
-        let why =
-            reasons(run, "because", &[copies, failover_setbacks(run, answered)].concat(), answered);
-        return format!("{node} is behind at first{why}. It holds the read until it catches up.");
+        let faults = [copies, failover_setbacks(run, answered)].concat();
+        let why = reasons(run, "because", &faults, answered);
+        let end = loss.or(lacks_new_leader(run).then_some("No follower takes over meanwhile."));
+        let end = end.unwrap_or("It answers once it has caught up.");
+        return format!("{node} is behind and holds the read{why}. {end}");
+    }
+    if let Some(loss) = loss {
+        return loss.to_string();
     }
     if page.missed.is_none() && page.went_back_from.is_none() {
         if page.reply.address == Address::INITIAL && page.reply.position.length == 1 {
@@ -174,11 +173,8 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
         }
         let mut delays = setbacks(run, answered, &|it, _| it.sent_by == read.began);
         delays.extend(pause_before(run, read));
-        let why = if delays.is_empty() {
-            reasons(run, "although", &copies, answered)
-        } else {
-            reasons(run, "while", &delays, answered)
-        };
+        let conjunction = if delays.is_empty() { "although" } else { "while" };
+        let why = reasons(run, conjunction, &[copies, delays].concat(), answered);
         return format!("The change reaches {node} before the read does{why}.");
     }
     let is_own = page.missed.as_ref().is_some_and(|save| save.user == read.user);

@@ -64,12 +64,14 @@ pub(crate) fn reached(run: &Run, at: u32, from: NodeId) -> Voters {
     run.at(at, |now| nodes_where(run, &|id| others.has(id) && connected(now.world, from, id)))
 }
 
-/// Returns the working leader, if a connected majority would remain without it.
+/// Returns the working leader, if a connected majority with ordinary disks would remain.
 pub(crate) fn replaceable_leader(run: &Run, at: u32) -> Option<NodeId> {
     let leader = run.at(at, |now| Some(run.settings.working_leader(now.world)?.0))?;
     let voters = run.settings.initial_voters();
-    let group = |id| 1 + reached(run, at, id).iter().filter(|other| *other != leader).count();
-    voters.iter().any(|id| id != leader && group(id) >= voters.majority()).then_some(leader)
+    let disks = run.trace.stage().disks(at);
+    let can_vote = |id: &NodeId| *id != leader && disks[id.index()].is_none();
+    let group = |id| 1 + reached(run, at, id).iter().filter(can_vote).count();
+    voters.iter().any(|id| can_vote(&id) && group(id) >= voters.majority()).then_some(leader)
 }
 
 /// Returns the event at which `follower` is first known to store entry `index`, after `from`.

@@ -2,7 +2,7 @@
 
 use super::obstacles::{self, told};
 use super::{Task, is_replicated};
-use crate::checks::leaderless;
+use crate::checks::leaderless::Obstacle::{Chance, Unanswered};
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Action;
 use crate::kit::words::capitalize;
@@ -28,8 +28,8 @@ pub(super) fn why_leaderless(run: &Run) -> String {
     let raft = run.settings;
     let faults = told(run, ". In the end, ", &obstacles::at_end(run, None), run.trace.last());
     let reason = raft.obstacle(run.end.world).or(raft.built_in_obstacle());
-    // A vote that waits for a slow disk looks like one that the network has lost.
-    let reason = reason.filter(|it| *it != leaderless::Obstacle::Unanswered || faults.is_empty());
+    // A vote that waits for a slow disk looks like bad luck, or like a lost message.
+    let reason = reason.filter(|it| !matches!(it, Unanswered | Chance) || faults.is_empty());
     format!("There is no working leader{}{faults}.", text::because(raft, reason))
 }
 
@@ -105,11 +105,18 @@ pub(super) fn with_course(
     let is_same_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == leader);
     others.retain(|it| !(own.contains(it) || own.iter().any(is_split) && is_same_split(it)));
     let why = told(run, ", because ", &own, event);
-    let meanwhile = told(run, ". Meanwhile, ", &others, event);
+    let mut meanwhile = told(run, ". Meanwhile, ", &others, event);
+    // An earlier fault may have made the node lead that the script then crashes.
+    let fallen = wins(run, 0, order.due).pop().filter(|it| own == [Obstacle::Down(it.node)]);
+    if let Some(old) = fallen.filter(|_| request.ask == Action::Alert) {
+        let earlier = obstacles::among_nodes(run, old.node, 0, old.at);
+        if !earlier.is_empty() {
+            meanwhile = told(run, ". It was the leader, elected while ", &earlier, event);
+        }
+    }
     let election = election(run, order.due, event).unwrap_or_default();
-    let subject =
-        if matches!(request.ask, Action::Reading(..)) { "The slowest" } else { "The request" };
-    outcome.because(format!("{subject} {opening}{why}{meanwhile}.{election}"))
+    let kind = if matches!(request.ask, Action::Reading(..)) { "slowest one" } else { "request" };
+    outcome.because(format!("The {kind} {opening}{why}{meanwhile}.{election}"))
 }
 
 /// Returns a sentence about the last election between two events, after a space.
@@ -124,5 +131,5 @@ fn election(run: &Run, from: u32, to: u32) -> Option<String> {
     if !run.settings.is_enabled(Line::RandomTimeout) && candidacies(run, 1).len() > 1 {
         return Some(format!(" Equal timers split the votes until {wins_term}."));
     }
-    Some(format!(" It succeeds after {wins_term}."))
+    Some(format!(" Success comes after {wins_term}."))
 }

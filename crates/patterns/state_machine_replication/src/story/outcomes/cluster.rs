@@ -125,7 +125,7 @@ pub(super) fn agreement(run: &Run) -> Outcome {
             return row(outcome.costing(1), cell);
         }
         let outcome = Outcome::new(last, "No running node is behind in the end.");
-        return row(outcome.because("Each has every committed entry."), "Running nodes agree");
+        return row(outcome.because("They have every committed entry."), "Running nodes agree");
     }
     let faults: Vec<_> = behind.iter().filter_map(|id| barrier(run, id, leader?, last)).collect();
     let why = told(run, ", because ", &faults, last);

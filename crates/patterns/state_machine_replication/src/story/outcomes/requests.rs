@@ -132,7 +132,7 @@ pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
     let slowest = tasks.iter().max_by_key(|task| Some(task.1?.age(run, answer(task)?)))?;
     outcome.event = answer(slowest)?;
     outcome =
-        with_course(run, outcome, (&slowest.0, &slowest.1?), "Even the slowest needs no retry");
+        with_course(run, outcome, (&slowest.0, &slowest.1?), "The slowest one needs no retry");
     outcome.event = event;
     Some(outcome)
 }

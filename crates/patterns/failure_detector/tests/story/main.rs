@@ -119,6 +119,7 @@ const SUBJECT: Subject = Subject {
         "detector=swim&members=4&loss=50%&note=chapter.2",
         "do=3s.cut.O-S1&note=chapter.2",
         "do=4.625s.delay.S3-M.5.426ms&note=chapter.2",
+        "do=3.2s.pause.S1~3.7s.resume.S1&note=chapter.2",
         // The meanings of message faults
         "do=0.dup.S1-M.2~0.dup.M-G.1~0.dup.M-O.1&note=chapter.2",
         "do=0.drop.S1-M.1~0.drop.S3-M.10~0.drop.S3-O.1&note=chapter.2",
@@ -318,7 +319,7 @@ fn a_row_names_the_cause_in_its_own_run() {
         (problem_with!("1.9s.split.M~2s.heal"), "false-alarms", "1 (Service 2)", "delayed"),
         (problem_with!("1s.split.O,B"), "clients-S2", "Get answers", "despite the alarm"),
         (problem_with!("0.split.S2"), "in-use", "3 of 4", "none crosses the cut"),
-        (limit_with!("0.split.S2"), "false-alarms", "2", "before its real crash"),
+        (limit_with!("0.split.S2"), "false-alarms", "2", "every heartbeat of Service 2"),
         (limit_with!("0.split.S4"), "false-alarms", "2", "every heartbeat of Service 4"),
         (problem_with!("0.split.O"), "in-use", "3 of 4", "Service 2 runs, but"),
         (problem_with!("2.895s.split.S2"), "false-alarms", "1 (Service 2)", "delayed"),

@@ -230,10 +230,10 @@ fn each_row_has_its_cell_and_names_its_cause() {
         (changed!(1, "do=0.drop.E-M.1"), "The first query", "Old prices", "central copy"),
         (changed!(3, "&off=time-at-source"), "The first query", "Wrong age", "look newer"),
         ("do=1s.split.E", "The sale", "No sale", "is cut off"),
-        ("do=1s.crash.FA1", "The third query", "Correct", "Feed A's primary is down"),
+        ("do=1s.crash.FA1", "The third query", "Correct", "needs no primary"),
         ("do=1s.crash.FA2", "The third query", "Correct", "replica has the new prices"),
         ("do=3.8s.split.FB2,P2", "The second query", "Correct", "Portfolio DB's replica and"),
-        (changed!(1, "do=7.3s.split.FA1"), "Later queries", "Work as usual", "no message had to"),
+        (changed!(1, "do=7.3s.split.FA1"), "Later queries", "Work as usual", "every source"),
         (changed!(3, "~9s.split.P1,FA1"), "Later queries", "Without 3 sources", "Feed A's"),
         (
             changed!(3, "~8.8s.split.P2,R2"),

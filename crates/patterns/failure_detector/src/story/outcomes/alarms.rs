@@ -58,9 +58,7 @@ pub(super) fn why_raised(facts: &Facts, alarm: &Alarm, told: u32) -> String {
             let is_apart = |id: &NodeId| {
                 facts.run.is_cut_off(*id, MONITOR, at) || facts.run.is_cut_off(*id, MONITOR, told)
             };
-            if facts.trouble(service, told, told) == Some(Trouble::Crash) {
-                format!("The cut made {name} look dead even before its real crash.")
-            } else if facts.settings.watched().filter(is_apart).count() <= 1 {
+            if facts.settings.watched().filter(is_apart).count() <= 1 {
                 format!("The cut stops every heartbeat of {name}, which looks like a crash.")
             } else {
                 "The cut stops the heartbeats of several services, which looks like a crash.".into()

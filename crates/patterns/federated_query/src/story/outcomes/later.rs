@@ -5,11 +5,12 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::{Harm, Obstacle};
-use crate::run::trace::{Ending, StretchKind};
 use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
 use crate::story::facts::is_central;
 use pieces::causes::{barrier, clause, one_way_barrier};
+
+const ALL_WELL: &str = "At the end, an up-to-date machine of every source can be reached.";
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Flaw {
@@ -41,7 +42,7 @@ pub(super) fn tell(run: &Run) -> Told {
     let all: Vec<Trouble> = sources.iter().filter_map(|source| trouble(run, *source)).collect();
     let (predicate, cell) = match &all[..] {
         [] => {
-            return Told::new(end, "would work as usual", "Work as usual", why_usual(run)).right(0);
+            return Told::new(end, "would work as usual", "Work as usual", ALL_WELL).right(0);
         }
         [only] => effect_of_one(run, only),
         _ => effect_of_several(&all),
@@ -84,18 +85,6 @@ fn cause(run: &Run, all: &[Trouble]) -> String {
     }
     let sentence = |it: &Trouble| format!("{}, {}.", clause(run, it.obstacle, end), it.effect);
     Vec::from_iter(all.iter().map(|it| capitalize(&sentence(it)))).join(" ")
-}
-
-fn why_usual(run: &Run) -> &'static str {
-    let has_cut = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Cut(_)));
-    let has_loss = run.trace.letters.iter().any(|it| matches!(it.ending, Ending::Lost(..)));
-    if has_cut && !has_loss {
-        "The cut has done no harm, because no message had to cross it while it lasted."
-    } else if is_central(run) {
-        "At the end, the central database can reach every source for its next copy."
-    } else {
-        "At the end, the engine can reach an up-to-date machine of every source."
-    }
 }
 
 /// Follows a sub-query through the machines of `source`, in the order in which they are asked.

@@ -33,12 +33,9 @@ pub(super) fn tell(run: &Run, number: u32, asked: u32, due: Time) -> Told {
     let mut told = quality(run, &query);
     let wait = run.trace.record(query.received).time.since(due);
     let holdup = hold_up(run, &query, wait, &obstacles).or_else(|| slow_source(run, &query));
-    if let Some(holdup) = holdup {
-        let rest = Some(told.cause).filter(|it| !it.is_empty()).or_else(|| caught_up(run, &query));
-        told.cause = format!("{} {}", capitalize(&holdup), rest.unwrap_or_default()).trim().into();
-    } else if told.cause.is_empty() {
-        told.cause = how_served(run, &query);
-    }
+    let course = holdup.or_else(|| told.cause.is_empty().then(|| how_served(run, &query)));
+    let flaw = Some(told.cause).filter(|it| !it.is_empty()).or_else(|| caught_up(run, &query));
+    told.cause = capitalize(&Vec::from_iter(course.into_iter().chain(flaw)).join(" "));
     Told { wait: Some(wait), ..told }
 }
 
@@ -297,13 +294,6 @@ fn how_served(run: &Run, query: &Query) -> String {
         "The engine's cache still has rows for this query."
     } else if !all_from(Origin::Replica) {
         "The engine gets rows from every source."
-    } else if let Some(recovery) = caught_up(run, query) {
-        let mut primaries = query.answer.reads.iter().map(|read| it.replica(read.source, 0));
-        if let Some(outage) = primaries.find_map(|id| run.stoppage(id, query.planned)) {
-            let outage = capitalize(&clause(run, outage, query.planned));
-            return format!("{outage}, but its replica has missed no big change. {recovery}");
-        }
-        return recovery;
     } else {
         "A replica of each source answers, so the query needs no primary."
     };

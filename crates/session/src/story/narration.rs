@@ -6,6 +6,7 @@ use super::changed::Teller;
 use super::experiments;
 use super::origin::Origin;
 use super::place::StoryPlace;
+use crate::lesson::storyboard::Part;
 use crate::lesson::telling::Telling;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
@@ -20,6 +21,7 @@ pub(crate) struct Narration {
     pub add_narrator: fn(&mut Trace),
     pub experiment: fn(&dyn AnyLesson, &'static Preset, &Link, &mut Trace) -> StoryPlace,
     pub tell_edits: fn(&Teller<'_>, &mut Telling),
+    pub end_further_run: fn(&Teller<'_>, &mut Telling, &Part),
     pub as_main_chapter: fn(&Session, &Catalog, &Link) -> Option<Session>,
 }
 
@@ -30,6 +32,7 @@ const NARRATION: Chunk<Narration> = chunk!(
         add_narrator,
         experiment,
         tell_edits: |teller, telling| teller.tell_edits(telling),
+        end_further_run: |teller, telling, part| teller.end_further_run(telling, part),
         as_main_chapter: Session::as_main_chapter,
     }
 );

@@ -28,11 +28,15 @@ impl Teller<'_> {
         self.tell_consequences(telling);
         self.tell_clashes(telling);
         self.tell_rules(telling);
+        telling.parts.iter_mut().filter(|it| it.id.starts_with(ADDED_FAULTS)).for_each(shorten);
+        self.tell_limit(telling);
+    }
+
+    pub(super) fn tell_limit(&self, telling: &mut Telling) {
         if let Some(notice) = limit::notice(self.trace, self.edits) {
             let part = ToldPart::new(LIMIT, self.trace.last(), "The run hits its limit");
-            self.insert(telling, telling.parts.len(), part).say(notice);
+            shorten(self.insert(telling, telling.parts.len(), part).say(notice));
         }
-        telling.parts.iter_mut().filter(|it| it.id.starts_with(ADDED_FAULTS)).for_each(shorten);
     }
 
     pub(super) fn texts(&self) -> FaultTexts<'_> {

@@ -161,7 +161,16 @@ impl Teller<'_> {
     fn complete_further_run(&self, telling: &mut Telling, written: &Part) {
         if telling.parts.first().is_some_and(|first| first.event < self.edits.onset()) {
             self.complete_chapter(telling);
+        } else if !telling.lacks_outcomes {
+            (narration().end_further_run)(self, telling, written);
         } else if !telling.fits {
+            // The run needs a part until the chunk has loaded.
+            telling.parts.push(own_run(written.id, self.trace.last()));
+        }
+    }
+
+    pub(crate) fn end_further_run(&self, telling: &mut Telling, written: &Part) {
+        if !telling.fits {
             let mut part = self.stand_in(written.id, written.runs[0].1);
             part.cues(self.layout_of(written.cues));
             telling.parts.retain(|earlier| earlier.id != written.id);
@@ -171,6 +180,7 @@ impl Teller<'_> {
             }
             telling.parts.push(part);
         }
+        self.tell_limit(telling);
     }
 
     /// Puts back the parts before the reader's first addition that the story's `function` has

@@ -1,15 +1,15 @@
 //! Says why a clerk's transaction ends as it does.
 
 use super::Run;
-use super::facts::Attempt;
 use crate::checks::requests::{Progress, Request};
 use crate::engine::algorithm::Line;
+use crate::engine::commands::Command;
 use crate::engine::message::{Message, Reply, Statement, TxId};
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, StretchKind};
+use crate::run::trace::{self, Ending, StretchKind};
 use crate::settings::Level;
 use crate::sim::{NodeId, Status, Time};
 use pieces::causes::{hindrance, holdups, messages};
@@ -27,8 +27,7 @@ pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {
             // Ana goes first, so her trouble can leave the seats to another clerk.
             let has_seats = clerk != ANA && !request.sold.is_empty();
             let is_overbooked = run.end.world.history().boat.overbooked() > 0;
-            let is_affected =
-                wait.is_some() || (has_seats && !is_overbooked && !sells_beside_ana(run, request));
+            let is_affected = wait.is_some() || (has_seats && !is_overbooked && do_sales_meet(run));
             let fault =
                 theirs().filter(|_| is_affected && (wait.is_some() || own.is_none())).or(own);
             let is_held = !holdups(run, Time(0), event).is_empty();
@@ -66,19 +65,23 @@ pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
         |note: &Note| note.0.clerk == clerk && matches!(note.1, Step::Committed | Step::RolledBack);
     let event = run.events(is_end).pop().map_or(event, |end| end.min(event));
     let start = run.orders().iter().find(|it| it.node == clerk)?.due;
+    let is_awaited = |resume| resume < run.trace.last() && run.span(resume, resume + 1).0 == 0;
     let begun = run.trace.stretches.iter().filter(|it| it.from <= event);
     let stop = begun.rev().filter(|it| it.to.is_none_or(|end| end > start)).find_map(|stretch| {
         let verb = match stretch.kind {
             StretchKind::Down(id) if id == clerk => "crashed",
-            StretchKind::Paused(id) if id == clerk => "paused",
+            StretchKind::Paused(id) if id == clerk && stretch.to.is_none_or(is_awaited) => "paused",
             _ => return None,
         };
         let is_back = stretch.to.is_some_and(|end| end <= event);
         let sequel = if is_back { " and come back" } else { "" };
         Some(format!("{}'s computer has {verb}{sequel}.", name(clerk)))
     });
-    let own = messages(run, event, &|it, _| {
-        [it.name.from, it.name.to].contains(&clerk) && it.sent_by < event && it.copy_of.is_none()
+    // A stopped clerk no longer waits for a slow message.
+    let is_up = run.stoppage(clerk, event).is_none();
+    let matters = |it: &trace::Message| is_up || matches!(it.ending, Ending::Lost(..));
+    let own = messages(run, event.saturating_sub(1), &|it, _| {
+        [it.name.from, it.name.to].contains(&clerk) && it.copy_of.is_none() && matters(it)
     });
     let mishaps = own.into_iter().filter_map(|(it, content)| mishap(run, it, *content, event));
     let all: Vec<String> = mishaps.chain(stop).collect();
@@ -193,13 +196,14 @@ fn leftovers(run: &Run, request: &Request) -> String {
     text.to_string()
 }
 
-/// Whether Ben writes after Ana and before her end, which then cannot affect him at this level.
-fn sells_beside_ana(run: &Run, request: &Request) -> bool {
-    let ana = Attempt::first(run, ANA);
-    let writes = ana.saved.zip(Attempt::first(run, BEN).saved);
-    run.settings.0.level == Level::Snapshot
-        && request.tx == TxId { clerk: BEN, number: 1, attempt: 1 }
-        && writes.is_some_and(|(hers, his)| hers < his && ana.is_open_at(his))
+/// Whether one clerk's unfinished sale can affect the other's.
+fn do_sales_meet(run: &Run) -> bool {
+    let mut rows = run.orders().into_iter().filter_map(|it| match it.command {
+        Command::Sell(party) => Some(party.row),
+        _ => None,
+    });
+    let is_blind = matches!(run.settings.0.level, Level::ReadCommitted | Level::Snapshot);
+    !is_blind || run.settings.0.for_update || rows.next() == rows.next()
 }
 
 fn first_writer(run: &Run) -> Option<TxId> {
@@ -223,7 +227,7 @@ fn count(run: &Run, request: &Request) -> String {
         format!("The database finds no conflict, so {tx} commits.")
     } else if tx.clerk == BEN && first_writer(run) == Some(tx) {
         "Ana has written no sale yet, so Ben finds the seats free and writes first.".to_string()
-    } else if sells_beside_ana(run, request) {
+    } else if tx.clerk == BEN && run.settings.0.level == Level::Snapshot && !do_sales_meet(run) {
         "Ben's snapshot does not show Ana's sale, so the seats still look free to him.".to_string()
     } else {
         format!("The seats still look free to {tx}, and the database accepts the sale.")

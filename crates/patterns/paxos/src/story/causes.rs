@@ -10,7 +10,6 @@ use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, codes, person};
 use crate::engine::message::Note;
 use crate::lesson::telling::Order;
-use crate::settings::Variant;
 use crate::sim::OpId;
 use pieces::causes::{clause, outage};
 
@@ -36,7 +35,7 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
     });
     let stop = stoppage(run, request.id, request.ended).map(|it| format!("{it}."));
     let faults = Obstacles::of_request(run, request.id, request.ended).clause(run, request.ended);
-    let has_won = color == request.own_color && run.settings.0.protocol != Variant::Latest;
+    let has_won = color == request.own_color && run.settings.0.is_paxos();
     let is_unchecked = !run.settings.0.is_on(Line::CheckAccept);
     let rule = is_unchecked.then(|| "No acceptor rejects an Accept anymore.".to_string());
     let rival = rivals_trouble(run, request).filter(|_| has_won).or(rule);

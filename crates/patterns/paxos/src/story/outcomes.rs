@@ -167,21 +167,18 @@ fn next_car(run: &Run) -> Outcome {
         Some(faults) => capitalize(&format!("{faults}, so {who} has {usable} and needs {needed}.")),
         None => "Both robots reach every acceptor.".to_string(),
     };
-    let is_blocked = count < needed;
     let is_tight = count == needed && count < run.settings.0.n;
-    let (cell, result) = if is_blocked {
+    let (cell, result) = if count < needed {
         ("Cannot be finished", "The robots could not finish another car.")
     } else if is_tight {
         ("No acceptor to spare", "Another car could be painted, with no acceptor to spare.")
-    } else if !run.settings.0.is_safe() {
-        ("Can be painted", "Another car could be painted, but its halves might not match.")
     } else {
         ("Can be painted", "The robots could still paint another car.")
     };
     Outcome::new(last, result)
         .because(cause)
         .row("next-car", "The next car", cell)
-        .failures(usize::from(is_blocked))
+        .failures(usize::from(count < needed))
         .costing(u64::from(is_tight))
         .lasting()
 }

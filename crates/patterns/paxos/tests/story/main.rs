@@ -73,6 +73,7 @@ const OTHER_RUNS: &[&str] = &[
     "q1=1&do=0.dup.M-A.1&note=chapter.2",
     changed!("1", "300ms", "protocol=latest", "~100ms.drop.M-A.1"),
     changed!("3", "130ms", "n=3", "~151ms.drop.C-M.2"),
+    changed!("1", "300ms", "protocol=latest", "~0.crash.A~0.delay.M-B.1.250ms"),
     "do=0.cut.C-T&note=chapter.2",
     "do=0.split.B~0.split.M,A,B,C&note=chapter.2",
     "off=adopt,highest&note=chapter.2",

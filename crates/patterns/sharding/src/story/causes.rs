@@ -38,9 +38,9 @@ pub(super) fn why_slow(run: &Run, visit: &Visit) -> Option<String> {
     own.or_else(|| wait_at(run, visit, node, served - 1))
 }
 
-/// Returns ", because" with what has kept a new map from the app server by `event`.
-pub(super) fn why_old_map(run: &Run, event: u32) -> String {
-    let lost = of_messages(run, event, &|it, _| (it.name.from, it.name.to) == (COORDINATOR, APP));
+/// Returns ", because" with what has kept a new map from `to` by `event`.
+pub(super) fn why_old_map(run: &Run, to: NodeId, event: u32) -> String {
+    let lost = of_messages(run, event, &|it, _| (it.name.from, it.name.to) == (COORDINATOR, to));
     because(run, lost.last().copied().or(outage(run.trace, COORDINATOR, 0, event)), event)
 }
 

@@ -88,6 +88,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "traffic=24&hot=50%", "~500ms.crash.R"),
     changed!(3, "traffic=24&hot=50%", "~0.split.R"),
     changed!(2, "do=420ms.crash.R"),
+    changed!(3, "traffic=24&hot=50%", "~813ms.pause.R~1.2s.resume.R"),
     OVERTAKEN,
     changed!(2, "do=420ms.split.B"),
     changed!(2, "do=214ms.split.K"),

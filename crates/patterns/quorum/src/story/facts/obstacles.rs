@@ -41,27 +41,29 @@ impl Obstacles {
                 ways.contains(&(it.name.from, it.name.to)) && wanted(content)
             });
             let missing = exchange.last().filter(|(it, _)| run.obstacle_of(it, event).is_some());
-            let Some(&(latest, _)) = missing else {
+            let Some(&(latest, content)) = missing else {
                 all.unhindered.insert(clinic);
                 continue;
             };
             // A reply also suffers from whatever has hindered its request.
             let request = run.trace.record(latest.sent_by).message;
             let request = request.map(|id| &run.trace.letters[id as usize]);
-            let request = request.filter(|it| it.name.to == clinic);
-            let mut both = [latest].into_iter().chain(request);
-            match both.find_map(|it| Some((it, hindrance(run, it, event)?))) {
-                Some((message, obstacle)) => all.insert(run, clinic, message, obstacle),
-                None => all.late.insert(clinic),
+            let is_reply = matches!(content, Message::Ack { .. } | Message::Has { .. });
+            let mut both = [latest].into_iter().chain(request.filter(|_| is_reply));
+            let Some((hit, obstacle)) = both.find_map(|it| Some((it, hindrance(run, it, event)?)))
+            else {
+                all.late.insert(clinic);
+                continue;
+            };
+            all.insert(run, clinic, hit, obstacle);
+            if is_reply && hit.name == latest.name {
+                all.senders.insert(clinic);
             }
         }
         all
     }
 
     fn insert(&mut self, run: &Run, clinic: NodeId, message: &trace::Message, obstacle: Obstacle) {
-        if message.name.to != clinic {
-            self.senders.insert(clinic);
-        }
         // A loss makes no difference to a clinic that is down anyway.
         let is_down = |at| run.stoppage(message.name.to, at) == Some(Obstacle::Down(clinic));
         match (obstacle, message.ending) {

@@ -197,6 +197,12 @@ impl Request {
     pub fn obstacles(&self, run: &Run, clinics: Clinics, event: u32) -> Obstacles {
         Obstacles::find(run, self.op.at, clinics, event, &|message| match message {
             Message::Repair { .. } => event > self.end,
+            // A write-back does not decide which version a read finds.
+            Message::Write { .. } | Message::Ack { .. }
+                if matches!(self.status, Status::Answered(_)) =>
+            {
+                false
+            }
             _ => self.owns(message),
         })
     }

@@ -165,7 +165,7 @@ fn why_seen(run: &Run, read: &Request) -> String {
         "Only the first reply is used, and by luck it has the write.".to_string()
     } else if let Some(why) = why_no_old_quorum(run, read) {
         format!("{source} {why}")
-    } else if unheard.len() >= new.len() {
+    } else if unheard.len() >= new.len() && read.writes_back.is_none() {
         let why = why_silent(run, read, unheard, read.end);
         format!("{source} That is luck: old charts alone could have answered, but {why}.")
     } else {
@@ -182,7 +182,7 @@ fn despite(run: &Run, request: &Request) -> String {
         return " Despite the duplicate, no clinic counts twice.".to_string();
     }
     let why = faults_of(run, request, Clinics::all(run));
-    why.map(|why| format!(" So it succeeds although {why}.")).unwrap_or_default()
+    why.map(|why| format!(" It succeeds although {why}.")).unwrap_or_default()
 }
 
 /// Returns a clause about the faults that keep any of `clinics` out of the quorum of `request`.

@@ -135,8 +135,11 @@ fn why_answered(run: &Run, order: &Order, visit: &Visit, answer: Answer) -> Stri
         }
         causes.extend(why_missing(run, visit));
     } else if is_old_owner && !run.settings.is_on(Line::HandOff) {
-        let why = why_old_map(run, visit.began);
+        let why = why_old_map(run, APP, visit.began);
         causes.push(format!("By luck, the app server still asks the old owner, {node}{why}."));
+    } else if is_old_owner && run.settings.is_on(Line::CheckOwner) {
+        let why = why_old_map(run, answer.by, visit.ended);
+        causes.push(format!("{node} still has the cart and the old map{why}."));
     }
     if causes.is_empty() {
         return format!("{node} has the cart, so it can answer without any other node.");

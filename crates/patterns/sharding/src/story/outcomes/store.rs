@@ -34,7 +34,7 @@ pub(super) fn usable_carts(run: &Run) -> Outcome {
     let is_lucky = !run.settings.is_on(Line::HandOff) && map.version == 1 && usable > 0;
     let harm = first_causes(flaws.iter().map(|flaw| explain(run, flaw, lost)), 3);
     let cause = if is_lucky {
-        let why = why_old_map(run, run.trace.last());
+        let why = why_old_map(run, APP, run.trace.last());
         format!("{harm} By luck, requests still go to the old owners{why}.").trim().to_string()
     } else if !flaws.is_empty() {
         let lacks_owner = usable > 0 && matches!(flaws[0], Flaw::Unreachable(_));

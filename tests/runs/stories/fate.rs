@@ -47,6 +47,7 @@ fn a_card_without_a_change_says_why() {
         ("paxos", 1, &["0.drop.M-A.99"], "is never sent"),
         ("caching", 2, &["0.dup.B-C.1"], "its state stays the same"),
         ("quorum", 2, &["0.crash.E"], "is lost without it too"),
+        ("two-phase-commit", 1, &["16ms.crash.C"], "the chapter crashes the same node"),
         ("vector-clock", 2, &["0.disk.S2.500ms"], "No step of Server 2 waits for a disk"),
         ("two-phase-commit", 2, &["1ms.split.N2", "2ms.heal"], "is over before any message"),
     ] {
@@ -56,6 +57,13 @@ fn a_card_without_a_change_says_why() {
         assert!(card.revealed_remarks(&session).is_empty(), "{}", session.link);
         assert_eq!(card.revealed_remarks(&session.update(&catalog(), Action::End)).len(), 1);
     }
+}
+
+#[test]
+fn only_a_retry_counts_as_the_same_message() {
+    assert_remarked(&with_faults("leader-follower", 3, &["701ms.drop.A-B.2"]), "is sent again");
+    let story = with_faults("caching", 1, &["0.delay.D-A.1.500ms"]).printed_story();
+    assert!(!story.contains("sent again") && !story.contains("another one"), "{story}");
 }
 
 #[test]

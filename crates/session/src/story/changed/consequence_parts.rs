@@ -3,7 +3,7 @@
 use super::additions::Addition;
 use super::comparison::row_in;
 use super::fault_texts::FaultTexts;
-use super::impact::{Hit, hits};
+use super::impact::{Hit, hits, keeps_state};
 use super::{Teller, numbered};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
@@ -118,8 +118,7 @@ impl FaultTexts<'_> {
     /// Tells how a node reacts to the second copy of `message`, which arrives at `event`.
     pub fn repetition(self, event: u32, message: &Message) -> String {
         let node = message.name.to;
-        let card_at = |event: u32| self.trace.stage().card(event, node);
-        let is_unmoved = card_at(event - 1) == card_at(event);
+        let is_unmoved = keeps_state(self.trace, node, event);
         let sent = self.trace.record(event).sent.first();
         let reaction = match sent.map(|id| self.quoted(&self.trace.letters[*id as usize])) {
             Some(reply) if is_unmoved => format!("It sends {reply}, but its state stays the same."),

@@ -70,6 +70,11 @@ pub(crate) fn arrival(message: &Message) -> Option<u32> {
     Some(event)
 }
 
+/// Whether `node` shows the same state before and after `event`.
+pub(crate) fn keeps_state(trace: &Trace, node: NodeId, event: u32) -> bool {
+    trace.stage().card(event - 1, node) == trace.stage().card(event, node)
+}
+
 /// Returns the entry of `baseline` for the same intervention, preferably at the same time.
 pub(super) fn usual_act<'b>(
     baseline: &'b Trace,

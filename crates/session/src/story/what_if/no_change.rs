@@ -6,9 +6,9 @@ use crate::kit::words::{capitalize, counted};
 use crate::link::intervention::Act;
 use crate::live::duration;
 use crate::run::Trace;
-use crate::run::trace::{RecordKind, Stretch, StretchKind};
+use crate::run::trace::{Message, RecordKind, Stretch, StretchKind};
 use crate::sim::fault::MessageFault;
-use crate::sim::time::{NodeId, Span};
+use crate::sim::time::NodeId;
 use crate::story::changed::additions::Addition;
 use crate::story::changed::comparison::{Comparison, is_lasting};
 use crate::story::changed::edits::Edits;
@@ -29,7 +29,9 @@ impl NoChange<'_> {
             let mut own = all.clone();
             own.retain(|(_, hit)| !hit.is_usual(self.baseline));
             may_delay |= own.iter().any(|(_, hit)| !matches!(hit, Hit::Repeated(_)));
-            may_delay |= matches!(fault.act, Act::Message(_, MessageFault::Hold));
+            may_delay |=
+                matches!(fault.act, Act::Message(_, MessageFault::Hold) | Act::Command(..));
+            sentences.extend(self.head_start(fault));
             if all.is_empty() {
                 sentences.extend(self.without_hits(fault));
             } else if own.is_empty() {
@@ -43,6 +45,35 @@ impl NoChange<'_> {
         }
         sentences.dedup();
         (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    /// Says so if the run without `fault` has the same crash, only later.
+    fn head_start(&self, fault: &Addition) -> Option<String> {
+        let trace = self.texts.trace;
+        let own = fault.stretch(trace).filter(|it| matches!(it.kind, StretchKind::Down(_)))?;
+        let same = self.baseline.stretches.iter().filter(|it| it.kind == own.kind);
+        let mut starts = same.map(|it| self.baseline.record(it.from).time);
+        let usual = starts.find(|time| is_during(trace, own, *time))?;
+        let lead = duration(usual.since(trace.record(own.from).time));
+        Some(format!("Without your crash, the chapter crashes the same node {lead} later."))
+    }
+
+    /// Compares the messages of both runs, for a fault that only its pattern understands.
+    fn traffic(&self) -> String {
+        let trace = self.texts.trace;
+        let is_kept = |usual: &Message| {
+            let own = trace.letters.iter().find(|it| it.name == usual.name);
+            own.is_some_and(|own| trace.end_time(own) == self.baseline.end_time(usual))
+        };
+        let Some(first) = self.baseline.letters.iter().find(|it| !is_kept(it)) else {
+            return "Your fault neither stops nor delays any message.".to_string();
+        };
+        let it = FaultTexts { trace: self.baseline, ..self.texts }.message(first);
+        format!("Your fault first affects {it}, but not in a way that alters a result.")
+    }
+
+    fn substitute(&self, missed: &Message) -> String {
+        substitute(self.texts, self.baseline, missed)
     }
 
     fn without_hits(&self, fault: &Addition) -> Option<String> {
@@ -86,6 +117,7 @@ impl NoChange<'_> {
     fn without_interval(&self, fault: &Addition) -> Option<String> {
         let kind = match fault.act {
             Act::Message(_, kind) => kind,
+            Act::Command(..) => return Some(self.traffic()),
             Act::CrashAfter(..) => {
                 return Some("The node never sends the message that would crash it.".to_string());
             }
@@ -98,7 +130,7 @@ impl NoChange<'_> {
         Some(match kind {
             MessageFault::Duplicate => format!("No second copy of {it} arrives."),
             MessageFault::Deliver => format!("Only the time at which {it} arrives is different."),
-            _ => format!("{it} never arrives{}.", substitute(self.texts, message)),
+            _ => format!("{it} never arrives{}.", self.substitute(message)),
         })
     }
 
@@ -152,11 +184,11 @@ impl NoChange<'_> {
             Hit::Lost(message) if count == 1 => {
                 let receiver = texts.noun(message.name.to);
                 let it = texts.message(message);
-                format!("{it} does not reach {receiver}{}.", substitute(self.texts, message))
+                format!("{it} does not reach {receiver}{}.", self.substitute(message))
             }
             Hit::Lost(message) => {
                 let it = texts.message(message);
-                let substitute = substitute(texts, message);
+                let substitute = self.substitute(message);
                 format!("Your {noun} stops {messages}. The first is {it}{substitute}.")
             }
             Hit::Queued(message) => {
@@ -165,13 +197,13 @@ impl NoChange<'_> {
                     format!("Your pause holds up {messages}, which {receiver} handles afterwards.")
                 } else {
                     let it = texts.message(message);
-                    format!("{it} stays unread at {receiver}{}.", substitute(texts, message))
+                    format!("{it} stays unread at {receiver}{}.", self.substitute(message))
                 }
             }
             Hit::Delayed(message) => {
                 let wait = duration(texts.trace.record(event).time.since(message.sent));
                 let it = texts.message(message);
-                format!("{it} arrives after {wait}{}.", substitute(texts, message))
+                format!("{it} arrives after {wait}{}.", self.substitute(message))
             }
             Hit::Repeated(message) => texts.repetition(event, message),
             Hit::Postponed(node, act) if act.event.is_some() && act.void.is_none() => {
@@ -196,14 +228,15 @@ impl NoChange<'_> {
             let wait =
                 trace.record(outcome.event).time.since(self.baseline.record(usual.event).time);
             if wait.0 == 0 || outcome.event < trace.last() || usual.event < self.baseline.last() {
-                longest = longest.max(Some(wait));
+                longest = longest.max(Some((wait, &outcome.row.as_ref()?.subject)));
             } else {
                 return None;
             }
         }
-        Some(match longest? {
-            Span(0) => "Every result comes as early as without your fault.".to_string(),
-            wait => format!("The same results come at most {} later.", duration(wait)),
-        })
+        let (wait, subject) = longest?;
+        if wait.0 == 0 {
+            return Some("No result has to wait because of that.".to_string());
+        }
+        Some(format!("“{subject}” ends {} later, but in the same way.", duration(wait)))
     }
 }

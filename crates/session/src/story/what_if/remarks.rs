@@ -47,6 +47,6 @@ impl WhatIf {
         let baseline = self.edits.baseline.as_deref()?;
         let text = NoChange { texts, baseline }.explain(&self.edits, comparison)?;
         // It speaks of the whole run, so it waits for the last part.
-        Some(Remark { lead: "Why nothing changes:", text, event: texts.trace.last() })
+        Some(Remark { lead: "Why no result changes:", text, event: texts.trace.last() })
     }
 }

@@ -3,46 +3,65 @@
 use crate::kit::words::{listed, spelled};
 use crate::live::duration;
 use crate::run::Trace;
-use crate::run::trace::{Message, RecordKind};
+use crate::run::trace::{Message, Record, RecordKind};
 use crate::story::changed::fault_texts::{FaultTexts, NAMED_MAX};
-use crate::story::changed::impact::arrival;
+use crate::story::changed::impact::{arrival, keeps_state};
 
 /// Returns a clause that begins with ", but", or nothing if `missed` has no substitute.
-pub(super) fn substitute(texts: FaultTexts, missed: &Message) -> String {
+pub(super) fn substitute(texts: FaultTexts, baseline: &Trace, missed: &Message) -> String {
     let deadline = arrival(missed).unwrap_or(u32::MAX);
     let is_sooner = |it: &&Message| arrival(it).is_some_and(|event| event < deadline);
     let originals = texts.trace.letters.iter().filter(|it| it.copy_of.is_none());
     let arrived: Vec<&Message> = originals.filter(is_sooner).collect();
-    let clause = repetition(texts, missed, &arrived)
-        .or_else(|| other_receivers(texts, missed, &arrived))
-        .or_else(|| other_replies(texts.trace, missed, &arrived));
+    let clause = repetition(texts.trace, baseline, missed, &arrived)
+        .or_else(|| other_replies(texts.trace, missed, &arrived))
+        .or_else(|| needless(texts, baseline, missed))
+        .or_else(|| other_receivers(texts, missed, &arrived));
     clause.map(|clause| format!(", but {clause}")).unwrap_or_default()
 }
 
-fn repetition(texts: FaultTexts, missed: &Message, arrived: &[&Message]) -> Option<String> {
-    let trace = texts.trace;
-    let next = arrived.iter().find(|it| {
+/// Finds a retry, or the next periodic message. A look-alike may serve another request.
+fn repetition(
+    trace: &Trace,
+    baseline: &Trace,
+    missed: &Message,
+    arrived: &[&Message],
+) -> Option<String> {
+    let is_alike = |run: &Trace, it: &Message| {
         (it.name.from, it.name.to) == (missed.name.from, missed.name.to)
-            && it.sent > missed.sent
-            && trace.message_title(it) == trace.message_title(missed)
-            && follows_a_timer(trace, it, missed.sent_by)
-    })?;
+            && run.message_title(it) == trace.message_title(missed)
+    };
+    let count_in = |run: &Trace| run.letters.iter().filter(|it| is_alike(run, it)).count();
+    let follows_a_timer = |it: &Message| {
+        let mut recent = causes(trace, it).take_while(|record| record.time > missed.sent);
+        recent.any(|record| record.kind == RecordKind::Timer)
+    };
+    let next = arrived.iter().find(|it| is_alike(trace, it) && follows_a_timer(it))?;
     let gap = duration(next.sent.since(missed.sent));
-    if next.label == missed.label {
+    let is_extra = count_in(trace) > count_in(baseline);
+    if is_extra && next.label == missed.label {
         return Some(format!("the same message is sent again {gap} later and arrives"));
     }
-    Some(format!("another one follows {gap} later and arrives"))
+    let is_periodic =
+        next.is_routine || causes(trace, next).all(|it| it.kind != RecordKind::Command);
+    (is_extra || is_periodic).then(|| format!("another one follows {gap} later and arrives"))
 }
 
-/// Whether a timer after the event `since` has led to `message`. Otherwise it is no retry, and
-/// belongs to another request.
-fn follows_a_timer(trace: &Trace, message: &Message, since: u32) -> bool {
+/// Returns the events that have led to `message`, the latest first.
+fn causes<'t>(trace: &'t Trace, message: &Message) -> impl Iterator<Item = &'t Record> + use<'t> {
     let earlier = |event: &u32| trace.record(*event).cause.filter(|cause| cause < event);
-    let causes = std::iter::successors(Some(message.sent_by), earlier);
-    let kinds = causes.take_while(|event| *event > since).map(|event| trace.record(event).kind);
-    let origin =
-        kinds.filter(|kind| matches!(kind, RecordKind::Timer | RecordKind::Command)).last();
-    origin == Some(RecordKind::Timer)
+    std::iter::successors(Some(message.sent_by), earlier).map(|event| trace.record(event))
+}
+
+/// Says so if the message has no effect where it does arrive.
+fn needless(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
+    let is_same = |it: &&Message| it.name == missed.name && it.label == missed.label;
+    let event = arrival(baseline.letters.iter().find(is_same)?)?;
+    let has_effect = !baseline.record(event).sent.is_empty()
+        || baseline.records.iter().any(|record| record.cause == Some(event))
+        || !keeps_state(baseline, missed.name.to, event);
+    let receiver = texts.noun(missed.name.to);
+    (!has_effect).then(|| format!("it would not have changed what {receiver} stores"))
 }
 
 fn other_receivers(texts: FaultTexts, missed: &Message, arrived: &[&Message]) -> Option<String> {

@@ -152,7 +152,7 @@ fn state_of_copy(run: &Run, follower: NodeId, at: u32) -> Option<String> {
         _ if status(run, follower, at) == Status::Paused => format!("{node} is paused."),
         _ if status(run, follower, at) == Status::Down => format!("{node} is down."),
         _ if run.is_cut_off(FIRST_LEADER, follower, at) => {
-            format!("{node} is cut off from the leader.")
+            format!("A cut blocks {node}’s copy.")
         }
         Transit::Lagging => format!("With an average lag of {lag}, {node} has no copy yet."),
         Transit::Slow => format!("{node}’s copy is much slower than the average lag."),

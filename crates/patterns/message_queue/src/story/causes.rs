@@ -12,7 +12,6 @@ use crate::engine::note::Note;
 use crate::engine::progress::{can_talk, is_heard};
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use crate::kit::words::listed;
-use crate::sim::simulation::Loss;
 use crate::sim::{NodeId, Status};
 use pieces::causes::{barrier, because, clause, hindrance, messages};
 
@@ -28,15 +27,14 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
         job_before(run, packer, at).filter(|job| job.order == order)?;
         return Some((at, format!("{packer} crashes between committing and shipping.")));
     }
-    let Some((at, loss)) = lost_call(run, order) else {
+    let Some((at, _)) = lost_call(run, order) else {
         let at = crash(run, PACKER_1, event_of(run, 0, Note::Ordered(order))?)?.from;
         return Some((at, "Packer 1 crashes with the only copy.".into()));
     };
     let (call, _) = messages(run, at, &|_, it| *it == Message::Order(order)).pop()?;
-    let why = because(run, hindrance(run, call, at), at);
-    let is_moot = loss != Loss::Down && is_down(run, PACKER_1, at);
-    let anyway = if is_moot { " Packer 1 is down anyway." } else { "" };
-    Some((at, format!("The shop’s only call does not arrive{why}.{anyway}")))
+    let down = run.stoppage(call.name.to, at).filter(|_| is_down(run, PACKER_1, at));
+    let why = because(run, down.or(hindrance(run, call, at)), at);
+    Some((at, format!("The shop’s only call does not arrive{why}.")))
 }
 
 /// Says where `order` waits, and names the first obstacle on the rest of its way.
@@ -98,12 +96,16 @@ pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<St
     let broker = run.end.world.broker()?;
     let is_heard = |it: &PackerId| is_heard(run.end.world, run.settings.node_of(*it));
     let heirs = broker.members.iter().copied().filter(is_heard);
+    let is_cut = |it| !run.end.world.reaches(run.settings.node_of(it), BROKER);
     match partition.owner {
         _ if !run.end.world.is_up(BROKER) => outage(run, BROKER),
         // Its heartbeats keep the partition with a packer even if that cannot work.
         Some(owner) if is_heard(&owner) => packers_obstacle(run, owner),
         Some(owner) if !run.settings.is_on(Line::Rebalance) => {
             Some(format!("{}, and the broker never replaces it", packers_obstacle(run, owner)?))
+        }
+        _ if run.settings.packer_ids().all(is_cut) => {
+            Some("a cut keeps every packer from the broker".into())
         }
         _ => {
             if let Some(heir) = heirs.min_by_key(|it| broker.load(*it)) {

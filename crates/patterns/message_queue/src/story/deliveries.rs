@@ -252,19 +252,14 @@ fn stranded_copy(run: &Run, parcels: &[Order]) -> Option<String> {
     })
 }
 
-pub(super) fn why_repeated(run: &Run, order: Order) -> String {
+/// Tells the crash or the rebalance before `order` is last taken, and what holds up its commit.
+pub(super) fn why_repeated(run: &Run, order: Order) -> Option<String> {
     if run.end.world.history().moved_back.is_some() {
-        return "The broker accepts an old commit, which moves the flag back, so orders ship again."
-            .into();
+        return Some("An old commit moves the flag back, so orders ship again.".into());
     }
     if !run.settings.queue {
-        return "The call arrives twice, and the dock does not check for repeats.".into();
+        return Some("The call arrives twice, and the dock does not check for repeats.".into());
     }
-    why_retaken(run, order).unwrap_or_default()
-}
-
-/// Tells the crash or the rebalance before `order` is last taken, and what holds up its commit.
-fn why_retaken(run: &Run, order: Order) -> Option<String> {
     let [.., from, to] = run.events(|note| *note == Note::Took(order))[..] else { return None };
     let worker = packer_of(run, from)?;
     let earlier = run.notes(0).iter().filter(|(at, ..)| *at < to);
@@ -272,7 +267,9 @@ fn why_retaken(run: &Run, order: Order) -> Option<String> {
         Note::Rebalanced { packer, cause, .. } => Some((at, packer, cause)),
         _ => None,
     });
-    let nearest = rebalances.min_by_key(|(at, ..)| (*at < from, at.abs_diff(from)));
+    let nearest = rebalances.min_by_key(|&(at, packer, cause)| {
+        (at < from, packer != worker && cause == Cause::Silent, at.abs_diff(from))
+    });
     let reason = match nearest {
         _ if crash(run, worker, from).is_some_and(|it| it.from < to) => format!("{worker} crashes"),
         Some((at, packer, Cause::Silent)) => timeout(run, packer, at),

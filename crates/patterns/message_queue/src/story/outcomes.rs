@@ -141,7 +141,7 @@ fn repeat(run: &Run, customer: Customer) -> Option<Harm> {
             1 => format!("sees order {order} ship twice"),
             count => format!("has {count} too many"),
         },
-        cause: why_repeated(run, order),
+        cause: why_repeated(run, order).unwrap_or_default(),
     })
 }
 

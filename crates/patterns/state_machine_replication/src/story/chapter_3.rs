@@ -18,6 +18,7 @@ use crate::scene::{GUIDED, cue};
 use crate::sim::NodeId;
 use crate::sim::sorted::sort_by_key;
 use crate::{Raft, Replication, text};
+use pieces::causes::clause;
 
 const QUERY: &str = "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
                      400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~\
@@ -242,7 +243,11 @@ fn no_election(run: &Run, story: &mut Telling, partition: &Partition) {
         return;
     }
     let part = story.part("two-leaders", at, "The other side").focus(LOGS);
-    let because = text::because(raft, run.at(at, |now| raft.obstacle(now.world)));
+    let has_majority = run.at(at, |now| raft.has_majority(now.world));
+    let because = match raft.servers().find_map(|id| run.slow_disk(id, at)) {
+        Some(disk) if has_majority => format!(", while {}", clause(run, disk, at)),
+        _ => text::because(raft, run.at(at, |now| raft.obstacle(now.world))),
+    };
     part.say(format!("No leader is elected during the partition{because}."));
     if raft.initial_voters().count() == 2 {
         part.say(format!("{}, any split between the two stops the cluster.", with_size(run)));

@@ -44,7 +44,7 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
         None => [stop, origin, faults.map(|it| format!("A quorum replies although {it}.")), rival],
         Some(timeout @ Some(_)) => [stop, timeout, origin, None],
         Some(None) => {
-            let faults = faults.map(|it| format!("On the way, {it}."));
+            let faults = faults.map(|it| format!("During the ballots, {it}."));
             let fault = why_stalled(run).or(rival).or(faults);
             [stop, fault, Some(rejection(run, request)), origin]
         }

@@ -173,7 +173,7 @@ fn old_owner_part<'s>(story: &'s mut Telling, moving: &Move, at: u32) -> &'s mut
 fn old_owner_redirects(run: &Run, story: &mut Telling, moving: &Move, add: &Visit, at: u32) {
     let cart = moving.cart;
     let from = letter(moving.from);
-    let sequel = if run.stoppage(APP, at).is_some() || run.is_cut_off(APP, moving.from, at) {
+    let sequel = if run.stoppage(APP, at).is_some() || run.is_cut_off(moving.from, APP, at) {
         "but the [[app server]] cannot receive it now"
     } else {
         "so the [[app server]] can ask the right node"
@@ -297,8 +297,8 @@ fn nothing_is_lost(
 fn explain_done(run: &Run, part: &mut ToldPart, join: &Join) {
     if join.finished.is_none() {
         part.say(
-            "But the join stays unfinished, because the [[coordinator]] never gets \
-             Done from every node.",
+            "But the join is unfinished, because the [[coordinator]] does not have Done from every \
+             node.",
         );
         return;
     }

@@ -120,8 +120,8 @@ pub(super) fn coordination(run: &Run) -> Outcome {
     };
     let is_working =
         run.stoppage(COORDINATOR, end).is_none() && cut_off * 2 <= nodes.len() as usize;
-    let result = if is_working { "stays in service" } else { "ends up out of service" };
-    Outcome::new(end, format!("The coordinator {result}."))
+    let result = if is_working { "with" } else { "without" };
+    Outcome::new(end, format!("The store ends up {result} a working coordinator."))
         .because(format!(
             "The coordinator is {state}. It lets nodes join or leave, but serves no cart."
         ))

@@ -43,6 +43,7 @@ const CASES: &[[&str; 4]] = &[
     ["off=save-first", "Doctor 1’s write", "Only in memory", "disk"],
     ["do=27ms.crash.E", "Up-to-date charts", "4 of 5", "Clinic E has crashed"],
     ["do=0.crash.B", "Doctor 1’s write", "Confirmed", "although Clinic B and Clinic E"],
+    ["read_repair=off&do=0.delay.A-E.1.500ms", "Up-to-date charts", "5 of 5", "delayed write"],
     ["r=5&do=0.cut.B-D", "Doctor 2’s read", "No chart", "blocks messages from Clinic B"],
     [
         "r=1&w=1&read_repair=off&seed=2&n=4&do=6ms.split.A",

@@ -4,12 +4,10 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
 use crate::kit::words::capitalize;
-use crate::lesson::telling::Outcome;
+use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::StretchKind;
 use crate::story::Run;
-use crate::story::facts::{
-    Clinics, Obstacles, Order, Request, Status, crashed_before, largest_group,
-};
+use crate::story::facts::{Clinics, Obstacles, Order, Request, Status, largest_group};
 use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
@@ -32,7 +30,7 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
         ),
     };
     let mut cell = format!("{} of {n}", fresh.len());
-    let mut causes = Vec::new();
+    let mut causes = Vec::from_iter(lucky_arrival(run, requests));
     if !stale.is_empty() {
         causes.push(why_unwritten(run, stale, requests, last));
     } else if has_write {
@@ -71,6 +69,19 @@ fn up_to_date(run: &Run) -> Clinics {
     Clinics::matching(run, &|id| has_write && world.node(id).copy == newest && is_kept(id))
 }
 
+/// Tells of a write that is sent to a crashed clinic, and arrives after its restart.
+fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
+    let (sent, _) = requests.iter().rev().find_map(|request| request.sent)?;
+    let mut writes = run.trace.letters.iter().filter(|it| it.sent_by == sent);
+    let lucky = writes.find(|it| {
+        run.stoppage(it.name.to, sent) == Some(Obstacle::Down(it.name.to))
+            && run.obstacle_of(it, run.trace.last()).is_none()
+    })?;
+    let write = if run.is_slowed(lucky, run.trace.last()) { "delayed write" } else { "write" };
+    let clinic = run.trace.name(lucky.name.to);
+    Some(format!("By lucky timing, {clinic} is back when the {write} arrives."))
+}
+
 fn how_spread(run: &Run) -> String {
     let mut repaired = Clinics::default();
     for (_, sent) in run.end.deliveries() {
@@ -79,17 +90,6 @@ fn how_spread(run: &Run) -> String {
         }
     }
     if repaired.is_empty() {
-        let mut back = Clinics::default();
-        for (event, sent) in run.end.deliveries() {
-            let is_write = matches!(sent.message, Message::Write { .. });
-            if is_write && crashed_before(run, event).has(sent.to) {
-                back.insert(sent.to);
-            }
-        }
-        if !back.is_empty() && !run.settings.write_back {
-            let back = subject(back, "has", "have");
-            return format!("By lucky timing, {back} already restarted when the write arrives.");
-        }
         return "The write reaches every clinic in the end.".to_string();
     }
     format!("Read repair sends the write to {}.", named(repaired))

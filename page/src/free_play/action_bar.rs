@@ -1,4 +1,4 @@
-//! The buttons under the scene, and the switches for Traffic and Chaos.
+//! The buttons by the scene, and the switches for Traffic and Chaos.
 
 use super::icons::{glyph, tone};
 use crate::code;

@@ -290,7 +290,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         ("do=500ms.crash.A~500ms.crash.B", "alerts", "Wait for a leader", "A, B and E are down"),
         (changed!(1, "", "~0.drop.A-S1.2"), "alerts", "Not from Sensor 1", "previous request"),
         ("do=1.420442s.crash.A", "readings", "3 of 3 confirmed", "Nodes A and C are down"),
-        (changed!(3, "", "~0.split.S1"), "readings", "2 of 2 confirmed", "all nodes were cut off"),
+        (changed!(3, "", "~0.split.S1"), "readings", "2 of 2 confirmed", "C and D were cut off"),
         ("do=1.4s.crash.OP", "operator", "Out of contact", "is down"),
         ("do=0.split.D", "readings", "3 of 3 confirmed", "Node D is cut off"),
         ("off=entry-before", "agreement", "Disagree", "without checking"),

@@ -6,7 +6,7 @@ use crate::checks::leaderless::Obstacle::{Chance, Unanswered};
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Action;
 use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Outcome};
+use crate::lesson::telling::{Holdup, Obstacle, Outcome};
 use crate::sim::{NodeId, Span};
 use crate::story::Run;
 use crate::story::facts::cluster::{candidacies, wins};
@@ -99,24 +99,30 @@ pub(super) fn with_course(
         (None, tries) => format!("takes {tries} tries"),
     };
     let waits = outcome.holdups.drain(..).map(|it| it.obstacle);
-    own.extend(waits.filter(|it| matches!(it, Obstacle::SlowDisk(_) | Obstacle::Paused(_))));
+    let is_stall = |it: &Obstacle| matches!(it, Obstacle::SlowDisk(_) | Obstacle::Paused(_));
+    own.extend(waits.filter(is_stall));
     // A partition that separates the client from some nodes is told only once.
     let is_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == order.node);
     let is_same_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == leader);
     others.retain(|it| !(own.contains(it) || own.iter().any(is_split) && is_same_split(it)));
     let why = told(run, ", because ", &own, event);
-    let mut meanwhile = told(run, ". Meanwhile, ", &others, event);
-    // An earlier fault may have made the node lead that the script then crashes.
-    let fallen = wins(run, 0, order.due).pop().filter(|it| own == [Obstacle::Down(it.node)]);
-    if let Some(old) = fallen.filter(|_| request.ask == Action::Alert) {
-        let earlier = obstacles::among_nodes(run, old.node, 0, old.at);
-        if !earlier.is_empty() {
-            meanwhile = told(run, ". It was the leader, elected while ", &earlier, event);
-        }
-    }
     let election = election(run, order.due, event).unwrap_or_default();
     let kind = if matches!(request.ask, Action::Reading(..)) { "slowest one" } else { "request" };
-    outcome.because(format!("The {kind} {opening}{why}{meanwhile}.{election}"))
+    let cause = |lead_in: &str, faults: &[Obstacle]| {
+        format!("The {kind} {opening}{why}{}.{election}", told(run, lead_in, faults, event))
+    };
+    // An earlier fault may have made the node lead that the script then crashes.
+    let fallen = wins(run, 0, order.due).pop().filter(|it| own == [Obstacle::Down(it.node)]);
+    let earlier = fallen.map(|old| obstacles::among_nodes(run, old.node, 0, old.at));
+    if let Some(faults) = earlier.filter(|it| !it.is_empty() && request.ask == Action::Alert) {
+        return outcome.because(cause(". That node became the leader while ", &faults));
+    }
+    // A stalled node may be a bystander, so it is named only if the wait has grown.
+    let sentence = cause(". Meanwhile, ", &others);
+    let stall = others.extract_if(.., |it| is_stall(it)).last();
+    let wait = request.age(run, event);
+    outcome.holdups.extend(stall.map(|obstacle| Holdup { obstacle, wait, sentence }));
+    outcome.because(cause(". Meanwhile, ", &others))
 }
 
 /// Returns a sentence about the last election between two events, after a space.
@@ -131,5 +137,5 @@ fn election(run: &Run, from: u32, to: u32) -> Option<String> {
     if !run.settings.is_enabled(Line::RandomTimeout) && candidacies(run, 1).len() > 1 {
         return Some(format!(" Equal timers split the votes until {wins_term}."));
     }
-    Some(format!(" Success comes after {wins_term}."))
+    Some(format!(" It succeeds after {wins_term}."))
 }

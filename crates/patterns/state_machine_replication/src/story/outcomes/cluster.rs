@@ -232,12 +232,10 @@ pub(super) fn database(run: &Run) -> Outcome {
     let obstacle = barrier(run, raft.database(), raft.stream(), last);
     let obstacle =
         obstacle.or(final_leader(run).and_then(|id| barrier(run, raft.stream(), id, last)));
-    let (result, cell) = if is_behind {
-        ("The database misses a change of the machine’s state.", "Out of date")
-    } else if obstacle.is_some() {
-        ("The database has the machine’s state, but its connection is broken.", "Connection broken")
-    } else {
-        ("The database has the machine’s state.", "Up to date")
+    let (result, cell) = match obstacle {
+        _ if is_behind => ("The database misses a change of the machine’s state.", "Out of date"),
+        Some(_) => ("The database ends with a broken connection.", "Broken connection"),
+        None => ("The database has the machine’s state.", "Up to date"),
     };
     let leader = final_leader(run).and_then(|id| run.end.world.node(id).server());
     let is_unknown = leader.is_some_and(|it| it.machine.transitions.len() < changes);

@@ -53,14 +53,16 @@ pub(super) fn among_nodes(run: &Run, leader: NodeId, from: u32, to: u32) -> Vec<
         let is_internal = message.name.from.max(message.name.to).0 < run.settings.nodes;
         is_internal && (from..to).contains(&message.sent_by)
     });
-    all.extend(slow_disks(run, to));
+    all.extend(slow_disks(run, Some(leader), to));
     all
 }
 
-fn slow_disks(run: &Run, event: u32) -> Vec<Obstacle> {
+fn slow_disks(run: &Run, hub: Option<NodeId>, event: u32) -> Vec<Obstacle> {
     let disks = run.trace.stage().disks(event);
     let slow = running(run, event).iter().filter(|id| disks[id.index()].is_some());
-    slow.map(Obstacle::SlowDisk).collect()
+    slow.filter(|id| hub.is_none_or(|from| !run.is_cut_off(from, *id, event)))
+        .map(Obstacle::SlowDisk)
+        .collect()
 }
 
 /// Returns the nodes' faults at the end, as seen from `leader` or else the best-connected node.
@@ -69,7 +71,7 @@ pub(super) fn at_end(run: &Run, leader: Option<NodeId>) -> Vec<Obstacle> {
     let cuts = |id| run.settings.servers().filter(|to| run.is_cut_off(id, *to, last)).count();
     let hub = leader.or(running(run, last).iter().min_by_key(|id| cuts(*id)));
     let absent = run.settings.servers().filter_map(|id| barrier(run, id, hub.unwrap_or(id), last));
-    absent.chain(slow_disks(run, last)).collect()
+    absent.chain(slow_disks(run, None, last)).collect()
 }
 
 /// Returns `opening` and a list of clauses about `obstacles`, or nothing if there are none.

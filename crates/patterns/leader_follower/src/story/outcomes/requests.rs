@@ -9,7 +9,6 @@ use crate::engine::cast::{FIRST_LEADER, name};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
-use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::StretchKind;
 use crate::story::Run;
@@ -205,12 +204,15 @@ fn own_setback(run: &Run, request: &Request) -> Option<Obstacle> {
     all.first().copied()
 }
 
-/// Returns the faults that hit a save, its reply, or a copy or an ACK for which it waits.
+/// Returns the faults that hit a save, its reply, or more copies and ACKs than it can spare.
 fn save_setbacks(run: &Run, save: &Request) -> Vec<Obstacle> {
     let mut all = setbacks(run, save.ended, &|message, payload| {
         let is_own = leader_waits(run) && [message.name.from, message.name.to].contains(&save.node);
         is_own && matches!(payload, Message::Replicate { .. } | Message::Ack { .. })
     });
+    if all.len() <= (run.settings.followers() - run.settings.acks_needed()).into() {
+        all.clear();
+    }
     all.extend(own_setback(run, save));
     all
 }
@@ -233,10 +235,7 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
         };
     }
     if let Some(obstacle) = outage(run.trace, user, began, ended) {
-        return format!(
-            "{}, so the app takes no reply.",
-            capitalize(&clause(run, obstacle, ended))
-        );
+        return format!("The app takes no reply, because {}.", clause(run, obstacle, ended));
     }
     let stopped = outage(run.trace, request.node, began, ended).filter(|_| !is_answered);
     if request.held.is_some() && !is_answered {

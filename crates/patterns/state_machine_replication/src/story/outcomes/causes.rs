@@ -115,7 +115,7 @@ pub(super) fn with_course(
     let fallen = wins(run, 0, order.due).pop().filter(|it| own == [Obstacle::Down(it.node)]);
     let earlier = fallen.map(|old| obstacles::among_nodes(run, old.node, 0, old.at));
     if let Some(faults) = earlier.filter(|it| !it.is_empty() && request.ask == Action::Alert) {
-        return outcome.because(cause(". That node became the leader while ", &faults));
+        return outcome.because(cause(". That node led, elected during a fault: ", &faults));
     }
     // A stalled node may be a bystander, so it is named only if the wait has grown.
     let sentence = cause(". Meanwhile, ", &others);

@@ -145,6 +145,9 @@ fn course(trace: &Trace, key: &str, last: u32) -> Course {
     while let Some(event) = next {
         let record = trace.record(event);
         nodes.extend(record.node);
+        if let Some(message) = record.message.map(|id| &trace.letters[id as usize]) {
+            nodes.extend([message.name.from, message.name.to]);
+        }
         nodes.extend(record.sent.iter().map(|id| trace.letters[*id as usize].name.to));
         if record.kind == RecordKind::Command {
             first = if order.is_some() { first } else { event };

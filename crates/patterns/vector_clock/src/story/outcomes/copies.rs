@@ -116,7 +116,9 @@ fn fault_behind(run: &Run, change: &Change, id: NodeId) -> Option<String> {
         return Some(clause(run, holders.find_map(|it| silence(run, it, change.event))?, last));
     };
     let mut clauses = vec![clause(run, obstacle, last)];
-    clauses.extend(silence(run, copy.name.from, copy.sent_by).map(|it| clause(run, it, last)));
+    if !run.is_cut_off(copy.name.from, copy.name.to, last) {
+        clauses.extend(silence(run, copy.name.from, copy.sent_by).map(|it| clause(run, it, last)));
+    }
     Some(listed(&clauses))
 }
 

@@ -1,6 +1,6 @@
 //! The count with which each phone ends, and the merge or the fault that explains it.
 
-use super::taps::{Tap, counted_users, likes_of, why_uncounted};
+use super::taps::{Tap, are_lost_anyway, counted_users, likes_of, why_uncounted};
 use super::{NOTICED, copies};
 use crate::checks::history::{count_by_users, expected_likes};
 use crate::engine::algorithm::Line;
@@ -95,7 +95,8 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
 fn why_this_count(run: &Run, taps: &[Tap], id: NodeId) -> String {
     let news = latest_news(run, id);
     let detour = news.and_then(|(event, news)| copies::detour(run, id, event, news));
-    let mut reasons = Vec::from_iter(why_uncounted(taps));
+    let is_moot = copies::is_kept_behind(run, id) && are_lost_anyway(run, taps, id);
+    let mut reasons = Vec::from_iter(why_uncounted(taps).filter(|_| !is_moot));
     reasons.extend(copies::why_behind(run, id).or(detour));
     let users = counted_users(taps);
     let is_open = copies::is_kept_behind(run, id) || users.len() < taps.len();

@@ -84,6 +84,12 @@ pub(super) fn why_uncounted(taps: &[Tap]) -> Option<String> {
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
+/// Whether a lasting cut would have kept every uncounted like from server `id` anyway.
+pub(super) fn are_lost_anyway(run: &Run, taps: &[Tap], id: NodeId) -> bool {
+    let is_beyond_cut = |tap: &Tap| run.is_cut_off(tap.server, id, run.trace.last());
+    taps.iter().filter(|tap| tap.fate != Fate::Counted).all(is_beyond_cut)
+}
+
 /// Whether two servers give their likes the same number in the same entry.
 fn likes_share_a_number(run: &Run) -> bool {
     let mut earlier = Vec::new();

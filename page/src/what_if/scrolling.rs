@@ -9,7 +9,7 @@ use patternscope::session::what_if::WhatIf;
 use yew::prelude::*;
 
 /// Room for the buttons, which stick to the column's lower edge, in pixels.
-const PINNED_HEIGHT: f64 = 42.0;
+const PINNED_HEIGHT: f64 = 50.0;
 
 /// Scrolls to the row with this index among the shown ones, and to its cause.
 pub fn show_row(index: usize) {

@@ -176,12 +176,16 @@ fn a_revealed_row_is_in_view_and_folds_the_answered_question() {
     for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
         let page = Page::open_sized(link, width, height);
         page.wait_for(CARD);
-        page.click(".bar[data-test=beat]:nth-child(7)");
+        page.click(".bar[data-test=beat]:nth-child(8)");
         assert_eq!(page.count("[data-test=fault-summary]"), 0);
         page.click("[data-test=option]");
         page.wait_text("[data-test=fault-summary]", "No result has changed so far");
         page.wait_for(".verdict");
-        assert!(is_in_view(&page, ".fault-card .cause"), "{width} × {height}");
+        // A phone has no room for the cause beside the part's text and the verdict.
+        let first = if width < 600 { ".telling h2" } else { ".fault-card .cause" };
+        for css in [first, ".fault-news [data-test=now]"] {
+            assert!(is_in_view(&page, css), "{css} at {width} × {height}");
+        }
         let is_open = "document.querySelector('.verdict .reason').checkVisibility()";
         page.wait_until("the folded reason", &format!("!{is_open}"));
         page.click("[data-test=show-why]");
@@ -202,4 +206,24 @@ fn a_worse_result_says_so_and_a_closing_part_keeps_the_card() {
     page.wait_text("[data-test=earlier-what-if]", "Sees the allergy");
     page.click("[data-test=earlier-what-if] a");
     page.wait_for(CARD);
+}
+
+#[test]
+fn a_phone_shows_a_long_part_together_with_its_row() {
+    let page = Page::open_sized("#/message-queue?do=0.crash.B&note=chapter.2&at=4", 390, 750);
+    page.click(REVEAL);
+    page.wait_for(".fault-news");
+    for css in [".telling h2", ".telling > p", ".fault-news [data-test=now]"] {
+        assert!(is_in_view(&page, css), "{css}");
+    }
+    assert_eq!(page.axe(), [""; 0]);
+}
+
+#[test]
+fn the_card_says_and_announces_why_no_result_changes() {
+    let page = Page::open("#/quorum?do=0.crash.E&note=chapter.2&at=27");
+    for css in ["[data-test=fate]", "[data-test=what-if-news]"] {
+        page.wait_text(css, "is lost without it too");
+    }
+    assert!(is_in_view(&page, "[data-test=fate]"));
 }

@@ -63,11 +63,12 @@ fn two_silences(facts: &Facts, story: &mut Telling) -> Option<()> {
     }
     early_alarm(facts, story, &crash);
     let (pause, length) = facts.collection()?;
-    (facts.run.span(0, pause.from) == FAULTS_AT).then_some(())?;
+    let is_later = facts.run.span(crash.from, pause.from).0 > 0;
+    let when = if is_later { "Later" } else { "At the same moment" };
     let part = story.part("crash-and-pause", pause.from, "One crashes, one pauses");
     part.focus(BOTH).say(format!(
-        "The machine of [[Service 2]] crashes. At the same moment, [[Service 3]] pauses for {} to \
-         free unused memory (garbage collection).",
+        "The machine of [[Service 2]] crashes. {when}, [[Service 3]] pauses for {} to free unused \
+         memory (garbage collection).",
         exact(length),
     ));
     if [S2, S3].into_iter().all(|service| is_heard_until(facts, service, crash.from)) {

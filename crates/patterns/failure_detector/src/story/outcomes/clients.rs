@@ -49,8 +49,7 @@ pub(super) fn unharmed(facts: &Facts, service: NodeId) -> Outcome {
         format!("Their requests need only the gateway and {name}, not the monitor.")
     };
     let result = format!("The clients of {name} keep getting answers.");
-    let outcome = Outcome::new(facts.run.trace.last(), result);
-    row(outcome.because(cause), service, "Get answers")
+    row(Outcome::new(facts.run.trace.last(), result).because(cause), service, "Get answers")
 }
 
 /// Returns `None` if the clients of `service` notice no outage.

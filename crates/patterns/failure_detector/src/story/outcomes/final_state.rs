@@ -33,7 +33,6 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
         .rev()
         .take(total)
         .filter_map(|alarm| Some((alarm, facts.moved(alarm.service, Site::Own, alarm.at)?)));
-    let recoveries = recoveries.filter(|(alarm, _)| !unused.contains(&alarm.service));
     let slowest = recoveries.max_by_key(|(alarm, back)| facts.run.span(alarm.at, *back));
     let outcome = if unused.is_empty() {
         Outcome::new(last, "In the end, every service answers its own clients.")
@@ -46,8 +45,8 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
         let reasons = few(&mut unused.iter().map(|it| why_unused(facts, *it)));
         Outcome::new(last, result).because(awaited + &reasons)
     };
-    let outcome = outcome.costing(unused.len() as u64);
     let mut outcome = outcome.row("in-use", "Services in use", &cell).lasting();
+    outcome.harm.cost = unused.len() as u64;
     let Some((alarm, back)) = slowest else { return outcome };
     outcome.holdups.extend(slow_recovery(facts, alarm, back));
     outcome.waited(facts.run.span(alarm.at, back), NOTICED)
@@ -68,7 +67,7 @@ fn awaited_restart(facts: &Facts, service: NodeId) -> Option<String> {
 /// Returns the fault that comes between `alarm` and the failback at the event `back`.
 fn slow_recovery(facts: &Facts, alarm: &Alarm, back: u32) -> Option<Holdup> {
     let run = facts.run;
-    let restart = facts.restart(alarm.service, alarm.at).map_or(alarm.at, |at| at.min(back));
+    let restart = facts.restart(alarm.service, alarm.at)?;
     let stopped = |node| outage(run.trace, node, alarm.at, back);
     let obstacle = obstacle(facts, Order::Failback, alarm, back)
         .or(obstacle(facts, Order::Restart, alarm, restart))

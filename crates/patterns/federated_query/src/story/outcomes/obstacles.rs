@@ -34,7 +34,7 @@ pub(super) fn joint_clause(run: &Run, obstacles: &[Obstacle], event: u32) -> Str
     match beyond.len() {
         0 => {}
         2 => clauses.push(format!("the cut blocks contact with {}", listed(&beyond))),
-        count => clauses.push(format!("the cut blocks contact with {count} of the machines")),
+        count => clauses.push(format!("the cut blocks contact with {count} source machines")),
     }
     listed(&clauses)
 }

@@ -242,10 +242,11 @@ fn luck(run: &Run, query: &Query) -> String {
     if !follows_fall(run, query) {
         return no_fall(run, query.planned).unwrap_or_default();
     }
-    let is_crash = |(_, obstacle)| obstacle == Obstacle::Down(ENGINE);
     let is_cut = run.is_cut_off(read.from, it.replica(read.source, 1), query.planned);
     match query.origin(run, read) {
-        Origin::Copy if interruption(run, ENGINE, 0, query.planned).is_some_and(is_crash) => {
+        Origin::Copy
+            if outage(run.trace, ENGINE, 0, query.planned) == Some(Obstacle::Down(ENGINE)) =>
+        {
             "After the crash, a new copy has brought the fallen prices.".into()
         }
         Origin::Copy => "By luck, a new copy has been made since the prices fell.".into(),
@@ -270,8 +271,7 @@ fn caught_up(run: &Run, query: &Query) -> Option<String> {
         && follows_fall(run, query)
         && run.trace.stretches.iter().any(is_healed_cut);
     let replica = causes::noun(run, read.from);
-    has_caught_up
-        .then(|| format!("By then the network has healed, so {replica} has the new prices."))
+    has_caught_up.then(|| format!("By then every cut has healed, so {replica} has the new prices."))
 }
 
 /// Says where a correct result comes from.

@@ -31,10 +31,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
         return no_sale(start, &format!("She has no result to choose a holding from{why}."));
     }
     if matches!(note, Note::NothingToSell) {
-        return no_sale(
-            start,
-            "The holding that she would sell is missing from her latest result.",
-        );
+        return no_sale(start, "Her latest result lacks the holding that she would sell.");
     }
     let is_order = |it: &Message| matches!(it, Message::Sell { number, .. } if *number == order);
     let is_reply = |it: &Message| matches!(it, Message::Sold { number, .. } if *number == order);
@@ -112,7 +109,9 @@ fn price_origin(
     event: u32,
 ) -> Option<(String, Option<Obstacle>)> {
     if asked(run, answer.number + 1).is_some_and(|next| next < event) {
-        return Some(("an earlier query".to_string(), why_no_result(run, event)));
+        // Without a bound, the missing result might have had the same old price.
+        let lag = run.settings.freshness.and(why_no_result(run, event));
+        return Some(("an earlier query".to_string(), lag));
     }
     let query = Query::find(run, answer.number)?;
     let read = query.read(source)?;
@@ -121,10 +120,9 @@ fn price_origin(
     let is_missed = |it: &&(&trace::Message, &Message)| run.obstacle_of(it.0, event).is_some();
     let missed = updates.iter().rev().take_while(is_missed).last();
     let lag = missed.and_then(|(update, _)| causes::hindrance(run, update, event));
-    let origin = match query.origin(run, read) {
-        Origin::Copy => "the central copy".to_string(),
-        Origin::Cache => "the engine's cache".to_string(),
-        _ => noun(run, read.from),
-    };
-    Some((origin, lag))
+    Some(match query.origin(run, read) {
+        Origin::Copy => ("the central copy".to_string(), None),
+        Origin::Cache => ("the engine's cache".to_string(), None),
+        _ => (noun(run, read.from), lag),
+    })
 }

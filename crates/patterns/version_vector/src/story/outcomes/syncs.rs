@@ -170,9 +170,12 @@ pub(super) fn with_slowest_write(run: &Run, mut outcome: Outcome) -> Outcome {
         let fault = capitalize(&clause(run, obstacle, run.trace.last()));
         format!("{fault}, but a sync from {sender} finally brings {writer}'s change to {receiver}.")
     };
-    // The write may have failed to reach a warehouse that would have passed it on.
+    // The write may have missed a warehouse that would have passed it on, or its writer a sync
+    // that it would have answered.
     let syncs = hindered(run, write, arrival.at).into_iter();
-    if let Some((_, obstacle)) = syncs.max_by_key(|(sync, _)| sync.name.to == arrival.node) {
+    let own = syncs.max_by_key(|(sync, _)| sync.name.to == arrival.node).map(|(_, it)| it);
+    let calls = messages(run, arrival.at, &|it, _| it.sent_by > written && it.name.to == write.who);
+    if let Some(obstacle) = own.or(calls.iter().find_map(|it| hindrance(run, it.0, arrival.at))) {
         outcome.cause = format!("{} {}", describe(obstacle), outcome.cause);
     }
     outcome.holdups = holdups(run, run.trace.record(written).time, arrival.at);

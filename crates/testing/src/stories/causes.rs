@@ -135,12 +135,15 @@ fn outcome_of<'o>(outcomes: &'o [Outcome], row: &Row) -> Option<&'o Outcome> {
 
 /// Returns the course of the request that ends at `last`. It begins at the command that `key`
 /// names, or else at the one that has caused that event. Its nodes are those on that chain of
-/// causes, the receivers of their messages, and the command's own.
+/// causes, the receivers of their messages, and those that the key or the result's notes name.
 fn course(trace: &Trace, key: &str, last: u32) -> Course {
     let order = trace.acts.iter().find(|act| !act.skipped && key.starts_with(&act.text));
     let mut first = order.and_then(|act| act.time).map_or(0, |time| trace.event_at(time)).min(last);
     let ids = (0..).map(NodeId).take(trace.cast.len());
-    let mut nodes: Vec<NodeId> = ids.filter(|id| key.starts_with(trace.name(*id))).collect();
+    let notes = &trace.record(last).notes;
+    let is_named =
+        |name: &str| key.starts_with(name) || notes.iter().any(|it| it.text.contains(name));
+    let mut nodes: Vec<NodeId> = ids.filter(|id| is_named(trace.name(*id))).collect();
     let mut next = Some(last);
     while let Some(event) = next {
         let record = trace.record(event);

@@ -99,7 +99,7 @@ fn a_restart_before_the_delayed_crash_is_too_early() {
 #[test]
 fn a_fault_of_the_script_that_no_longer_happens_is_named() {
     for (pattern, chapter, fault, omitted) in [
-        ("two-phase-commit", 1, "0.crash.N1", "the chapter crashes the coordinator"),
+        ("two-phase-commit", 1, "10ms.pause.C", "the chapter crashes the coordinator"),
         ("idempotency", 2, "0.crash.S", "the chapter drops “Paid”"),
     ] {
         let story = with_faults(pattern, chapter, &[fault]).printed_story();
@@ -137,8 +137,10 @@ fn the_final_state_comes_after_every_request() {
     let session = with_faults("vector-clock", 2, &["0.crash.S1"]);
     let request = session.trace.records.iter().rposition(|it| it.kind == RecordKind::Command);
     let rows = session.what_if().unwrap().rows;
-    let state = rows.iter().find(|row| row.subject == "The servers").unwrap();
-    assert!(state.event as usize >= request.unwrap());
+    for subject in ["The servers’ copies", "Phone at Server 1"] {
+        let state = rows.iter().find(|row| row.subject == subject).unwrap();
+        assert!(state.event as usize >= request.unwrap(), "{subject}");
+    }
 }
 
 #[test]

@@ -238,12 +238,15 @@ fn at_end(link: &str) -> Session {
 
 #[test]
 fn a_result_is_better_or_worse_and_a_wrong_baseline_is_marked() {
-    let lucky = "federated-query?centralised=on&replicas=1&do=47.624ms.crash.FB1&note=chapter.1";
+    let lucky = "2pc?protocol=none&latency=constant&note=chapter.1\
+                 &do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C~0.crash.N1";
+    let frozen = "federated-query?centralised=on&replicas=1&do=47.624ms.crash.FB1&note=chapter.1";
     for (link, cell, expected) in [
         ("2pc?do=29.544ms.crash.C&note=chapter.2", "Never ends", (Trend::Worse, false)),
         ("quorum?do=20.411ms.split.D&note=chapter.2", "No chart", (Trend::Worse, false)),
         ("quorum?do=20.411ms.crash.B&note=chapter.2", "Sees the allergy", (Trend::Same, false)),
-        (lucky, "Correct", (Trend::Better, true)),
+        (lucky, "No money lost", (Trend::Better, true)),
+        (frozen, "Old, cannot check", (Trend::Different, true)),
     ] {
         let rows = at(link).what_if().unwrap().rows;
         let row = rows.iter().rfind(|row| row.now == cell).expect(link);

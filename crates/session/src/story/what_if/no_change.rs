@@ -170,7 +170,7 @@ impl NoChange<'_> {
             return format!("Everything that your {noun} stops is lost without it too.");
         };
         let it = self.texts.message(message);
-        format!("Your {noun} stops only {it}, which is lost without it too.")
+        format!("Your {noun} hits only {it}, which is lost without it too.")
     }
 
     fn with_hits(&self, fault: &Addition, hits: &[(u32, Hit)]) -> Option<String> {
@@ -235,7 +235,7 @@ impl NoChange<'_> {
         }
         let (wait, subject) = longest?;
         if wait.0 == 0 {
-            return Some("No result has to wait because of that.".to_string());
+            return Some("No result on this card has to wait for that.".to_string());
         }
         Some(format!("“{subject}” ends {} later, but in the same way.", duration(wait)))
     }

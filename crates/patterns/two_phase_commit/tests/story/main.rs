@@ -95,7 +95,8 @@ const SUBJECT: Subject = Subject {
         "latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C~10ms.pause.C\
          ~350ms.resume.C&note=chapter.1",
         "do=0.disk.C.2s&note=chapter.2",
-        "do=0.disk.C.10s&note=chapter.2",
+        "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C\
+         ~0.disk.N2.2s&note=chapter.1",
         "do=0.disk.N2.500ms&note=chapter.2",
         "do=0.delay.N1-C.1.150ms&note=chapter.2",
     ],

@@ -101,7 +101,7 @@ fn why_accepted(run: &Run, update: &Update) -> String {
     if time_left(run, update.op.at, update.ended).is_some() {
         // Only a successor that writes before the first lease could expire needs explaining.
         if update.op.at == A || run.span(0, update.began) > run.settings.lease {
-            return format!("{writer} holds a valid lease, and its write reaches the store.");
+            return format!("{writer} holds a valid lease, so it may set the price.");
         }
         return how_obtained(run, update.op.at, update.ended);
     }

@@ -3,7 +3,8 @@
 use super::setback;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
-use crate::engine::roles::{A, B};
+use crate::engine::roles::A;
+use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::run::trace::StretchKind;
 use crate::sim::NodeId;
@@ -61,9 +62,7 @@ pub(super) fn lease_obstacle(run: &Run, id: NodeId, event: u32) -> Option<Obstac
 pub(super) fn how_obtained(run: &Run, holder: NodeId, event: u32) -> String {
     let name = node(holder);
     if !run.settings.is_enabled(Line::OneAtATime) {
-        return format!(
-            "The coordinator grants {name} a lease whether or not another node has one."
-        );
+        return format!("The coordinator grants {name} a lease even if another node has one.");
     }
     let is_rival = |id: &NodeId| *id != holder && (*id == A || holder == A);
     let mut rivals = run.settings.clients().filter(is_rival);
@@ -126,15 +125,13 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
             .lasting()
     };
     let Some(holder) = holder_at(run, last) else {
-        let running = lease.clients().filter(|id| run.stoppage(*id, last).is_none());
-        let cause =
-            match running.min_by_key(|id| (lease_barrier(run, *id, last).is_some(), *id == A)) {
-                Some(id) => why_no_lease(run, id, last),
-                None => format!(
-                    "No node is left to take over{}.",
-                    because(run, run.stoppage(B, last), last)
-                ),
-            };
+        let barriers = lease.clients().filter_map(|id| lease_barrier(run, id, last)).take(3);
+        let mut faults: Vec<_> = barriers.map(|it| clause(run, it, last) + ".").collect();
+        faults.dedup();
+        let unhindered = lease.clients().find(|id| lease_barrier(run, *id, last).is_none());
+        let mut sentences: Vec<_> = faults.iter().map(|it| capitalize(it)).collect();
+        sentences.extend(unhindered.map(|id| why_no_lease(run, id, last)));
+        let cause = sentences.join(" ");
         return row("The run ends without a lease holder.", "None", cause).failed();
     };
     let name = node(holder);

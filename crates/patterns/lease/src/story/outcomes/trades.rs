@@ -148,6 +148,7 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
 /// Counts the pairs of a trader and a node between which a trade would work.
 pub(super) fn further_trades(run: &Run) -> Outcome {
     let lease = run.settings;
+    let last = run.trace.last();
     let routes = 2 * usize::from(lease.nodes);
     let mut open = routes;
     let mut stranded = 0;
@@ -164,13 +165,15 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
         }
     }
     let cause = if clauses.is_empty() {
-        "Both traders reach every node, and each node has a price or can fetch one.".to_string()
+        let past = lease.clients().find_map(|id| outage(run.trace, id, 0, last));
+        let past = past.map(|it| format!(", although {}", clause(run, it, last)));
+        format!("Every node now runs and can answer both traders{}.", past.unwrap_or_default())
     } else {
         format!("{}.", capitalize(&clauses.join(", and ")))
     };
     let share = format!("{open} of {routes} routes");
     let result = format!("In the end, trades work on {share} from a trader to a node.");
-    Outcome::new(run.trace.last(), result)
+    Outcome::new(last, result)
         .because(cause)
         .row("trading", "Further trades", &format!("On {share}"))
         .failures(stranded)

@@ -126,12 +126,11 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     };
     let Some(holder) = holder_at(run, last) else {
         let barriers = lease.clients().filter_map(|id| lease_barrier(run, id, last)).take(3);
-        let mut faults: Vec<_> = barriers.map(|it| clause(run, it, last) + ".").collect();
-        faults.dedup();
+        let mut all: Vec<_> = barriers.map(|it| capitalize(&clause(run, it, last)) + ".").collect();
+        all.dedup();
         let unhindered = lease.clients().find(|id| lease_barrier(run, *id, last).is_none());
-        let mut sentences: Vec<_> = faults.iter().map(|it| capitalize(it)).collect();
-        sentences.extend(unhindered.map(|id| why_no_lease(run, id, last)));
-        let cause = sentences.join(" ");
+        all.extend(unhindered.map(|id| why_no_lease(run, id, last)));
+        let cause = all.join(" ");
         return row("The run ends without a lease holder.", "None", cause).failed();
     };
     let name = node(holder);

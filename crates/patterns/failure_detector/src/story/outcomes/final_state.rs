@@ -27,12 +27,11 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
     sort_by_key(&mut unused, |it| u32::from(facts.run.stoppage(*it, last).is_some()));
     let total = usize::from(facts.settings.services);
     let cell = format!("{} of {total}", total - unused.len());
-    let recoveries = facts
-        .alarms
-        .iter()
-        .rev()
-        .take(total)
-        .filter_map(|alarm| Some((alarm, facts.moved(alarm.service, Site::Own, alarm.at)?)));
+    let recoveries = facts.alarms.iter().rev().take(total).filter_map(|alarm| {
+        let restart = facts.restart(alarm.service, alarm.at)?;
+        let back = facts.moved(alarm.service, Site::Own, alarm.at)?;
+        (restart < back && !unused.contains(&alarm.service)).then_some((alarm, back))
+    });
     let slowest = recoveries.max_by_key(|(alarm, back)| facts.run.span(alarm.at, *back));
     let outcome = if unused.is_empty() {
         Outcome::new(last, "In the end, every service answers its own clients.")

@@ -212,7 +212,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
         ("off=keep-entries", "The final records", "65, false conflict", "entry"),
         ("do=1s.crash.C", "The warehouses", "2 running", "C is down"),
         ("do=0.cut.A-B", "The warehouses", "3 running, 1-way cut", "not the reverse"),
-        ("do=0.cut.A-B", "The final records", "65, correct", "a sync from C"),
+        ("do=0.cut.A-B", "The final records", "65, correct", "no sync to answer"),
         ("do=5ms.pause.B", "Order for 40 at B", "Still waiting", "stays paused"),
         (changed!(3, "opening=1", ""), "Order for 1 at B", "Sold, but no item", "own record"),
         (changed!(3, "opening=1", "~3ms.crash.A"), "Order for 1 at B", "Shipped", "A is down"),

@@ -28,9 +28,10 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
     let total = usize::from(facts.settings.services);
     let cell = format!("{} of {total}", total - unused.len());
     let recoveries = facts.alarms.iter().rev().take(total).filter_map(|alarm| {
-        let restart = facts.restart(alarm.service, alarm.at)?;
         let back = facts.moved(alarm.service, Site::Own, alarm.at)?;
-        (restart < back && !unused.contains(&alarm.service)).then_some((alarm, back))
+        // A quicker failback has needed no new instance, so it cannot be compared.
+        let is_full = facts.run.span(alarm.at, back) >= facts.settings.start;
+        (is_full && !unused.contains(&alarm.service)).then_some((alarm, back))
     });
     let slowest = recoveries.max_by_key(|(alarm, back)| facts.run.span(alarm.at, *back));
     let outcome = if unused.is_empty() {
@@ -66,7 +67,7 @@ fn awaited_restart(facts: &Facts, service: NodeId) -> Option<String> {
 /// Returns the fault that comes between `alarm` and the failback at the event `back`.
 fn slow_recovery(facts: &Facts, alarm: &Alarm, back: u32) -> Option<Holdup> {
     let run = facts.run;
-    let restart = facts.restart(alarm.service, alarm.at)?;
+    let restart = facts.restart(alarm.service, alarm.at).map_or(alarm.at, |at| at.min(back));
     let stopped = |node| outage(run.trace, node, alarm.at, back);
     let obstacle = obstacle(facts, Order::Failback, alarm, back)
         .or(obstacle(facts, Order::Restart, alarm, restart))

@@ -166,16 +166,25 @@ pub(super) fn with_slowest_write(run: &Run, mut outcome: Outcome) -> Outcome {
     let slowest = journeys.into_iter().max_by_key(|(written, _, it)| run.span(*written, it.at));
     let Some((written, write, arrival)) = slowest else { return outcome };
     let [writer, sender, receiver] = [write.who, arrival.comparison.from, arrival.node].map(letter);
-    let describe = |obstacle| {
-        let fault = capitalize(&clause(run, obstacle, run.trace.last()));
-        format!("{fault}, but a sync from {sender} finally brings {writer}'s change to {receiver}.")
-    };
-    // The write may have missed a warehouse that would have passed it on, or its writer a sync
-    // that it would have answered.
+    // The write may have failed to reach a warehouse that would have passed it on.
     let syncs = hindered(run, write, arrival.at).into_iter();
     let own = syncs.max_by_key(|(sync, _)| sync.name.to == arrival.node).map(|(_, it)| it);
-    let calls = messages(run, arrival.at, &|it, _| it.sent_by > written && it.name.to == write.who);
-    if let Some(obstacle) = own.or(calls.iter().find_map(|it| hindrance(run, it.0, arrival.at))) {
+    let calls = messages(run, arrival.at, &|it, content| {
+        it.sent_by > written && it.name.to == write.who && matches!(content, Message::Sync { .. })
+    });
+    let call =
+        calls.iter().find_map(|it| hindrance(run, it.0, arrival.at)).filter(|_| own.is_none());
+    let describe = |obstacle| {
+        let fault = capitalize(&clause(run, obstacle, run.trace.last()));
+        if call == Some(obstacle) {
+            return format!(
+                "{fault}, so {writer} gets no sync to answer at first. Its change \
+                 reaches {receiver} in the end."
+            );
+        }
+        format!("{fault}, but a sync from {sender} finally brings {writer}'s change to {receiver}.")
+    };
+    if let Some(obstacle) = own.or(call) {
         outcome.cause = format!("{} {}", describe(obstacle), outcome.cause);
     }
     outcome.holdups = holdups(run, run.trace.record(written).time, arrival.at);

@@ -235,7 +235,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         ("do=1030ms.crash.A", "Node A: set the price to $95 1", "Saved", "lease"),
         ("do=1.5s.split.A", "holder", "Node B", "Node A is cut off"),
         ("do=0.split.S", "trading", "On 0 of 4 routes", "from the store"),
-        ("do=9602.688ms.crash.L", "holder", "None", "the coordinator is down"),
+        ("do=9602.688ms.crash.L", "holder", "None", "The coordinator is down"),
         ("do=0.split.S", "Node A: set the price to $95 1", "Not saved", "cut off from the store"),
         (paused!("", "~2s.crash.B"), "Node A: set the price to $95 1", "Saved", "no higher token"),
     ] {

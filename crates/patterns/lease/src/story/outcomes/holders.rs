@@ -130,7 +130,7 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
         all.dedup();
         let unhindered = lease.clients().find(|id| lease_barrier(run, *id, last).is_none());
         all.extend(unhindered.map(|id| why_no_lease(run, id, last)));
-        let cause = all.join(" ");
+        let cause = format!("A lease needs grants and renewals to get through. {}", all.join(" "));
         return row("The run ends without a lease holder.", "None", cause).failed();
     };
     let name = node(holder);

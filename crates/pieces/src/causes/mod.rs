@@ -1,5 +1,5 @@
-//! The requests that a run orders, and the faults that get in their way. A story's outcomes are
-//! written from these.
+//! Finds and words the faults that get in the way of a request. A story's causes are written from
+//! these.
 
 mod holdups;
 
@@ -8,53 +8,9 @@ pub use holdups::{holdups, timed};
 use crate::lesson::Lesson;
 use crate::lesson::telling::{AnyStory, Obstacle, Run};
 use crate::run::Trace;
-use crate::run::trace::{Ending, Message, PlannedIntervention, Source, StretchKind};
+use crate::run::trace::{Ending, Message, StretchKind};
+use crate::sim::NodeId;
 use crate::sim::simulation::Loss;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Span, Time};
-
-/// A command of the script or the link, whether or not its node takes it.
-pub struct Order<'t> {
-    /// Its description and its number among equal ones, which no fault or later addition changes.
-    pub key: String,
-    pub act: &'t PlannedIntervention,
-    pub node: NodeId,
-    /// The command as it is displayed. One that no node takes leaves no typed note.
-    pub command: &'t str,
-    /// The time at which it is due, unless it waits for a condition that never holds.
-    pub time: Option<Time>,
-    /// The event at which it reaches its node, unless that stays paused.
-    pub event: Option<u32>,
-    /// Its own event if that is on time, or else the last event by that time.
-    pub due: u32,
-}
-
-impl<'t> Order<'t> {
-    /// Returns the orders by their times. Those that are never due come last.
-    pub fn all(trace: &'t Trace) -> Vec<Order<'t>> {
-        let mut all = Order::listed(trace);
-        sort_by_key(&mut all, |order| order.time.unwrap_or(Time(u64::MAX)));
-        all
-    }
-
-    /// Returns the orders of the script, and then those of the link.
-    pub fn listed(trace: &'t Trace) -> Vec<Order<'t>> {
-        let mut acts: Vec<_> = trace.acts.iter().filter(|act| !act.skipped).collect();
-        sort_by_key(&mut acts, |act| u32::from(matches!(act.source, Source::Link(_))));
-        let mut all: Vec<Order> = Vec::new();
-        for act in acts {
-            let Some((name, command)) = act.text.split_once(": ") else { continue };
-            let Some(index) = trace.cast.iter().position(|it| it.name == name) else { continue };
-            let node = NodeId(index as u16);
-            let repeats = all.iter().filter(|it| (it.node, it.command) == (node, command)).count();
-            let key = format!("{name}: {command} {}", repeats + 1);
-            let on_time = act.event.filter(|event| Some(trace.record(*event).time) == act.time);
-            let due = on_time.or(act.time.map(|time| trace.event_at(time))).unwrap_or(trace.last());
-            all.push(Order { key, act, node, command, time: act.time, event: act.event, due });
-        }
-        all
-    }
-}
 
 /// Returns the first crash or pause of `node` that is in effect between two events.
 pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacle> {
@@ -110,32 +66,15 @@ pub fn hindrance<L: Lesson>(run: &Run<L>, message: &Message, event: u32) -> Opti
     }
 }
 
-/// Returns an obstacle for each wanted message that is lost by `event`, or has by then taken
-/// longer than `usual`. They are in the order of sending.
+/// Returns the [faults](hindrance) that have hit the wanted messages by `event`, in the order of
+/// sending.
 pub fn setbacks<L: Lesson>(
     run: &Run<L>,
     event: u32,
-    usual: Span,
     is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
 ) -> Vec<Obstacle> {
-    let mut all = Vec::new();
-    for (message, _) in messages(run, event, is_wanted) {
-        let end = match message.ending {
-            Ending::Lost(at, _) if at <= event => {
-                all.extend(run.obstacle_of(message, event));
-                continue;
-            }
-            Ending::Arrived(at) => at.min(event),
-            _ => event,
-        };
-        let (from, to) = (message.name.from, message.name.to);
-        let stoppage = outage(run.trace, to, message.sent_by, end);
-        let pause = stoppage.filter(|it| matches!(it, Obstacle::Paused(_)));
-        if run.span(message.sent_by, end) > usual {
-            all.push(pause.unwrap_or(Obstacle::Late(from, to)));
-        }
-    }
-    all
+    let wanted = messages(run, event, is_wanted);
+    wanted.iter().filter_map(|(message, _)| hindrance(run, message, event)).collect()
 }
 
 /// Returns the name of `node` inside a sentence.

@@ -153,7 +153,10 @@ impl Blame {
     }
 
     fn means_cut(&self, trace: &Trace, (from, to): (NodeId, NodeId)) -> bool {
-        let is_way_back = |it: &Stretch| matches!(&it.kind, StretchKind::Cut(pairs) if pairs.contains(&(to, from)));
+        let is_way_back = |it: &Stretch| match &it.kind {
+            StretchKind::Cut(pairs) => pairs.contains(&(to, from)),
+            _ => false,
+        };
         let fits = match self.kind {
             Kind::Separation => trace.stretches.iter().any(is_way_back),
             kind => kind == Kind::Cut,

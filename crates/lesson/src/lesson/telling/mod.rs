@@ -10,7 +10,8 @@
 //!    removed action, and it tells added faults itself. Any setting may have any value.
 //! 4. The part that shows an answer writes the question, which the part before it then asks.
 //! 5. An id names a part's role, whatever the outcome, so that the reader keeps their place.
-//! 6. Offer a further run as soon as its problem has occurred, and only then.
+//! 6. Offer a further run as soon as its problem has occurred, and only then. After a fault, the
+//!    session also keeps those of the run without it.
 //! 7. Keep amounts and durations out of titles, questions, options and focus. See `label`.
 //! 8. Predict nothing. A part stays when the reader adds a fault after it.
 

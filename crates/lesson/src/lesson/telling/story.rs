@@ -175,6 +175,10 @@ impl<L: Lesson> Story<L> {
     /// It reads the run without the reader's faults. Each request is its line, counted from 1, and
     /// its text in a link, such as `(5, "read.D")`. If a fault stalls such a request or triggers it
     /// early, the link makes it at its usual time.
+    ///
+    /// The function also reads the changed run. An entry with a time, such as
+    /// `(9, "1.1s.crash.C")`, is the script's later fault as that run needs it. Leave it out if the
+    /// system would not survive it.
     pub const fn requests(mut self, requests: Requests<L>) -> Self {
         self.requests = requests;
         self

@@ -4,14 +4,14 @@ use super::Run;
 use super::facts::join::Progress;
 use super::facts::shard_at;
 use super::facts::visits::Visit;
-use super::obstacles::{clause, of_messages, reasons};
+use super::obstacles::{clause, reasons};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{BOOK, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
 use crate::sim::NodeId;
-use pieces::causes::{because, outage};
+use pieces::causes::{because, outage, setbacks};
 
 /// Explains a missing answer, as seen from the event `now`.
 pub(super) fn why_unanswered(run: &Run, visit: &Visit, now: u32) -> String {
@@ -40,7 +40,7 @@ pub(super) fn why_slow(run: &Run, visit: &Visit) -> Option<String> {
 
 /// Returns ", because" with what has kept a new map from `to` by `event`.
 pub(super) fn why_old_map(run: &Run, to: NodeId, event: u32) -> String {
-    let lost = of_messages(run, event, &|it, _| (it.name.from, it.name.to) == (COORDINATOR, to));
+    let lost = setbacks(run, event, &|it, _| (it.name.from, it.name.to) == (COORDINATOR, to));
     because(run, lost.last().copied().or(outage(run.trace, COORDINATOR, 0, event)), event)
 }
 
@@ -53,7 +53,7 @@ pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
 /// Returns the faults that hit the messages of `visit`, or `node` while it has the request.
 fn obstacles(run: &Run, visit: &Visit, node: NodeId) -> Vec<Obstacle> {
     let served = visit.served(run).map_or(visit.ended, |(event, _)| event.min(visit.ended));
-    let mut all = of_messages(run, visit.ended, &|_, it| visit.has(it));
+    let mut all = setbacks(run, visit.ended, &|_, it| visit.has(it));
     all.extend(visit.arrival(run, node).and_then(|at| outage(run.trace, node, at, served)));
     all
 }
@@ -69,7 +69,7 @@ fn wait_at(run: &Run, visit: &Visit, node: NodeId, event: u32) -> Option<String>
         return (queue.len() > 1).then(|| format!("Requests have had to queue at {owner}{pause}."));
     }
     let sender = shard.awaited_from(run.settings, node, visit.request.key);
-    let hits = of_messages(run, event, &|it, sent| match sent {
+    let hits = setbacks(run, event, &|it, sent| match sent {
         Message::NewMap(_) => it.name.to == sender.unwrap_or(node),
         Message::Handoff { .. } => Some(it.name.from) == sender && it.name.to == node,
         _ => false,

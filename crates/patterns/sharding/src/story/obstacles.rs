@@ -1,11 +1,9 @@
 //! Finds the fault that holds up a request or a move, and words it as a clause: "Node C is down".
 
 use super::Run;
-use crate::engine::message::Message;
 use crate::engine::placement::{APP, COORDINATOR, letter};
 use crate::kit::words::listed;
 use crate::lesson::telling::Obstacle;
-use crate::run::trace;
 use crate::sim::NodeId;
 use pieces::causes;
 
@@ -57,14 +55,4 @@ pub(super) fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], even
     } else {
         format!(", {conjunction} {}", clauses.join(", and "))
     }
-}
-
-/// Returns the faults that have hit the wanted messages by `event`, in the order of sending.
-pub(super) fn of_messages(
-    run: &Run,
-    event: u32,
-    is_wanted: &dyn Fn(&trace::Message, &Message) -> bool,
-) -> Vec<Obstacle> {
-    let all = causes::messages(run, event, is_wanted).into_iter();
-    all.filter_map(|(message, _)| causes::hindrance(run, message, event)).collect()
 }

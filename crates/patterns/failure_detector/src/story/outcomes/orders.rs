@@ -7,7 +7,7 @@ use crate::lesson::telling::Obstacle;
 use crate::scene::seconds;
 use crate::sim::NodeId;
 use crate::story::facts::{Alarm, Facts, NEVER};
-use pieces::causes::{clause, hindrance, messages};
+use pieces::causes::{clause, hindrance, messages, setbacks};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Order {
@@ -45,10 +45,10 @@ pub(super) fn heartbeat_fault(
     from: u32,
     to: u32,
 ) -> Option<Obstacle> {
-    let sent = messages(facts.run, to, &|it, _| {
+    let mut all = setbacks(facts.run, to, &|it, _| {
         it.sent_by >= from && (it.name.from, it.name.to) == (service, MONITOR)
     });
-    sent.iter().rev().find_map(|(message, _)| hindrance(facts.run, message, to))
+    all.pop()
 }
 
 /// Returns the last fault that hits the `order` that follows `alarm`, before event `until`. If

@@ -10,10 +10,9 @@ use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
 use crate::kit::words::listed;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span};
-use pieces::causes::{clause, hindrance, messages};
+use pieces::causes::{clause, setbacks};
 
 type Order<'r> = crate::lesson::telling::Order<'r, crate::LeaderFollower>;
 
@@ -64,15 +63,6 @@ fn many_saves(run: &Run, total: usize) -> Outcome {
         .because(format!("The last leader’s log lacks {lost} of the confirmed changes."))
         .row("saves", "All saves", &format!("{confirmed} saved, {lost} lost"))
         .failures(lost + total.saturating_sub(confirmed))
-}
-
-/// Returns the faults that have hit the wanted messages by `event`, in the order of sending.
-fn setbacks(
-    run: &Run,
-    event: u32,
-    is_wanted: &dyn Fn(&trace::Message, &Message) -> bool,
-) -> Vec<Obstacle> {
-    messages(run, event, is_wanted).iter().filter_map(|it| hindrance(run, it.0, event)).collect()
 }
 
 /// Returns the faults that have hit a save, a promotion or a copy for `follower` by `event`.

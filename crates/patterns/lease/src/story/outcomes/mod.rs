@@ -13,7 +13,7 @@ use crate::engine::roles::B;
 use crate::lesson::telling::{self, Obstacle, Outcome};
 use crate::sim::{NodeId, Span};
 use crate::text::price;
-use pieces::causes::{because, hindrance, messages};
+use pieces::causes::{because, setbacks};
 
 /// The largest change in a wait that a trader does not notice.
 const TOLERANCE: Span = Span::ms(100);
@@ -70,10 +70,10 @@ fn why_not_begun(run: &Run, order: &Order) -> String {
 
 /// Returns the latest fault that hits a message among the nodes of `path` between two events.
 fn setback(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<Obstacle> {
-    let all = messages(run, to, &|it, _| {
+    let mut all = setbacks(run, to, &|it, _| {
         (from..to).contains(&it.sent_by)
             && path.contains(&it.name.from)
             && path.contains(&it.name.to)
     });
-    all.iter().rev().find_map(|(message, _)| hindrance(run, message, to))
+    all.pop()
 }

@@ -11,9 +11,9 @@ use crate::story::causes::{last_asked, why_missing, why_old_map, why_slow, why_u
 use crate::story::facts::join::{Move, Progress};
 use crate::story::facts::order::Order;
 use crate::story::facts::visits::{Answer, Visit, anas_visits};
-use crate::story::obstacles::{of_messages, reasons};
+use crate::story::obstacles::reasons;
 use crate::story::phrases::the_items;
-use pieces::causes::{barrier, outage};
+use pieces::causes::{barrier, outage, setbacks};
 
 pub(super) const APPS_ROLE: &str = "every request has to go through it";
 /// The most characters that a cell or a subject has for the names of items.
@@ -100,7 +100,7 @@ fn view(run: &Run, earlier: &[Order], order: &Order, visit: Option<&Visit>, nth:
     };
     let cause = match absent.filter(|_| answer.missing.is_none()) {
         Some(item) => {
-            let mut hits = of_messages(run, visit.ended, &|_, sent| {
+            let mut hits = setbacks(run, visit.ended, &|_, sent| {
                 sent.request().is_some_and(|it| it.item.as_deref() == Some(item))
             });
             let add = earlier.iter().find(|it| it.item() == Some(item)).unwrap_or(order);

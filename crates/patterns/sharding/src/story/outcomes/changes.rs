@@ -9,8 +9,8 @@ use crate::lesson::telling::{Obstacle, Outcome};
 use crate::story::Run;
 use crate::story::facts::join::Progress;
 use crate::story::facts::order::Order;
-use crate::story::obstacles::{named, of_messages, reasons};
-use pieces::causes::barrier;
+use crate::story::obstacles::{named, reasons};
+use pieces::causes::{barrier, setbacks};
 
 pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
     let (node, noun, verb) = match change {
@@ -90,7 +90,7 @@ fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
 
 /// Returns the obstacles of the maps, handoffs and replies that are sent between two events.
 fn obstacles(run: &Run, from: u32, to: u32) -> Vec<Obstacle> {
-    of_messages(run, to, &|it, _| it.sent_by >= from && it.name.from != APP && it.name.to != APP)
+    setbacks(run, to, &|it, _| it.sent_by >= from && it.name.from != APP && it.name.to != APP)
 }
 
 /// Returns the obstacles from the event `began` on that leave a change unfinished.

@@ -9,9 +9,9 @@ use crate::sim::Span;
 use crate::story::Run;
 use crate::story::causes::{why_missing, why_slow, why_unanswered};
 use crate::story::facts::visits::{Visit, visits};
-use crate::story::obstacles::{named, of_messages, reasons};
+use crate::story::obstacles::{named, reasons};
 use crate::story::phrases::shoppers_get;
-use pieces::causes::{barrier, because, outage};
+use pieces::causes::{barrier, because, outage, setbacks};
 
 /// The number of requests whose causes stand for all.
 const SAMPLE: usize = 8;
@@ -63,7 +63,7 @@ fn all_answered(run: &Run, visits: &[Visit], cell: &str) -> Outcome {
     let wait_of = |visit: &Visit| run.span(visit.began, visit.ended);
     let slowest = visits.iter().max_by_key(|visit| wait_of(visit));
     let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
-    let hits = of_messages(run, event, &|_, it| it.request().is_some());
+    let hits = setbacks(run, event, &|_, it| it.request().is_some());
     let hits = reasons(run, "although", &hits, event);
     let cause = (!hits.is_empty()).then(|| format!("No request times out{hits}."));
     let cause = cause.or_else(|| why_slow(run, slowest?));

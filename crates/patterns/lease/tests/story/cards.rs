@@ -7,6 +7,7 @@ fn a_changed_row_names_the_fault_that_decides_it() {
     for (query, subject, cell, cause) in [
         ("do=0.delay.A-S.2.300ms", "The change to $95", "Saved after", "delayed"),
         ("do=0.pause.T1~2s.resume.T1", "Trader 1’s first trade", "Pays $95 after", "paused"),
+        ("do=8884ms.cut.L-B~10084ms.heal", "Final lease holder", "Node B after 1.", "a cut"),
     ] {
         let card = SUBJECT.card(&format!("{query}&note=chapter.2"));
         let row = card.rows.iter().find(|row| row.subject == subject).expect(query);

@@ -85,6 +85,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=0.split.S&note=chapter.2",
     "do=1.5s.cut.A-L~1.6s.clock.L.0,400%&note=chapter.2",
     "do=1.5s.cut.L-A&note=chapter.2",
+    "do=8884ms.cut.L-B~10084ms.heal&note=chapter.2",
     // Message faults
     "do=0.drop.A-S.1&note=chapter.2",
     "do=0.drop.L-B.3&note=chapter.2",
@@ -233,6 +234,10 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         (unleased!("do=0.cut.S-A"), "saving", "At 2 of 2 nodes", "reach the store"),
         (unleased!("do=0.cut.A-T1"), "trading", "On 3 of 4 routes", "messages from Node A"),
         ("do=1030ms.crash.A", "Node A: set the price to $95 1", "Saved", "lease"),
+        ("do=1.5s.pause.A", "holder", "Node B", "Node A was paused"),
+        ("do=3s.pause.A", "holder", "Node B", "Node A was paused"),
+        ("do=4275ms.pause.A", "holder", "Node B", "Node A is down"),
+        (paused!("", "~8s.crash.A"), "Node A: set the price to $95 1", "Store rejects it", "pause"),
         ("do=1.5s.split.A", "holder", "Node B", "Node A is cut off"),
         ("do=0.split.S", "trading", "On 0 of 4 routes", "from the store"),
         ("do=9602.688ms.crash.L", "holder", "None", "The coordinator is down"),

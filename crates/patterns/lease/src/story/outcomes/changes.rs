@@ -31,8 +31,9 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
     let Update { began, ended, token, .. } = *update;
     let ended = first_loss(run, update).filter(|_| update.fate == Fate::Missing).unwrap_or(ended);
     let writer = node(order.node);
+    let has_arrived = matches!(update.fate, Fate::Fenced(_));
     let obstacle = setback(run, &[order.node, run.settings.store()], began, ended);
-    let obstacle = obstacle.or(run.stoppage(order.node, ended));
+    let obstacle = obstacle.or(run.stoppage(order.node, ended).filter(|_| !has_arrived));
     let why = because(run, obstacle.or(outage(run.trace, order.node, order.due, ended)), ended);
     let (result, cell, cause) = match update.fate {
         Fate::Stored => match overwritten(updates, update) {

@@ -1,6 +1,6 @@
 //! Why a node has or lacks the lease, which node holds it in the end, and whether two ever do.
 
-use super::setback;
+use super::{TOLERANCE, setback};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::roles::A;
@@ -13,7 +13,7 @@ use crate::story::facts::first_event;
 use crate::story::facts::leases::{Margin, time_left};
 use crate::story::wording::drift;
 use crate::text::node;
-use pieces::causes::{barrier, because, clause, one_way_barrier, outage};
+use pieces::causes::{barrier, because, clause, holdups, one_way_barrier, outage};
 
 /// Returns a fault that keeps the node from a majority of the coordinators at `event`.
 fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
@@ -35,13 +35,17 @@ fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
 }
 
 /// Returns the fault that has cost the node its lease by `event`. A crash or pause is not to blame
-/// if an earlier fault has already left the node without one.
+/// if an earlier fault has already left the node without one, or if it has missed a renewal.
 fn loss_of_lease(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
     let stops = [StretchKind::Down(id), StretchKind::Paused(id)];
     let stop = run.trace.stretches.iter().rfind(|it| it.from <= event && stops.contains(&it.kind));
     let before = stop.and_then(|it| it.from.checked_sub(1));
-    let unleased = before.filter(|at| time_left(run, id, *at).is_none());
-    unleased.and_then(|at| lease_setback(run, id, at)).or(lease_setback(run, id, event))
+    let lease = run.settings;
+    let earlier = before.and_then(|at| match time_left(run, id, at + 1) {
+        Some(left) => run.stoppage(id, at).filter(|_| left.0 + lease.renew.0 < lease.deadline.0),
+        None => lease_setback(run, id, at),
+    });
+    earlier.or(lease_setback(run, id, event))
 }
 
 fn holder_at(run: &Run, event: u32) -> Option<NodeId> {
@@ -136,10 +140,25 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     let name = node(holder);
     let result = format!("{name} holds the lease in the end.");
     let Some(obstacle) = one_way_barrier(run, holder, lease.store(), last) else {
-        return row(&result, &name, how_obtained(run, holder, last));
+        return timed_takeover(run, holder, row(&result, &name, how_obtained(run, holder, last)));
     };
     let cause = format!("The holder cannot write, because {}.", clause(run, obstacle, last));
     row(&result, &format!("{name}, cannot write"), cause).failed()
+}
+
+/// Adds the wait from the expiry of another node's lease to the first lease of `holder`.
+fn timed_takeover(run: &Run, holder: NodeId, mut outcome: Outcome) -> Outcome {
+    let held = first_event(run, 0, &|by, it| by == holder && matches!(it, Note::Holds { .. }));
+    let Some(held) = held else { return outcome };
+    let mut earlier = run.notes(0).iter().filter(|(at, ..)| *at < held);
+    let expiry = earlier.rfind(|(.., it)| matches!(it, Note::RanOut { of } if *of != holder));
+    let Some(&(expiry, ..)) = expiry else { return outcome };
+    outcome.holdups = holdups(run, run.trace.record(expiry).time, held);
+    for holdup in &mut outcome.holdups {
+        let why = because(run, Some(holdup.obstacle), held);
+        holdup.sentence = format!("After the old lease expires, the takeover takes longer{why}.");
+    }
+    outcome.waited(run.span(expiry, held), TOLERANCE)
 }
 
 pub(super) fn overlap(run: &Run) -> Outcome {

@@ -26,8 +26,10 @@ fn title_of(outcome: &Outcome) -> &'static str {
 
 fn tell(part: &mut ToldPart, outcome: &Outcome) {
     part.say(&outcome.result);
-    if !part.text.contains(&outcome.cause) {
-        part.say(&outcome.cause);
+    for sentence in outcome.cause.split_inclusive(". ").map(str::trim_end) {
+        if !part.text.contains(sentence) {
+            part.say(sentence);
+        }
     }
     part.rows.extend(outcome.row.iter().map(|row| row.key.clone()));
     shorten(part);

@@ -188,3 +188,17 @@ fn several_faults_make_no_part_too_long() {
     let session = with_faults("federated-query", 2, &["5600000us.split.M", "6434657us.pause.R1"]);
     assert!(session.trace.beats.iter().all(|part| part.text.split(' ').count() <= 55));
 }
+
+#[test]
+fn a_repair_says_that_it_ends_a_fault_of_the_script_too() {
+    for (pattern, faults, words) in [
+        ("federated-query", ["2037ms.split.R2", "3s.heal"], "ends the chapter’s own cut"),
+        ("quorum", ["0.crash.E", "5ms.restart.E"], "the chapter would have stopped too"),
+    ] {
+        let session = with_faults(pattern, 2, &faults);
+        assert_told(&session, "fault-added-2", words);
+        assert_remarked(&session, words);
+    }
+    let early = with_faults("federated-query", 2, &["2037ms.split.R2", "2100ms.heal"]);
+    assert!(!early.printed_story().contains("Your repair"));
+}

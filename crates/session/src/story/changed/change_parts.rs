@@ -45,11 +45,13 @@ impl Teller<'_> {
 
     fn tell_faults(&self, telling: &mut Telling) {
         let texts = self.texts();
+        let clashes = Clashes::new(texts, self.edits);
         for (number, fault) in self.edits.faults.iter().enumerate() {
             let id = numbered(ADDED_FAULTS, number);
             let part = ToldPart::new(id, fault.event, label(texts.title(fault)));
             let text = self.instant_repair(fault).unwrap_or_else(|| texts.meaning(fault));
-            self.insert_cause(telling, part).say(text);
+            let overreach = clashes.as_ref().and_then(|it| it.overreach(fault));
+            self.insert_cause(telling, part).say(text).say(overreach.unwrap_or_default());
         }
     }
 

@@ -50,6 +50,25 @@ impl<'t> Clashes<'t> {
         self.trace.acts.iter().filter_map(|act| self.early_repair(act)).collect()
     }
 
+    /// Says so if the reader's `repair` also ends a fault of the script.
+    pub fn overreach(&self, repair: &Addition) -> Option<String> {
+        let is_ended = |it: &&Stretch| repair.is_repair() && it.to == Some(repair.event);
+        let own = self.edits.faults.iter().filter_map(|it| it.stretch(self.trace)).find(is_ended)?;
+        let is_covered = |clash: &Clash| {
+            let node = self.trace.record(clash.event).node;
+            (own.from..repair.event).contains(&clash.event)
+                && node == self.trace.record(repair.event).node
+        };
+        let effect = if self.scripted().any(|it| is_ended(&it)) {
+            "reconnects the whole network, so it also ends the chapter’s own cut"
+        } else if self.preempted().iter().any(is_covered) {
+            "brings back a node that the chapter would have stopped too"
+        } else {
+            return None;
+        };
+        Some(format!("Your repair {effect}. That alone can change later results."))
+    }
+
     /// Returns the first fault of the script that no longer happens.
     pub fn omission(&self) -> Option<Clash> {
         if self.edits.departure.is_some() || !self.trace.end.is_final() {

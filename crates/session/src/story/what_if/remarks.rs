@@ -8,6 +8,8 @@ use crate::story::changed::fault_texts::FaultTexts;
 use crate::story::changed::limit;
 use crate::story::changed::script_clashes::Clashes;
 
+const SIDE_EFFECT: &str = "Side effect:";
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
     /// The words before the text.
@@ -20,7 +22,7 @@ pub struct Remark {
 impl WhatIf {
     /// Returns the remarks that the story has reached, except one that the current part tells.
     pub fn revealed_remarks(&self, session: &Session) -> Vec<&Remark> {
-        let is_told = |it: &Remark| session.part().is_some_and(|part| part.text == it.text);
+        let is_told = |it: &Remark| session.part().is_some_and(|part| part.text.ends_with(&it.text));
         self.remarks.iter().filter(|it| session.reveals(it.event) && !is_told(it)).collect()
     }
 
@@ -33,7 +35,12 @@ impl WhatIf {
             // A chapter that does not fit has a part for it.
             let omission = clashes.omission().filter(|_| telling.fits);
             for clash in clashes.early_repairs().into_iter().chain(omission) {
-                all.push(Remark { lead: "Side effect:", text: clash.text, event: clash.event });
+                all.push(Remark { lead: SIDE_EFFECT, text: clash.text, event: clash.event });
+            }
+            for repair in &self.edits.faults {
+                if let Some(text) = clashes.overreach(repair) {
+                    all.push(Remark { lead: SIDE_EFFECT, text, event: repair.event });
+                }
             }
         }
         all

@@ -49,7 +49,8 @@ fn a_card_without_a_change_says_why() {
         ("quorum", 2, &["0.crash.E"], "is lost without it too"),
         ("two-phase-commit", 1, &["16ms.crash.C"], "the chapter crashes the same node"),
         ("vector-clock", 2, &["0.disk.S2.500ms"], "No step of Server 2 waits for a disk"),
-        ("two-phase-commit", 2, &["1ms.split.N2", "2ms.heal"], "is over before any message"),
+        ("two-phase-commit", 2, &["1ms.split.N2", "2ms.heal"], "While your cut lasts, no message"),
+        ("vector-clock", 2, &["0.drop.S2-S1.1"], "Server 1 would only have noted it"),
     ] {
         let session = with_faults(pattern, chapter, faults);
         assert_remarked(&session, reason);

@@ -124,7 +124,7 @@ impl FaultTexts<'_> {
             Some(reply) if is_unmoved => format!("It sends {reply}, but its state stays the same."),
             Some(reply) => format!("It reacts by sending {reply}."),
             None if is_unmoved => "It ignores this copy.".to_string(),
-            None => "It sends nothing in return.".to_string(),
+            None => "It sends no immediate reply.".to_string(),
         };
         let receiver = capitalize(&self.noun(node));
         format!("{receiver} gets {} a second time. {reaction}", self.message(message))

@@ -89,7 +89,7 @@ impl FaultTexts<'_> {
             Act::Crash(_) | Act::CrashAfter(..) => {
                 "It misses every message that arrives while it is down."
             }
-            Act::Restart(_) => "It runs again, but has missed the messages sent while it was down.",
+            Act::Restart(_) => "It runs again, but has missed any message that arrived meanwhile.",
             Act::Pause(_) => {
                 "It keeps its memory but does nothing, so its messages wait until it resumes. To \
                  the others, that looks like a crash."

@@ -53,7 +53,8 @@ impl<'t> Clashes<'t> {
     /// Says so if the reader's `repair` also ends a fault of the script.
     pub fn overreach(&self, repair: &Addition) -> Option<String> {
         let is_ended = |it: &&Stretch| repair.is_repair() && it.to == Some(repair.event);
-        let own = self.edits.faults.iter().filter_map(|it| it.stretch(self.trace)).find(is_ended)?;
+        let own =
+            self.edits.faults.iter().filter_map(|it| it.stretch(self.trace)).find(is_ended)?;
         let is_covered = |clash: &Clash| {
             let node = self.trace.record(clash.event).node;
             (own.from..repair.event).contains(&clash.event)

@@ -92,7 +92,7 @@ impl NoChange<'_> {
             }
         };
         let first = if stretch.to.is_some() {
-            format!("Your {noun} is over before any {subject}.")
+            format!("While your {noun} lasts, no {subject}.")
         } else {
             format!("After your {noun}, no {subject}.")
         };
@@ -237,6 +237,6 @@ impl NoChange<'_> {
         if wait.0 == 0 {
             return Some("No result on this card has to wait for that.".to_string());
         }
-        Some(format!("“{subject}” ends {} later, but in the same way.", duration(wait)))
+        Some(format!("The result of “{subject}” is the same, but comes {} later.", duration(wait)))
     }
 }

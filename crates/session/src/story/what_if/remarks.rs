@@ -22,7 +22,8 @@ pub struct Remark {
 impl WhatIf {
     /// Returns the remarks that the story has reached, except one that the current part tells.
     pub fn revealed_remarks(&self, session: &Session) -> Vec<&Remark> {
-        let is_told = |it: &Remark| session.part().is_some_and(|part| part.text.ends_with(&it.text));
+        let is_told =
+            |it: &Remark| session.part().is_some_and(|part| part.text.ends_with(&it.text));
         self.remarks.iter().filter(|it| session.reveals(it.event) && !is_told(it)).collect()
     }
 

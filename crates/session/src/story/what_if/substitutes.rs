@@ -16,7 +16,8 @@ pub(super) fn substitute(texts: FaultTexts, baseline: &Trace, missed: &Message) 
     let clause = repetition(texts.trace, baseline, missed, &arrived)
         .or_else(|| other_replies(texts.trace, missed, &arrived))
         .or_else(|| needless(texts, baseline, missed))
-        .or_else(|| other_receivers(texts, missed, &arrived));
+        .or_else(|| other_receivers(texts, missed, &arrived))
+        .or_else(|| only_noted(texts, baseline, missed));
     clause.map(|clause| format!(", but {clause}")).unwrap_or_default()
 }
 
@@ -53,15 +54,27 @@ fn causes<'t>(trace: &'t Trace, message: &Message) -> impl Iterator<Item = &'t R
     std::iter::successors(Some(message.sent_by), earlier).map(|event| trace.record(event))
 }
 
-/// Says so if the message has no effect where it does arrive.
-fn needless(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
+/// Returns the event at which `missed` arrives in `baseline`, if that leads to no further step.
+fn quiet_arrival(baseline: &Trace, missed: &Message) -> Option<u32> {
     let is_same = |it: &&Message| it.name == missed.name && it.label == missed.label;
     let event = arrival(baseline.letters.iter().find(is_same)?)?;
     let has_effect = !baseline.record(event).sent.is_empty()
-        || baseline.records.iter().any(|record| record.cause == Some(event))
-        || !keeps_state(baseline, missed.name.to, event);
+        || baseline.records.iter().any(|record| record.cause == Some(event));
+    (!has_effect).then_some(event)
+}
+
+/// Says so if a message that never arrives would have led to no further step, like most ACKs.
+fn only_noted(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
+    quiet_arrival(baseline, missed).filter(|_| arrival(missed).is_none())?;
     let receiver = texts.noun(missed.name.to);
-    (!has_effect).then(|| format!("it would not have changed what {receiver} stores"))
+    Some(format!("{receiver} would only have noted it, and sent nothing in response"))
+}
+
+/// Says so if the message has no effect where it does arrive.
+fn needless(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
+    let is_needless = keeps_state(baseline, missed.name.to, quiet_arrival(baseline, missed)?);
+    let receiver = texts.noun(missed.name.to);
+    is_needless.then(|| format!("it would not have changed what {receiver} stores"))
 }
 
 fn other_receivers(texts: FaultTexts, missed: &Message, arrived: &[&Message]) -> Option<String> {

@@ -1,7 +1,7 @@
 //! Chapter 2: Raft keeps the nodes consistent through two crashes. The parts about votes are in
 //! `elections.rs`, and those about the log are in `replication.rs`.
 
-use super::facts::cluster::{Crash, crashes, replaceable_leader};
+use super::facts::cluster::{Crash, crashes, replaceable_leader, running};
 use super::facts::requests::Request;
 use super::wording::{LOGS, MACHINE_AND_LOGS, keys, name, with_size};
 use super::{Run, elections, no_replication, replication};
@@ -45,8 +45,11 @@ fn after_election(run: &Run, story: &mut Telling) -> Option<()> {
     let second_crash = crashes(run).into_iter().find(|it| it.at > restart && it.hits_leader(run));
     let end = second_crash.map_or(u32::MAX, |crash| crash.at);
     replication::same_state(run, story, &crash, index, end)?;
+    // The script also crashes a leader that is paused, and whose heartbeats have already stopped.
+    let ends_pause = |it: &Crash| it.at > restart && !running(run, it.at - 1).has(it.node);
     match second_crash {
         Some(crash) => elections::failover(run, story, &crash),
+        None if crashes(run).iter().any(ends_pause) => None,
         None => leader_is_spared(run, story),
     }
 }

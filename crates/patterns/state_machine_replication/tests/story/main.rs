@@ -334,3 +334,18 @@ fn the_leaders_crash_is_kept_only_while_a_majority_would_remain() {
     assert!(is_kept("do=0.crash.OP"));
     assert!(!is_kept("do=750ms.crash.A~750ms.crash.B"));
 }
+
+#[test]
+fn the_crash_of_a_paused_leader_is_not_said_to_be_left_out() {
+    let story = guide::lesson().story().expect("a story");
+    let parts = story.tell((1, None), &run("do=1100ms.pause.C")).parts;
+    assert!(parts.iter().any(|part| part.id == "same-state"));
+    assert!(parts.iter().all(|part| !part.text.contains("leaves that crash out")));
+}
+
+#[test]
+fn a_request_that_never_becomes_due_names_the_fault_of_an_earlier_one() {
+    let all = guide::lesson().story().expect("a story").outcomes(&run("do=500ms.split.S1"));
+    let check = all.iter().find(|it| it.result == "The operator never asks.").expect("a check");
+    assert!(check.cause.contains("cut off from Sensor 1"), "{}", check.cause);
+}

@@ -39,7 +39,10 @@ pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
         if is_replicated(run) && wins(run, 0, last).is_empty() {
             return format!("Requests begin once there is a leader. {}", why_leaderless(run));
         }
-        return "The chapter never gets as far as this request.".to_string();
+        let open = requests(run).into_iter().find(|it| it.answer(run).is_none());
+        let faults = open.map(|it| obstacles::of_request(run, &it, last)).unwrap_or_default();
+        let why = told(run, ". An earlier one gets no answer, because ", &faults, last);
+        return format!("The chapter never gets as far as this request{why}.");
     }
     let stoppage = outage(run.trace, order.node, order.due, last);
     if stoppage == Some(Obstacle::Down(order.node)) || run.stoppage(order.node, last).is_some() {

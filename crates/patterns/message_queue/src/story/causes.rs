@@ -96,16 +96,12 @@ pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<St
     let broker = run.end.world.broker()?;
     let is_heard = |it: &PackerId| is_heard(run.end.world, run.settings.node_of(*it));
     let heirs = broker.members.iter().copied().filter(is_heard);
-    let is_cut = |it| !run.end.world.reaches(run.settings.node_of(it), BROKER);
     match partition.owner {
         _ if !run.end.world.is_up(BROKER) => outage(run, BROKER),
         // Its heartbeats keep the partition with a packer even if that cannot work.
         Some(owner) if is_heard(&owner) => packers_obstacle(run, owner),
         Some(owner) if !run.settings.is_on(Line::Rebalance) => {
             Some(format!("{}, and the broker never replaces it", packers_obstacle(run, owner)?))
-        }
-        _ if run.settings.packer_ids().all(is_cut) => {
-            Some("a cut keeps every packer from the broker".into())
         }
         _ => {
             if let Some(heir) = heirs.min_by_key(|it| broker.load(*it)) {

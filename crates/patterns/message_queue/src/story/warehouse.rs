@@ -35,8 +35,9 @@ fn first_obstacle(run: &Run) -> Option<(&'static str, String)> {
     if let Some(fault) = way_to(BROKER) {
         return Some(("would wait", fault));
     }
-    // Some orders may still ship: those of another partition, or one whose reply is cut.
-    Some(("would pile up", broker.partitions.iter().find_map(|it| partitions_obstacle(run, it))?))
+    let is_total = broker.partitions.iter().all(|it| partitions_obstacle(run, it).is_some());
+    let fate = if is_total { "would pile up" } else { "would partly pile up" };
+    Some((fate, broker.partitions.iter().find_map(|it| partitions_obstacle(run, it))?))
 }
 
 pub(super) fn packers(run: &Run) -> Outcome {

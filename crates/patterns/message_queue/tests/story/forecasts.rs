@@ -13,6 +13,7 @@ fn new_orders(sequel: &Sequel) -> Result<(), String> {
     let is_true = match sequel.row.cell.as_str() {
         "Would ship" => placed == 6 && shipped >= placed,
         "Would pile up" => shipped < placed,
+        "Would partly pile up" => (1..placed).contains(&shipped),
         "Would wait" | "Would not ship" => (placed, stored, shipped) == (6, 0, 0),
         "Cannot be placed" => placed == 0,
         _ => false,

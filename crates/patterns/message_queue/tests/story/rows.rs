@@ -16,6 +16,8 @@ const CASES: &[[&str; 4]] = &[
     ["do=2s.crash.D", "Ana’s orders", "2 stuck", "given it to Packer 2"],
     ["do=0.cut.B-S", "New orders", "Would ship", "is open"],
     ["do=0.cut.B-P2", "New orders", "Would pile up", "from the broker to Packer 2"],
+    ["off=rebalance", "New orders", "Would partly pile up", "never replaces it"],
+    ["do=210ms.crash.P2~2200ms.split.B", "Ben’s orders", "1 stuck", "Packer 2 is down"],
     ["do=5s.crash.B", "New orders", "Would wait", "broker is down"],
     ["do=5s.restart.P1~6s.crash.P2", "New orders", "Would ship", "on to the dock"],
     ["packers=3&do=1s.split.P2", "Ana’s orders", "2 shipped", "Packer 2 is cut off"],

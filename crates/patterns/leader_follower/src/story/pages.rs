@@ -96,7 +96,7 @@ fn why_up_to_date(run: &Run, save: &Request, read: &Request, remember: Line) -> 
 
 fn why_ben_misses_it(run: &Run, read: &Request) -> &'static str {
     if !read.is_stale() {
-        "Neither page is stale, because he reloaded before [[Ana]] was told “Saved”."
+        "Neither page is stale, because [[Ana]] had not been told “Saved”."
     } else if sessions_cover(run, Line::RememberRead) {
         "That address is stale, but his session covers only what he wrote or saw, so his reads \
          do not wait."

@@ -285,3 +285,17 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
     }
 }
+
+#[test]
+fn a_save_that_waits_for_the_slow_follower_names_the_crash_of_the_fast_one() {
+    let card = SUBJECT.card("replication=semi&do=0.crash.B&note=chapter.2");
+    let save = card.rows.iter().find(|row| row.subject == "Ana’s save").expect("a save");
+    assert!(save.cause.contains("Node B is down"), "{}", save.cause);
+}
+
+#[test]
+fn bens_pages_do_not_imply_a_confirmation_that_never_comes() {
+    let story = guide::lesson().story().expect("a story");
+    let parts = story.tell((0, None), &run("reads=any&do=0.cut.A-Ana,B,C")).parts;
+    assert!(parts.iter().any(|part| part.text.contains("had not been told")));
+}

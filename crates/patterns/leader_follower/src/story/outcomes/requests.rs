@@ -62,8 +62,8 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
     let outcome = Outcome::new(request.ended, format!("{subject} {result}.")).because(cause);
     let outcome = outcome.row(&order.key, &subject, &cell).failures(failures);
     let mut outcome = timed(run, outcome, order.time.unwrap_or_default(), TOLERANCE);
-    if request.held.is_some() {
-        // The cause already says why the read waits for a copy.
+    if request.held.is_some() || is_save(order) && save_setbacks(run, &request).len() > 1 {
+        // The cause already says why the request waits for a copy.
         outcome.holdups.retain(|it| Some(it.obstacle) == own_setback(run, &request));
     }
     outcome

@@ -45,3 +45,12 @@ fn later_query(sequel: &Sequel) -> Result<(), String> {
     let got = format!("missing {:?}, old: {is_old}, timeout: {times_out}", answer.missing);
     if holds { Ok(()) } else { Err(got) }
 }
+
+#[test]
+fn only_a_bound_below_the_update_interval_makes_a_later_query_need_the_primary() {
+    for (bound, is_missing) in [("1s", true), ("3s", false)] {
+        let trace = super::run(&format!("freshness={bound}&do=9s.cut.E-FA1~12s.ask.M"));
+        let lacks_feed = |event| super::says(&trace, event, "Feed A is missing");
+        assert_eq!((0..=trace.last()).any(lacks_feed), is_missing, "{bound}");
+    }
+}

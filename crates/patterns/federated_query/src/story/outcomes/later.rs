@@ -1,6 +1,7 @@
 //! The state in which a run ends: what later queries would get while its faults last.
 
 use super::Told;
+use crate::Moment;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::kit::words::{capitalize, listed};
@@ -15,6 +16,7 @@ const ALL_WELL: &str = "At the end, an up-to-date machine of every source can be
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Flaw {
     Missing,
+    AtRisk,
     Aging,
     Waiting,
 }
@@ -58,6 +60,7 @@ fn effect_of_one(run: &Run, trouble: &Trouble) -> (String, String) {
     let short = run.settings.short_source_name(trouble.source);
     match trouble.flaw {
         Flaw::Missing => (format!("would lack {full}"), format!("Without {short}")),
+        Flaw::AtRisk => (format!("may lack {full}"), format!("May lack {short}")),
         Flaw::Aging => {
             (format!("would get ever older data from {full}"), format!("Old {short} data"))
         }
@@ -66,7 +69,7 @@ fn effect_of_one(run: &Run, trouble: &Trouble) -> (String, String) {
 }
 
 fn effect_of_several(all: &[Trouble]) -> (String, String) {
-    let kinds = [(Flaw::Missing, "partial"), (Flaw::Aging, "old"), (Flaw::Waiting, "slow")];
+    let kinds = [(Flaw::Missing, "partial"), (Flaw::AtRisk, "unreliable"), (Flaw::Aging, "old"), (Flaw::Waiting, "slow")];
     let present = kinds.into_iter().filter(|(flaw, _)| all.iter().any(|it| it.flaw == *flaw));
     let adjectives: Vec<&str> = present.map(|(_, adjective)| adjective).collect();
     let cell = match adjectives[..] {
@@ -100,10 +103,14 @@ fn trouble(run: &Run, source: u8) -> Option<Trouble> {
             if copies.keys().any(|key| key.0 == source) { Flaw::Aging } else { Flaw::Missing };
         return found(flaw, at_primary?, "so the central copy gets nothing new from there");
     }
+    let bound = it.freshness.filter(|_| it.cut != Moment::Common && it.is_enabled(Line::RejectOld));
     let mut timeout = None;
     for replica in (1..it.replicas).map(|index| it.replica(source, index)) {
         let silence = barrier(run, ENGINE, replica, end);
         let Some(obstacle) = silence.or(one_way_barrier(run, primary, replica, end)) else {
+            if at_primary.is_some() && bound.is_some_and(|bound| bound < it.snapshot_lag()) {
+                return found(Flaw::AtRisk, at_primary?, "and a replica can be too old");
+            }
             return found(Flaw::Waiting, timeout?, "so another replica answers after the timeout");
         };
         if silence.is_none() && !it.is_enabled(Line::RejectOld) {

@@ -124,7 +124,8 @@ fn why_no_rows(run: &Run, attempt: SubId, node: NodeId, sent: u32) -> Failure {
     {
         return Failure::TooOld(node);
     }
-    let fault = own.iter().rev().find_map(|(message, _)| hindrance(run, message, deadline));
+    let stoppage = run.stoppage(node, sent).and(run.stoppage(node, deadline));
+    let fault = stoppage.or(own.iter().rev().find_map(|it| hindrance(run, it.0, deadline)));
     fault.or(outage(run.trace, node, sent, deadline)).map_or(Failure::TooSlow(node), Failure::Fault)
 }
 

@@ -1,5 +1,6 @@
 //! Tests the row about the next crash, by crashing the process of every running service.
 
+use lesson::link::Link;
 use lesson::run::trace::StretchKind;
 use lesson::sim::{NodeId, Span};
 use testing::stories::{Forecast, Sequel};
@@ -35,4 +36,22 @@ fn next_crash(sequel: &Sequel) -> Result<(), String> {
     };
     let got = format!("{noticed} noticed, {failovers} failovers and {restarts} restarts");
     if holds { Ok(()) } else { Err(format!("of {} crashes, {got}", stops.len())) }
+}
+
+#[test]
+fn the_next_crash_meets_the_raised_limit_that_the_row_names() {
+    let lesson = failure_detector::guide::lesson();
+    let run = |query: &str| lesson.run(&Link::parse(&format!("failure-detector?{query}")));
+    let [usual, raised] = ["do=16s.stop.S3", "off=skip-outage&do=16s.stop.S3"].map(|query| {
+        let trace = run(query);
+        let mut records = trace.records.iter();
+        let alarm = records.rfind(|it| it.notes.iter().any(|note| note.fact == "suspects"));
+        let alarm = alarm.expect("an alarm");
+        (alarm.time, alarm.text.replace('\u{a0}', " "))
+    });
+    assert!(raised.0.since(usual.0) > Span::seconds(1));
+    let forecast = raised.1.replace("has been", "may now be");
+    let outcomes = lesson.story().expect("a story").outcomes(&run("off=skip-outage"));
+    let mut causes = outcomes.iter().map(|it| it.cause.replace('\u{a0}', " "));
+    assert!(causes.any(|cause| cause.contains(&forecast)), "{forecast}");
 }

@@ -325,6 +325,7 @@ fn a_row_names_the_cause_in_its_own_run() {
         (problem_with!("2.895s.split.S2"), "false-alarms", "1 (Service 2)", "delayed"),
         ("do=875ms.hold.S4-M.1", "false-alarms", "None", "Service 4 to the monitor"),
         ("do=875ms.hold.S4-M.1", "false-alarms", "None", "Service 2 was once silent"),
+        (problem_with!("0.hold.M-G.2"), "in-use", "3 of 4", "retried only after"),
         ("do=10.4s.crash.M", "false-alarms", "None", "within the limit"),
         ("off=skip-outage", "next-crash", "Meets a raised limit", "learned an outage"),
         ("off=two-thresholds", "clients-S3", "Wait 1.36\u{a0}s", "alert threshold"),

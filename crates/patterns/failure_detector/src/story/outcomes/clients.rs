@@ -150,13 +150,13 @@ fn several_causes(facts: &Facts, waits: &[Wait]) -> String {
     };
     let state =
         |it: &Wait| facts.trouble(it.service, it.from, it.from).map_or("replaced", Trouble::state);
-    let states = [&waits[0], &waits[waits.len() - 1]].map(state);
+    let [first, last] = [&waits[0], &waits[waits.len() - 1]].map(state);
     match waits.iter().rfind(has_other_cause) {
         Some(wait) => format!("A further fault adds to their wait. {}", cause(facts, *wait)),
         None => format!(
-            "{} is {}. Each time, they wait for a failover or for its return.",
+            "{} is {first}, and later {}. Each time, they wait for a failover or for its return.",
             name(waits[0].service),
-            states.join(", and later it is "),
+            if first == last { "again".to_string() } else { format!("it is {last}") },
         ),
     }
 }

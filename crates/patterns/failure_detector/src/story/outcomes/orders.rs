@@ -78,13 +78,12 @@ pub(super) fn holdup(facts: &Facts, order: Order, alarm: &Alarm, until: u32) -> 
         Order::Failback => "failback",
     };
     let fault = capitalize(&clause(facts.run, obstacle, until.min(facts.run.trace.last())));
+    let retries = facts.settings.is_enabled(Line::RepeatOrders);
+    let interval = seconds(facts.settings.retry());
+    let retry = format!("{fault}, and the {what} is retried only after {interval}.");
     Some(match obstacle {
-        Obstacle::Lost(..) if facts.settings.is_enabled(Line::RepeatOrders) => {
-            format!(
-                "{fault}, and the {what} is retried only after {}.",
-                seconds(facts.settings.retry())
-            )
-        }
+        Obstacle::Lost(..) if retries => retry,
+        Obstacle::Late(..) if retries && until > facts.run.trace.last() => retry,
         Obstacle::Lost(..) => format!("{fault}, and the monitor never retries the {what}."),
         _ => format!("{fault}, which stalls the {what}."),
     })

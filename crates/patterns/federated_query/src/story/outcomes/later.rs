@@ -69,7 +69,12 @@ fn effect_of_one(run: &Run, trouble: &Trouble) -> (String, String) {
 }
 
 fn effect_of_several(all: &[Trouble]) -> (String, String) {
-    let kinds = [(Flaw::Missing, "partial"), (Flaw::AtRisk, "unreliable"), (Flaw::Aging, "old"), (Flaw::Waiting, "slow")];
+    let kinds = [
+        (Flaw::Missing, "partial"),
+        (Flaw::AtRisk, "unreliable"),
+        (Flaw::Aging, "old"),
+        (Flaw::Waiting, "slow"),
+    ];
     let present = kinds.into_iter().filter(|(flaw, _)| all.iter().any(|it| it.flaw == *flaw));
     let adjectives: Vec<&str> = present.map(|(_, adjective)| adjective).collect();
     let cell = match adjectives[..] {

@@ -35,18 +35,18 @@ pub(super) fn why_painted(run: &Run, request: &Request, round: &Round, color: Pa
     });
     let stop = stoppage(run, request.id, request.ended).map(|it| format!("{it}."));
     let faults = Obstacles::of_request(run, request.id, request.ended).clause(run, request.ended);
+    let faults = faults.map(|it| format!("A quorum replies although {it}."));
     let has_won = color == request.own_color && run.settings.0.is_paxos();
     let is_unchecked = !run.settings.0.is_on(Line::CheckAccept);
     let rule = is_unchecked.then(|| "No acceptor rejects an Accept anymore.".to_string());
     let rival = rivals_trouble(run, request).filter(|_| has_won).or(rule);
     let origin = Some(origin(run, request, round, color));
     let all = match failed.map(|it| timeout(run, &it, "An earlier try")) {
-        None => [stop, origin, faults.map(|it| format!("A quorum replies although {it}.")), rival],
+        None => [stop, origin, rival, faults],
         Some(timeout @ Some(_)) => [stop, timeout, origin, None],
         Some(None) => {
-            let faults = faults.map(|it| format!("During the ballots, {it}."));
             let fault = why_stalled(run).or(rival).or(faults);
-            [stop, fault, Some(rejection(run, request)), origin]
+            [stop, Some(rejection(run, request)), fault, origin]
         }
     };
     all.into_iter().flatten().collect::<Vec<_>>().join(" ")
@@ -65,7 +65,7 @@ pub(super) fn why_given_up(run: &Run, request: &Request, round: &Round) -> Strin
 }
 
 fn why_stalled(run: &Run) -> Option<String> {
-    Some(format!("Mia's first ballot stalls until Tom starts, because {}.", stall(run)?.1))
+    Some(format!("The ballots overlap, because Mia's first one stalls while {}.", stall(run)?.1))
 }
 
 /// Returns the start of Tom's first ballot, and the faults that have kept Mia's open until then.
@@ -123,7 +123,7 @@ fn rejection(run: &Run, request: &Request) -> String {
     if rivals_fate(run, request) == Some(Fate::GaveUp) && request.tries > 2 {
         return format!("The robots duel until {name} gives up.");
     }
-    format!("{name}'s higher ballot closes an earlier try.")
+    format!("{} loses a try to {name}'s higher ballot.", person(request.id.at))
 }
 
 /// Says what keeps the other robot from painting before `request` does.

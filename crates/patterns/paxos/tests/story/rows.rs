@@ -22,6 +22,8 @@ const CASES: &[[&str; 4]] = &[
     ["do=0.crash.A", "The next car", "No acceptor to spare", "each robot has 2"],
     ["do=110ms.split.T,B", "Mia's half", "Gold", "Tom's ballot lacks"],
     ["do=0.drop.M-A.1~0.drop.M-B.1", "Tom's half", "Purple", "A and B are lost"],
+    ["do=110ms.crash.A", "Tom's half", "Gold on try 6", "gives up. The ballots overlap"],
+    ["do=110ms.split.B", "Mia's half", "Gold on try 2", "Mia loses a try to Tom's"],
     ["off=highest", "The next car", "Can be painted", "every acceptor"],
     ["do=0.cut.C-T", "Tom's half", "Gold on try 2", "from C are stopped by the cut"],
 ];

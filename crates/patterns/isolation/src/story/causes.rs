@@ -180,6 +180,9 @@ fn leftovers(run: &Run, request: &Request) -> String {
         _ if is_open && !world.is_up(DATABASE) => {
             "The transaction stays open, because a stopped database cannot even abort it."
         }
+        _ if is_open && run.settings.0.off.meets(Line::Idle.into()) => {
+            "Without the idle timeout, the transaction stays open and keeps any locks."
+        }
         _ if request.is_committed && request.saved.is_none() => {
             "The database has committed the transaction, which sells nothing."
         }

@@ -2,16 +2,15 @@
 
 use super::Run;
 use super::causes::{cause, trouble};
-use super::facts::Attempt;
 use crate::checks::requests::{self, Progress, Request, customers};
+use crate::engine::commands::Command;
+use crate::engine::message::Statement;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
-use crate::engine::rows::Party;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::pluralize;
 use crate::lesson::telling::Outcome;
 use crate::run::trace::{PlannedIntervention, StretchKind};
-use crate::settings::Level;
 use crate::sim::{NodeId, Span};
 use pieces::causes::{barrier, clause};
 
@@ -132,12 +131,6 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
             format!("{} overwrites {}'s write, a lost update.", loss.then, loss.first)
         }
         (None, []) => "No sale is committed, so 2 seats stay empty.".to_string(),
-        (None, [writer]) if is_lucky(run) => {
-            format!(
-                "Both clerks try to sell the same seats. By luck, the fault stops one of them, so \
-                 only {writer} commits."
-            )
-        }
         (None, [writer]) => match stopped_clerk(run) {
             Some(other) => format!(
                 "Only {writer} commits a change to the tickets. {} It is the fault that stops \
@@ -160,34 +153,23 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
     outcome.because(cause).row("boat", "The boat", &format!("{tickets}, 6 seats")).lasting()
 }
 
-/// Returns a clerk whom a fault stops before any conflict or a full boat does.
+/// Returns a clerk whom a fault stops before any conflict or a full boat does, and who would not
+/// roll back anyway.
 fn stopped_clerk(run: &Run) -> Option<NodeId> {
     let is_cut_short = |it: &Request| {
         !it.is_committed
-            && it.progress != Progress::RolledBack
             && it.turned_away.is_empty()
             && matches!(it.abort, None | Some(Cause::Idle))
     };
     let is_stopped = |clerk: &NodeId| {
+        let mut orders = run.orders().into_iter().filter(|it| it.node == *clerk);
         // An idle retry hides the conflict that has aborted the first attempt.
         run.events(|note| note.0.clerk == *clerk && note.1 == Step::Retries).is_empty()
             && requests::all_of(run.end, *clerk).iter().all(is_cut_short)
+            && !orders.any(|it| matches!(it.command, Command::Send(Statement::Rollback)))
             && trouble(run, *clerk, run.trace.last()).is_some()
     };
     [ANA, BEN].into_iter().find(is_stopped)
-}
-
-/// Whether a fault, and not the database, has stopped one of two overlapping sales.
-fn is_lucky(run: &Run) -> bool {
-    let [ana, ben] = [ANA, BEN].map(|clerk| Attempt::first(run, clerk));
-    let wrote =
-        |clerk| run.events(|note| note.0.clerk == clerk && matches!(note.1, Step::Wrote(_))).pop();
-    let overlaps = wrote(ANA)
-        .zip(wrote(BEN))
-        .is_some_and(|(hers, his)| ana.is_open_at(his) && ben.is_open_at(hers));
-    let is_cut_short = [ana, ben].iter().any(|it| it.ended_as(End::Aborted(Cause::Idle)).is_some());
-    let sales = run.events(|note| matches!(note.1, Step::Sells(Party { size: 2, .. })));
-    overlaps && is_cut_short && sales.len() == 2 && run.settings.0.level != Level::Serializable
 }
 
 /// Tells which clerks could serve another customer.

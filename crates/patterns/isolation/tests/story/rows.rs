@@ -11,6 +11,7 @@ const CASES: &[[&str; 4]] = &[
     ["do=0.drop.D-A.3", "Ana's transaction", "Commits, unconfirmed", "network loses"],
     ["do=220ms.crash.A~250ms.restart.A", "Ana's transaction", "Sells 2 seats", "come back"],
     ["off=idle&do=410ms.crash.A", "Clerks able to work", "0 of 2", "Ana's lock"],
+    ["off=idle&do=410ms.crash.A", "Ana's transaction", "Never finishes", "keeps any locks"],
     ["do=0.drop.B-D.1", "The boat", "6 tickets, 6 seats", "the fault that stops Ben"],
     ["do=0.delay.B-D.4.207ms", "Ben's transaction", "Turns 2 away", "seats. Ben's COMMIT"],
     ["do=220ms.crash.D", "Ana's transaction", "Times out", "stays open"],
@@ -29,7 +30,7 @@ const CASES: &[[&str; 4]] = &[
          ~400ms.sell.B.adults.2~500ms.commit.A~600ms.commit.B~310ms.hold.D-A.2",
         "The boat",
         "6 tickets, 6 seats",
-        "By luck",
+        "held back. It is the fault that stops Ana",
     ],
 ];
 
@@ -52,6 +53,16 @@ fn a_crash_after_a_conflict_is_not_said_to_prevent_the_second_sale() {
     let trace = lesson.run(&Link::parse("isolation?do=520ms.crash.B"));
     let outcomes = lesson.story().expect("a story").outcomes(&trace);
     assert!(outcomes.iter().any(|it| it.cause == "Only Ana commits a change to the tickets."));
+}
+
+#[test]
+fn a_fault_is_not_said_to_prevent_a_sale_that_is_to_be_rolled_back() {
+    let card = crate::SUBJECT.card(
+        "level=read-committed&skip=all&do=100ms.sell.A.kids.2~200ms.sell.B.adults.2\
+         ~300ms.commit.B~400ms.rollback.A~120ms.cut.D-A&note=chapter.1",
+    );
+    let boat = card.rows.iter().find(|row| row.subject == "The boat").expect("a row");
+    assert_eq!(boat.cause, "Only Ben commits a change to the tickets.");
 }
 
 #[test]

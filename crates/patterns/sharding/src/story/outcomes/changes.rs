@@ -40,13 +40,9 @@ pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
     };
     let finished = run.events(|note| matches!(note, Note::Finished(it) if *it == map));
     let Some(&event) = finished.first() else {
-        let outcome =
-            Outcome::new(run.trace.last(), format!("{node} never finishes {verb}.")).failed();
-        return outcome.because(why_unfinished(run, began)).row(
-            &order.key,
-            &subject,
-            "Never finishes",
-        );
+        let outcome = Outcome::new(run.trace.last(), format!("{node} never finishes {verb}."));
+        let cause = why_unfinished(run, began);
+        return outcome.because(cause).row(&order.key, &subject, "Never finishes").failed();
     };
     if let Some(risk) = risk(run, event) {
         let outcome = Outcome::new(event, format!("{node} finishes {verb}, but not safely."));
@@ -120,7 +116,7 @@ fn why_finished(run: &Run, hits: &[Obstacle], event: u32) -> String {
     } else if barrier(run, COORDINATOR, APP, event).is_some() {
         format!("{cause} The app server need not report.")
     } else if !out.is_empty() && Order::all(run, COORDINATOR).len() == 1 {
-        format!("{cause} The fault does not stop the report from {}.", named(&out))
+        format!("{cause} The report from {} still gets through.", named(&out))
     } else {
         format!("{cause} All reports arrive in the end.")
     }

@@ -37,7 +37,8 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     let last = flawed.iter().map(|visit| visit.ended).max().filter(|_| unsent == 0);
     let event = last.unwrap_or(run.trace.last());
     let sample = flawed.iter().rev().step_by(flawed.len() / SAMPLE + 1);
-    let causes = sample.filter_map(|visit| match visit.answer {
+    let answered = flawed.iter().find(|visit| visit.answer.is_some());
+    let causes = sample.chain(answered).filter_map(|visit| match visit.answer {
         Some(_) => why_missing(run, visit),
         None => Some(why_unanswered(run, visit, event)),
     });

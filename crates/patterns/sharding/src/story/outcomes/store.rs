@@ -91,7 +91,8 @@ fn explain(run: &Run, flaw: &Flaw, lost: Option<(Key, &str)>) -> String {
             capitalize(&format!("{}.", clause(run, *obstacle, end)))
         }
         (Flaw::Held, _) => {
-            format!("A move is stuck{}.", reasons(run, "because", &blockages(run, 0), end))
+            let why = reasons(run, "because", &blockages(run, 0), end);
+            format!("An owner still waits for the new map or a cart{why}.")
         }
         (Flaw::Incomplete, Some((cart, item))) => {
             format!("The {item} in cart {cart} is lost for good.")

@@ -136,7 +136,7 @@ pub(super) fn why_no_old_quorum(run: &Run, read: &Request) -> Option<String> {
     let is_decisive = unheard.len() >= needed && unheard.without(blocked).len() < needed;
     (is_decisive && takes_newest(run.settings)).then(|| {
         let why = why_silent(run, read, blocked, read.end);
-        format!("Too few old charts can reply, because {why}.")
+        format!("Too few old charts reply to fill the quorum, because {why}.")
     })
 }
 

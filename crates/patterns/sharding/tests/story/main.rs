@@ -248,8 +248,13 @@ fn a_row_shows_the_result_and_names_its_cause() {
         ("off=check-owner", "Usable carts", "9 of 12", "no node redirects"),
         ("off=hand-off&do=0.split.B,R", "Usable carts", "4 of 12", "By luck"),
         (changed!(3, "traffic=24&hot=50%", "~1912ms.crash.E"), "The crowd", "48 of 48", "Node E"),
-        ("placement=mod&latency=constant&off=hand-off&skip=all&\
-             do=100ms.view.R.63~200ms.join.K.D~400ms.view.R.63~200ms.cut.K-C", "Usable carts", "2 of 12", "waits for the new map"),
+        (
+            "placement=mod&latency=constant&off=hand-off&skip=all&\
+             do=100ms.view.R.63~200ms.join.K.D~400ms.view.R.63~200ms.cut.K-C",
+            "Usable carts",
+            "2 of 12",
+            "waits for the new map",
+        ),
         (
             changed!(3, "traffic=24&hot=50%&off=wait-for-cart", "~1093ms.split.D,B"),
             "The crowd",

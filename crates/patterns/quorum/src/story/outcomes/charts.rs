@@ -43,10 +43,10 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
         causes.push(harm);
     } else if !fresh.is_empty() {
         causes.extend(why_unrepaired(run, stale, requests));
-        let stopped = Clinics::matching(run, &|id| run.stoppage(id, last).is_some()).among(fresh);
-        if !stopped.is_empty() && stale.is_empty() {
-            causes.push(format!("{} stored it before stopping.", named(stopped)));
-        }
+    }
+    let stopped = Clinics::matching(run, &|id| run.stoppage(id, last).is_some()).among(fresh);
+    if has_write && !stopped.is_empty() && (stale.is_empty() || failures > 0) {
+        causes.push(format!("{} stored the write before stopping.", named(stopped)));
     }
     Outcome::new(last, result)
         .because(causes.join(" "))

@@ -203,3 +203,16 @@ fn a_repair_says_that_it_ends_a_fault_of_the_script_too() {
     let early = with_faults("federated-query", 2, &["2037ms.split.R2", "2100ms.heal"]);
     assert!(!early.printed_story().contains("Your repair"));
 }
+
+#[test]
+fn a_harmless_fault_gets_no_reason_that_the_run_contradicts() {
+    for (pattern, chapter, faults, claim) in [
+        ("isolation", 3, &["0.dup.A-D.1", "0.hold.A-D.1"][..], "never arrives"),
+        ("state-machine-replication", 3, &["400ms.drop.A-D.1"], "another reply"),
+        ("vector-clock", 3, &["0.hold.S2-S1.1"], "has to wait for that"),
+        ("caching", 1, &["0.dup.A-D.1"], "It sends no"),
+    ] {
+        let story = with_faults(pattern, chapter, faults).printed_story();
+        assert!(!story.contains(claim), "{story}");
+    }
+}

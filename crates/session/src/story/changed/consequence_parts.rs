@@ -119,10 +119,12 @@ impl FaultTexts<'_> {
     pub fn repetition(self, event: u32, message: &Message) -> String {
         let node = message.name.to;
         let is_unmoved = keeps_state(self.trace, node, event);
+        let has_sequel = self.trace.records.iter().any(|it| it.cause == Some(event));
         let sent = self.trace.record(event).sent.first();
         let reaction = match sent.map(|id| self.quoted(&self.trace.letters[*id as usize])) {
             Some(reply) if is_unmoved => format!("It sends {reply}, but its state stays the same."),
             Some(reply) => format!("It reacts by sending {reply}."),
+            None if has_sequel => "It handles this copy too.".to_string(),
             None if is_unmoved => "It ignores this copy.".to_string(),
             None => "It sends no immediate reply.".to_string(),
         };

@@ -8,7 +8,7 @@ use crate::live::duration;
 use crate::run::Trace;
 use crate::run::trace::{Message, RecordKind, Stretch, StretchKind};
 use crate::sim::fault::MessageFault;
-use crate::sim::time::NodeId;
+use crate::sim::time::{NodeId, Span};
 use crate::story::changed::additions::Addition;
 use crate::story::changed::comparison::{Comparison, is_lasting};
 use crate::story::changed::edits::Edits;
@@ -29,8 +29,9 @@ impl NoChange<'_> {
             let mut own = all.clone();
             own.retain(|(_, hit)| !hit.is_usual(self.baseline));
             may_delay |= own.iter().any(|(_, hit)| !matches!(hit, Hit::Repeated(_)));
-            may_delay |=
-                matches!(fault.act, Act::Message(_, MessageFault::Hold) | Act::Command(..));
+            may_delay |= matches!(fault.act, Act::Command(..));
+            may_delay |= matches!(fault.act, Act::Message(_, MessageFault::Hold))
+                && fault.message(self.texts.trace).is_some();
             sentences.extend(self.head_start(fault));
             if all.is_empty() {
                 sentences.extend(self.without_hits(fault));
@@ -79,7 +80,11 @@ impl NoChange<'_> {
     fn without_hits(&self, fault: &Addition) -> Option<String> {
         let trace = self.texts.trace;
         let Some(stretch) = fault.stretch(trace) else { return self.without_interval(fault) };
-        let noun = fault.noun();
+        let mut noun = fault.noun().to_string();
+        let is_cut = |it: &&Stretch| matches!(it.kind, StretchKind::Cut(_));
+        if is_cut(&stretch) && trace.stretches.iter().filter(is_cut).count() > 1 {
+            noun = format!("cut at {}", duration(Span(trace.record(stretch.from).time.0)));
+        }
         let (node, subject) = match stretch.kind {
             StretchKind::Skewed(node) => return Some(self.clock(node)),
             StretchKind::Slow(node) => return Some(self.idle_disk(stretch, node)),
@@ -127,7 +132,12 @@ impl NoChange<'_> {
             return Some("The message that you chose is never sent.".to_string());
         };
         let it = self.texts.message(message);
+        let mut copies = self.texts.trace.letters.iter().filter(|it| it.name == message.name);
+        let has_arrived = copies.any(|copy| arrival(copy).is_some());
         Some(match kind {
+            MessageFault::Duplicate | MessageFault::Hold if has_arrived => {
+                format!("Only one copy of {it} arrives.")
+            }
             MessageFault::Duplicate => format!("No second copy of {it} arrives."),
             MessageFault::Deliver => format!("Only the time at which {it} arrives is different."),
             _ => format!("{it} never arrives{}.", self.substitute(message)),

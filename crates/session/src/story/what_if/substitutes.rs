@@ -4,6 +4,7 @@ use crate::kit::words::{listed, spelled};
 use crate::live::duration;
 use crate::run::Trace;
 use crate::run::trace::{Message, Record, RecordKind};
+use crate::sim::time::NodeId;
 use crate::story::changed::fault_texts::{FaultTexts, NAMED_MAX};
 use crate::story::changed::impact::{arrival, keeps_state};
 
@@ -14,7 +15,7 @@ pub(super) fn substitute(texts: FaultTexts, baseline: &Trace, missed: &Message) 
     let originals = texts.trace.letters.iter().filter(|it| it.copy_of.is_none());
     let arrived: Vec<&Message> = originals.filter(is_sooner).collect();
     let clause = repetition(texts.trace, baseline, missed, &arrived)
-        .or_else(|| other_replies(texts.trace, missed, &arrived))
+        .or_else(|| other_replies(texts.trace, baseline, missed, &arrived))
         .or_else(|| needless(texts, baseline, missed))
         .or_else(|| other_receivers(texts, missed, &arrived))
         .or_else(|| only_noted(texts, baseline, missed));
@@ -88,14 +89,31 @@ fn other_receivers(texts: FaultTexts, missed: &Message, arrived: &[&Message]) ->
     }
 }
 
-fn other_replies(trace: &Trace, missed: &Message, arrived: &[&Message]) -> Option<String> {
+fn other_replies(
+    trace: &Trace,
+    baseline: &Trace,
+    missed: &Message,
+    arrived: &[&Message],
+) -> Option<String> {
     let asked = asked_at(trace, missed)?;
     let others = arrived.iter().filter(|it| it.name.from != missed.name.from);
     match others.filter(|it| asked_at(trace, it) == Some(asked)).count() {
         0 => None,
+        _ if !goes_on(trace, baseline, missed.name.to) => {
+            Some("the run reaches the same results in another way".to_string())
+        }
         1 => Some("another reply to the same request gets through".to_string()),
         count => Some(format!("{} other replies to that request get through", spelled(count))),
     }
+}
+
+/// Whether `node` still sends every kind of message that it sends in `baseline`.
+fn goes_on(trace: &Trace, baseline: &Trace, node: NodeId) -> bool {
+    let is_own = |it: &&Message| it.name.from == node;
+    baseline.letters.iter().filter(is_own).all(|usual| {
+        let title = baseline.message_title(usual);
+        trace.letters.iter().filter(is_own).any(|it| trace.message_title(it) == title)
+    })
 }
 
 /// Returns the event that has sent the message to which `reply` responds.

@@ -210,7 +210,8 @@ fn a_harmless_fault_gets_no_reason_that_the_run_contradicts() {
         ("isolation", 3, &["0.dup.A-D.1", "0.hold.A-D.1"][..], "never arrives"),
         ("state-machine-replication", 3, &["400ms.drop.A-D.1"], "another reply"),
         ("vector-clock", 3, &["0.hold.S2-S1.1"], "has to wait for that"),
-        ("caching", 1, &["0.dup.A-D.1"], "It sends no"),
+        ("idempotency", 1, &["0.dup.Ana-S.1"], "It sends no"),
+        ("caching", 1, &["0.dup.A-D.1"], "nothing in return"),
     ] {
         let story = with_faults(pattern, chapter, faults).printed_story();
         assert!(!story.contains(claim), "{story}");

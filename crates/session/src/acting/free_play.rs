@@ -117,7 +117,7 @@ impl Session {
         let start = self.live_start();
         let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
         let event = self.cursor.saturating_add_signed(by).max(warm_up.saturating_sub(1));
-        let next = self.update(catalog, Action::Step(event as i32 - self.cursor as i32));
+        let next = self.update(catalog, Action::Step(event.wrapping_sub(self.cursor) as i32));
         let now = next.act_time().max(start);
         Some(next.with_clock(now))
     }

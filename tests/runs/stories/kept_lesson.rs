@@ -70,6 +70,13 @@ fn every_closing_part_follows_a_crash_and_keeps_its_result() {
 }
 
 #[test]
+fn the_closing_parts_follow_a_part_that_stands_in_for_them() {
+    let lucky = at("quorum?chapter=3&do=106ms.split.E");
+    assert!(lucky.printed_story().contains("The risk remains"));
+    assert_eq!(read_on(&lucky), closing_parts(&at("quorum?chapter=3")));
+}
+
+#[test]
 fn a_fault_brings_back_no_remedy_that_a_setting_has_made_needless() {
     let safe = at("isolation?chapter=3&level=serializable");
     assert!(!closing_parts(&with(&safe, "crash.A")).contains(&"strictest-level"));

@@ -100,6 +100,11 @@ fn list_offered_runs(telling: &mut Telling, chapter: &Chapter, usual: &[&str]) {
     for index in 0..chapter.parts.len() {
         let id = chapter.parts[chapter.last_of_run(index)].id;
         if telling.offered.contains(&id) || usual.contains(&id) {
+            // The chapter may have written a substitute under the same id.
+            for own in telling.parts.iter_mut().filter(|part| part.origin == Some(index)) {
+                own.id = numbered(own.id, 1);
+                own.origin = None;
+            }
             telling.parts.push(elsewhere(chapter.parts, index));
         }
     }

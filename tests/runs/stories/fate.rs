@@ -217,3 +217,10 @@ fn a_harmless_fault_gets_no_reason_that_the_run_contradicts() {
         assert!(!story.contains(claim), "{story}");
     }
 }
+
+#[test]
+fn a_duplicate_that_is_lost_with_its_original_says_why() {
+    let story = with_faults("two-phase-commit", 3, &["25ms.dup.N2-C.1"]).printed_story();
+    let (_, reason) = story.split_once("Neither copy arrives.").expect(&story);
+    assert!(reason.contains("because the coordinator is down"), "{story}");
+}

@@ -103,6 +103,7 @@ pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<St
         Some(owner) if !run.settings.is_on(Line::Rebalance) => {
             Some(format!("{}, and the broker never replaces it", packers_obstacle(run, owner)?))
         }
+        _ if is_cut_first(run) => Some("a cut keeps every packer from the broker".into()),
         _ => {
             if let Some(heir) = heirs.min_by_key(|it| broker.load(*it)) {
                 return packers_obstacle(run, heir);
@@ -111,6 +112,18 @@ pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<St
             Some(listed(&faults.collect::<Option<Vec<String>>>()?))
         }
     }
+}
+
+/// Whether a lasting fault cuts every packer off from the broker while all of them still run.
+fn is_cut_first(run: &Run) -> bool {
+    run.trace.stretches.iter().filter(|it| it.to.is_none()).any(|fault| {
+        run.settings.packer_ids().map(|it| run.settings.node_of(it)).all(|node| {
+            let is_cut = |event| run.is_cut_off(node, BROKER, event);
+            is_cut(fault.from)
+                && is_cut(run.trace.last())
+                && run.stoppage(node, fault.from).is_none()
+        })
+    })
 }
 
 /// Returns a clause that says why `packer` cannot work at the end, if so.

@@ -23,7 +23,7 @@ const CASES: &[[&str; 4]] = &[
         "two clinics",
     ],
     ["do=25ms.pause.D~1s.resume.D", "Doctor 2’s read", "Sees the allergy", "resumes"],
-    ["do=0.split.B,C", "Doctor 2’s read", "Sees the allergy", "reply, because the cut"],
+    ["do=0.split.B,C", "Doctor 2’s read", "Sees the allergy", "quorum, because the cut"],
     ["read_repair=off&do=0.split.E", "Up-to-date charts", "4 of 5", "Clinic E was down"],
     ["do=0.dup.D-D.2", "Doctor 2’s read", "Sees the allergy", "no clinic counts twice"],
     ["off=wait-for-w", "Doctor 1’s write", "Confirmed too early", "any ACK"],

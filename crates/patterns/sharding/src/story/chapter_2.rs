@@ -68,7 +68,7 @@ fn crowd_instead(run: &Run, story: &mut Telling) -> Option<()> {
 fn placement(run: &Run, story: &mut Telling, cart: Key) {
     let Settings { placement, nodes, .. } = run.settings.settings;
     let owner = marked(run.settings.hashing.owner(run.settings.first_map().nodes, cart));
-    let hers = if cart == 63 { String::new() } else { format!("Hers is now cart {cart}.") };
+    let hers = if cart == 63 { String::new() } else { format!("Here, hers is cart {cart}.") };
     if placement == Placement::Mod {
         let part = story.part(OPENING, 0, "Placement without a ring").focus(&["inset"]);
         part.say(STAKES).say(hers).say(format!(

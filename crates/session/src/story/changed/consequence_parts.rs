@@ -101,7 +101,7 @@ impl FaultTexts<'_> {
         }
     }
 
-    fn loss(self, message: &Message) -> String {
+    pub fn loss(self, message: &Message) -> String {
         let it = self.message(message);
         let receiver = self.noun(message.name.to);
         match message.ending {

@@ -79,8 +79,8 @@ impl<'t> Clashes<'t> {
         let time = self.baseline.record(usual_event).time;
         let event = self.trace.event_at(time);
         let text = format!(
-            "Without your fault, the chapter {action} at {}. It waits for a certain situation to \
-             do so, which has not come about in your run.",
+            "Without your fault, the chapter {action} at {}. It does so only after the steps \
+             that lead there, and your run takes another course.",
             duration(Span(time.0))
         );
         let title = "The chapter leaves out a fault";

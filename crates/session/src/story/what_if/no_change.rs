@@ -6,7 +6,7 @@ use crate::kit::words::{capitalize, counted};
 use crate::link::intervention::Act;
 use crate::live::duration;
 use crate::run::Trace;
-use crate::run::trace::{Message, RecordKind, Stretch, StretchKind};
+use crate::run::trace::{Ending, Message, RecordKind, Stretch, StretchKind};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::{NodeId, Span};
 use crate::story::changed::additions::Addition;
@@ -138,7 +138,10 @@ impl NoChange<'_> {
             MessageFault::Duplicate | MessageFault::Hold if has_arrived => {
                 format!("Only one copy of {it} arrives.")
             }
-            MessageFault::Duplicate => format!("No second copy of {it} arrives."),
+            MessageFault::Duplicate if matches!(message.ending, Ending::Lost(..)) => {
+                format!("Neither copy arrives. {}", self.texts.loss(message))
+            }
+            MessageFault::Duplicate => format!("Neither copy of {it} arrives."),
             MessageFault::Deliver => format!("Only the time at which {it} arrives is different."),
             _ => format!("{it} never arrives{}.", self.substitute(message)),
         })

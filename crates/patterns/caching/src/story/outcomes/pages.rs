@@ -97,7 +97,7 @@ fn served(run: &Run, orders: &[Order], order: &Order, pages: &[(&Read, Page)]) -
         why_served(run, orders, order, read)
     };
     let event = pages.iter().map(|(read, _)| read.ended).max()?;
-    let mut outcome = Outcome::new(event, result).because(cause).costing(span.0);
+    let mut outcome = Outcome::new(event, result).because(cause);
     if slowest.is_stale {
         outcome.holdups = holdups(run, order.due, event);
     }

@@ -72,7 +72,7 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
         Outcome::new(last, result).because(cause).row("saving", "Further saves", cell).lasting()
     };
     if let Some(cause) = why_leaderless(run) {
-        return row("In the end, no leader can take a save.", "Not possible", cause)
+        return row("In the end, the newest leader cannot take a save.", "Not possible", cause)
             .failures(USERS.len());
     }
     let leader = newest_leader(run.end.world).0;

@@ -61,7 +61,7 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
         Some(_) => "Alerts do not reach the leader, because ",
         None => "Alerts do not reach a listening node, because ",
     };
-    let result = format!("In the end, {who} cannot shut the machine down.");
+    let result = format!("In the end, a new alert from {who} would not get through.");
     row(&result, &format!("Not from {who}"), told(run, opening, &faults, last) + ".")
         .failures(blocked.len())
 }

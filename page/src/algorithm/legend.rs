@@ -17,7 +17,7 @@ pub(super) fn legend(session: &Session) -> Html {
                 <span><i class="mark-rule" />{ "rule is on" }</span>
             }
             if session.shown_line().is_some() {
-                <span><i class="mark-subject" />{ "this part" }</span>
+                <span><i class="mark-subject" />{ "story’s topic" }</span>
             }
         </p>
     }

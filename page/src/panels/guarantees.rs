@@ -43,8 +43,8 @@ pub fn GuaranteesTab(Props { panel, has_proofs }: &Props) -> Html {
         };
     }
     let about_proofs = match checks {
-        1 => "One check tries every order, within bounds.".to_string(),
-        _ => format!("{checks} checks try every order, within bounds."),
+        1 => "One check tries every order of messages in a small run.".to_string(),
+        _ => format!("{checks} checks try every order of messages in a small run."),
     };
     html! {
         <div class="guarantee-columns" data-test="guarantees">

@@ -106,6 +106,8 @@ fn a_pseudocode_line_explains_its_purpose() {
 fn a_run_that_does_not_need_a_rule_leads_to_one_that_does() {
     let page = open("#/quorum?off=count-once&at=26");
     page.wait_text("[data-test=nothing-broken]", "even with line 21 off");
+    // This sentence comes later, and moves the buttons.
+    page.wait_text("[data-test=without]", "Nothing else comes out differently");
     page.click("[data-test=needs-it]");
     page.wait_text("[data-test=without-broken]", "this does not happen");
     page.click("[data-test=shortest]");

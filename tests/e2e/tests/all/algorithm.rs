@@ -107,7 +107,7 @@ fn a_run_that_does_not_need_a_rule_leads_to_one_that_does() {
     let page = open("#/quorum?off=count-once&at=26");
     page.wait_text("[data-test=nothing-broken]", "even with line 21 off");
     // This sentence comes later, and moves the buttons.
-    page.wait_text("[data-test=without]", "Nothing else comes out differently");
+    page.wait_text("[data-test=algorithm]", "Nothing else comes out differently");
     page.click("[data-test=needs-it]");
     page.wait_text("[data-test=without-broken]", "this does not happen");
     page.click("[data-test=shortest]");

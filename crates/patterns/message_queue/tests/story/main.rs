@@ -77,7 +77,7 @@ const OTHER_RUNS: &[&str] = &[
     "do=300ms.crash.S&note=chapter.2",
     "do=1s.crash.S~2s.rush.S.6&note=chapter.2",
     "do=1s.split.D&note=chapter.2",
-    "do=150ms.split.B&note=chapter.2",
+    changed!(3, "off=dedup", "~7.5s.split.B~10.5s.crash.P1"),
     "do=1.5s.crash.B&note=chapter.2",
     changed!(3, "off=dedup&queue=off", "~0.delay.S-P1.1.200ms"),
     // Causes and meanings

@@ -1,12 +1,14 @@
-//! Finds and words the faults that get in the way of a request. A story's causes are written from
-//! these.
+//! Finds the faults that get in the way of a request. A story's causes are written from these, in
+//! the words of `wording.rs`.
 
 mod holdups;
+mod wording;
 
 pub use holdups::{holdups, timed};
+pub use wording::{because, clause, clauses, noun};
 
 use crate::lesson::Lesson;
-use crate::lesson::telling::{AnyStory, Obstacle, Run};
+use crate::lesson::telling::{Obstacle, Run};
 use crate::run::Trace;
 use crate::run::trace::{Ending, Message, StretchKind};
 use crate::sim::NodeId;
@@ -77,42 +79,6 @@ pub fn setbacks<L: Lesson>(
     wanted.iter().filter_map(|(message, _)| hindrance(run, message, event)).collect()
 }
 
-/// Returns the name of `node` inside a sentence.
-pub fn noun<L: Lesson>(run: &Run<L>, node: NodeId) -> String {
-    let own = L::story().and_then(|story| AnyStory::noun_of(story, run.trace.name(node)));
-    own.map_or_else(|| run.trace.machine(node), String::from)
-}
-
-/// Returns a clause such as "the store is down". It is in the past tense if the fault is over at
-/// `event`.
-pub fn clause<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> String {
-    let lasts = match obstacle {
-        Obstacle::Down(id) | Obstacle::Paused(id) => run.stoppage(id, event) == Some(obstacle),
-        Obstacle::Cut(from, to) => run.is_cut_off(from, to, event),
-        Obstacle::Lost(..) | Obstacle::Late(..) => false,
-        Obstacle::SlowDisk(id) => run.trace.stage().disks(event)[id.index()].is_some(),
-    };
-    let is = if lasts { "is" } else { "was" };
-    let message = |from, to| format!("a message from {} to {}", noun(run, from), noun(run, to));
-    match obstacle {
-        Obstacle::Down(id) => format!("{} {is} down", noun(run, id)),
-        Obstacle::Paused(id) => format!("{} {is} paused", noun(run, id)),
-        Obstacle::SlowDisk(id) => format!("the disk of {} {is} slow", noun(run, id)),
-        Obstacle::Cut(from, to) if is_one_way(run.trace, from, to, event) => {
-            let blocks = if lasts { "blocks" } else { "blocked" };
-            format!("a cut {blocks} messages from {} to {}", noun(run, from), noun(run, to))
-        }
-        Obstacle::Cut(from, to) => {
-            format!("{} {is} cut off from {}", noun(run, from), noun(run, to))
-        }
-        Obstacle::Lost(from, to) => format!("{} was lost", message(from, to)),
-        Obstacle::Late(from, to) if has_held_message(run.trace, from, to, event) => {
-            format!("{} was held back", message(from, to))
-        }
-        Obstacle::Late(from, to) => format!("{} was delayed", message(from, to)),
-    }
-}
-
 /// Whether the latest cut of this connection by `event` has left the way back open.
 pub fn is_one_way(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
     let latest = |connection: (NodeId, NodeId)| {
@@ -121,16 +87,4 @@ pub fn is_one_way(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
     };
     let Some(cut) = latest((from, to)) else { return false };
     latest((to, from)).is_none_or(|back| back.to != cut.to)
-}
-
-/// Whether a message on this connection has been held back by `event`.
-fn has_held_message(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
-    let now = trace.record(event).time;
-    let mut sent = trace.letters.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
-    sent.any(|message| message.held.is_some_and(|since| since <= now))
-}
-
-/// Returns ", because" with the [`clause`], or nothing without an obstacle.
-pub fn because<L: Lesson>(run: &Run<L>, obstacle: Option<Obstacle>, event: u32) -> String {
-    obstacle.map(|it| format!(", because {}", clause(run, it, event))).unwrap_or_default()
 }

@@ -8,7 +8,7 @@ use crate::run::trace::Ending;
 use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::query::{Query, SubQuery};
-use pieces::causes::{clause, hindrance, messages, noun, one_way_barrier, outage};
+use pieces::causes::{clause, clauses, hindrance, messages, noun, one_way_barrier, outage};
 
 /// The reason why an attempt brings no rows in time.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -21,16 +21,17 @@ pub(super) enum Failure {
 /// Returns one clause about all `obstacles`. Several cuts are told together.
 pub(super) fn joint_clause(run: &Run, obstacles: &[Obstacle], event: u32) -> String {
     let is_cut = |it: &&Obstacle| matches!(it, Obstacle::Cut(..));
-    let mut clauses = Vec::new();
+    let mut others = Vec::new();
     let mut beyond = Vec::new();
     for obstacle in obstacles {
         match *obstacle {
             Obstacle::Cut(from, to) if obstacles.iter().filter(is_cut).count() > 1 => {
                 beyond.push(noun(run, from.max(to)));
             }
-            _ => clauses.push(clause(run, *obstacle, event)),
+            _ => others.push(*obstacle),
         }
     }
+    let mut clauses = clauses(run, &others, event);
     match beyond.len() {
         0 => {}
         2 => clauses.push(format!("the cut blocks contact with {}", listed(&beyond))),

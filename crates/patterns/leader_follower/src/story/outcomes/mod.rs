@@ -12,7 +12,7 @@ use crate::kit::words::listed;
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Span};
-use pieces::causes::{clause, setbacks};
+use pieces::causes::{clauses, setbacks};
 
 type Order<'r> = crate::lesson::telling::Order<'r, crate::LeaderFollower>;
 
@@ -73,10 +73,10 @@ fn copy_setbacks(run: &Run, follower: NodeId, event: u32) -> Vec<Obstacle> {
     })
 }
 
-/// Returns ", because" or another `conjunction` with the last two distinct `obstacles`, if any.
+/// Returns ", because" or another `conjunction` with up to two clauses on the last `obstacles`.
 fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], event: u32) -> String {
-    let is_last = |(index, it): &(usize, &Obstacle)| !obstacles[index + 1..].contains(it);
-    let distinct = obstacles.iter().enumerate().rev().filter(is_last);
-    let clauses: Vec<String> = distinct.take(2).map(|(_, it)| clause(run, *it, event)).collect();
-    if clauses.is_empty() { String::new() } else { format!(", {conjunction} {}", listed(&clauses)) }
+    let latest_first: Vec<Obstacle> = obstacles.iter().rev().copied().collect();
+    let mut all = clauses(run, &latest_first, event);
+    all.truncate(2);
+    if all.is_empty() { String::new() } else { format!(", {conjunction} {}", listed(&all)) }
 }

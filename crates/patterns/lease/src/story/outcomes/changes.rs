@@ -13,7 +13,7 @@ use crate::story::facts::leases::time_left;
 use crate::story::facts::requests::{Fate, Update};
 use crate::story::wording::without_fencing;
 use crate::text::{node, price};
-use pieces::causes::{because, clause, one_way_barrier, outage, timed};
+use pieces::causes::{because, clauses, one_way_barrier, outage, timed};
 
 /// Returns the outcome of `order`, if it sets the price.
 pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Outcome> {
@@ -120,15 +120,14 @@ pub(super) fn further_changes(run: &Run) -> Outcome {
     let lease = run.settings;
     let last = run.trace.last();
     let obstacles = lease.clients().filter_map(|id| one_way_barrier(run, id, lease.store(), last));
-    let mut clauses: Vec<_> = obstacles.map(|it| clause(run, it, last)).collect();
-    let unable = clauses.len();
+    let obstacles: Vec<_> = obstacles.collect();
+    let unable = obstacles.len();
     let able = usize::from(lease.nodes) - unable;
     let nodes = format!("{able} of {} nodes", lease.nodes);
-    clauses.dedup();
-    let cause = if clauses.is_empty() {
+    let cause = if obstacles.is_empty() {
         "Every node’s writes reach the store.".to_string()
     } else {
-        format!("A write must reach the store, but {}.", listed(&clauses))
+        format!("A write must reach the store, but {}.", listed(&clauses(run, &obstacles, last)))
     };
     Outcome::new(last, format!("In the end, {nodes} can save a new price."))
         .because(cause)

@@ -1,4 +1,4 @@
-//! Finds the faults that hit a request or the cluster, and words alike ones as one clause.
+//! Finds the faults that hit a request or the cluster, and lists them.
 
 use crate::engine::message::Message;
 use crate::kit::words::listed;
@@ -6,10 +6,9 @@ use crate::lesson::telling::Obstacle;
 use crate::run::trace;
 use crate::sim::NodeId;
 use crate::story::Run;
-use crate::story::facts::cluster::{nodes_where, running};
+use crate::story::facts::cluster::running;
 use crate::story::facts::requests::Request;
-use crate::text::names;
-use pieces::causes::{barrier, clause, hindrance, is_one_way, messages, noun};
+use pieces::causes::{barrier, clauses, hindrance, is_one_way, messages};
 
 /// The most clauses in one sentence.
 const CLAUSES_MAX: usize = 3;
@@ -76,42 +75,7 @@ pub(super) fn at_end(run: &Run, leader: Option<NodeId>) -> Vec<Obstacle> {
 
 /// Returns `opening` and a list of clauses about `obstacles`, or nothing if there are none.
 pub(super) fn told(run: &Run, opening: &str, obstacles: &[Obstacle], event: u32) -> String {
-    let mut distinct = Vec::new();
-    let mut clauses = Vec::new();
-    for &obstacle in obstacles {
-        if distinct.contains(&obstacle) || clauses.len() == CLAUSES_MAX {
-            continue;
-        }
-        distinct.push(obstacle);
-        let text = merged(run, obstacle, obstacles, event).unwrap_or(clause(run, obstacle, event));
-        clauses.extend((!clauses.contains(&text)).then_some(text));
-    }
-    if clauses.is_empty() { String::new() } else { format!("{opening}{}", listed(&clauses)) }
-}
-
-/// Returns one clause about the nodes that have the same kind of `obstacle` in `all`.
-fn merged(run: &Run, obstacle: Obstacle, all: &[Obstacle], event: u32) -> Option<String> {
-    let (node, state) = match obstacle {
-        Obstacle::Down(id) => (id, "down".to_string()),
-        Obstacle::Paused(id) => (id, "paused".to_string()),
-        Obstacle::Cut(id, hub) => (id, format!("cut off from {}", noun(run, hub))),
-        _ => return None,
-    };
-    let lasts = |id| match obstacle {
-        Obstacle::Cut(_, hub) => run.is_cut_off(id, hub, event),
-        _ => run.stoppage(id, event).is_some(),
-    };
-    let is_alike = |id| match obstacle {
-        Obstacle::Cut(_, hub) => {
-            all.contains(&Obstacle::Cut(id, hub)) && !is_one_way(run.trace, id, hub, event)
-        }
-        Obstacle::Down(_) => all.contains(&Obstacle::Down(id)),
-        _ => all.contains(&Obstacle::Paused(id)),
-    };
-    let nodes = nodes_where(run, &|id| is_alike(id) && lasts(id) == lasts(node));
-    let are = if lasts(node) { "are" } else { "were" };
-    let is_all = nodes.count() == usize::from(run.settings.nodes);
-    let subject = if is_all { "all nodes".to_string() } else { names::nodes(nodes) };
-    let has_company = nodes.count() > 1 && nodes.iter().any(|id| id == node);
-    has_company.then(|| format!("{subject} {are} {state}"))
+    let mut all = clauses(run, obstacles, event);
+    all.truncate(CLAUSES_MAX);
+    if all.is_empty() { String::new() } else { format!("{opening}{}", listed(&all)) }
 }

@@ -162,7 +162,8 @@ fn next_car(run: &Run) -> Outcome {
     let usable = pluralize(count, "acceptor");
     let cause = match worst.clause(run, last) {
         _ if !stops.is_empty() => {
-            format!("{}, and each robot paints only its own half.", listed(&stops))
+            let other = short_of_acceptors(run).unwrap_or_default();
+            format!("{}, and each robot paints only its own half.{other}", listed(&stops))
         }
         Some(faults) => capitalize(&format!("{faults}, so {who} has {usable} and needs {needed}.")),
         None => "Both robots reach every acceptor.".to_string(),
@@ -181,4 +182,14 @@ fn next_car(run: &Run) -> Outcome {
         .failures(usize::from(count < needed))
         .costing(u64::from(is_tight))
         .lasting()
+}
+
+/// Returns a sentence about a running robot that lacks a quorum in the end, after a space.
+fn short_of_acceptors(run: &Run) -> Option<String> {
+    let last = run.trace.last();
+    let robot = ROBOTS.into_iter().find(|robot| run.stoppage(*robot, last).is_none())?;
+    let obstacles = Obstacles::at_end(run, robot);
+    let faults = obstacles.clause(run, last)?;
+    (obstacles.spared(run) < run.settings.0.largest_quorum())
+        .then(|| format!(" {} lacks a quorum, because {faults}.", person(robot)))
 }

@@ -27,7 +27,8 @@ pub(super) fn tell(run: &Run, story: &mut Telling, write: &Request, read: &Reque
     // The question is asked only if R and W decide its answer, not how far the write has got.
     let must_overlap = is_confirmed && run.settings.quorums_overlap() && !cluster.old.is_empty();
     let cannot_miss = must_overlap && cluster.old.len() < run.settings.r;
-    if cluster.can_miss(run.settings.r) || cannot_miss {
+    let can_fill = cluster.reachable.len() >= run.settings.r;
+    if cluster.can_miss(run.settings.r) || (cannot_miss && can_fill) {
         could_all_be_old(story.parts.get_mut(next)?, &cluster, run.settings.r);
     }
     answered

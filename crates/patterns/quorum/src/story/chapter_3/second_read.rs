@@ -96,7 +96,10 @@ pub(super) fn tell(
         part.say(why_still_seen(run, second, cause));
     }
     // While v2 is still spreading, the answer depends on timing.
-    if write.at_end(run).holders == second.at_end(run).holders {
+    let is_settled = write.at_end(run).holders == second.at_end(run).holders;
+    // A fault after the question may have changed its answer.
+    let can_miss = first.at_end(run).can_miss(run.settings.r);
+    if is_settled && can_miss == second.at_end(run).can_miss(run.settings.r) {
         sure_to_see_again(run, part, first, cause);
     }
     if cause == Cause::FailedWrite && is_original(run.settings) {

@@ -5,13 +5,13 @@ use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::StretchKind;
+use crate::run::trace::{Ending, StretchKind};
 use crate::story::Run;
 use crate::story::facts::{Clinics, Obstacles, Order, Request, Status, largest_group};
 use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
-use pieces::causes::because;
+use pieces::causes::{because, messages};
 
 pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outcome {
     let n = run.settings.n;
@@ -106,6 +106,13 @@ pub(super) fn why_unwritten(run: &Run, stale: Clinics, all: &[Request], event: u
     let is_write = |it: &Message| matches!(it, Message::Write { op, .. } if *op == write.op);
     let Obstacles { down, paused, cut, lost, held, delayed, late, unhindered, .. } =
         Obstacles::find(run, write.op.at, stale, event, &is_write);
+    // A write that has not come as far as the cut would be missing without it too.
+    let underway = Clinics::matching(run, &|id| {
+        let own = messages(run, event, &|it, content| it.name.to == id && is_write(content));
+        own.iter().any(|(it, _)| matches!(it.ending, Ending::Lost(at, _) if at > event))
+    });
+    let late = Clinics::matching(run, &|id| late.has(id) || (cut.has(id) && underway.has(id)));
+    let cut = cut.without(underway);
     let why = clauses(&[
         (cut, format!("the cut kept the write from {}", named(cut))),
         (lost, format!("the network lost the write to {}", named(lost))),

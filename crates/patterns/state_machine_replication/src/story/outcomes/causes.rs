@@ -109,10 +109,11 @@ pub(super) fn with_course(
     let is_same_split = |it: &Obstacle| matches!(it, Obstacle::Cut(_, to) if *to == leader);
     others.retain(|it| !(own.contains(it) || own.iter().any(is_split) && is_same_split(it)));
     let why = told(run, ", because ", &own, event);
+    let aside = outnumbered(run, &own, request.sent).unwrap_or_default();
     let election = election(run, order.due, event).unwrap_or_default();
     let kind = if matches!(request.ask, Action::Reading(..)) { "slowest one" } else { "request" };
     let cause = |lead_in: &str, faults: &[Obstacle]| {
-        format!("The {kind} {opening}{why}{}.{election}", told(run, lead_in, faults, event))
+        format!("The {kind} {opening}{why}{}.{aside}{election}", told(run, lead_in, faults, event))
     };
     // An earlier fault may have made the node lead that the script then crashes.
     let fallen = wins(run, 0, order.due).pop().filter(|it| own == [Obstacle::Down(it.node)]);
@@ -126,6 +127,20 @@ pub(super) fn with_course(
     let wait = request.age(run, event);
     outcome.holdups.extend(stall.map(|obstacle| Holdup { obstacle, wait, sentence }));
     outcome.because(cause(". Meanwhile, ", &others))
+}
+
+/// Returns a sentence about a stopped node among `faults` that is cut off from a majority at
+/// `event`, after a space.
+fn outnumbered(run: &Run, faults: &[Obstacle], event: u32) -> Option<String> {
+    let voters = run.settings.latest_voters(run.end.world);
+    let node = faults.iter().find_map(|fault| match *fault {
+        Obstacle::Down(id) | Obstacle::Paused(id) => voters.iter().find(|voter| *voter == id),
+        _ => None,
+    })?;
+    let side = voters.iter().filter(|other| !run.is_cut_off(node, *other, event));
+    let name = text::node(node);
+    (side.count() < voters.majority())
+        .then(|| format!(" During the cut, {name} had no majority for a commit anyway."))
 }
 
 /// Returns a sentence about the last election between two events, after a space.

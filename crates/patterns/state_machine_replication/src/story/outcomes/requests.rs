@@ -81,9 +81,11 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     let is_stale = run.end.world.history().calls.is_stale(read.op);
     let (wrongly, verb) = if is_stale { ("wrongly ", "Wrongly") } else { ("", "Told") };
     let result = format!("The operator is {wrongly}told that the machine is {status}.");
-    let outcome = row(at, &result, &format!("{verb} “{status}”")).failures(usize::from(is_stale));
+    let lacks_alert = view.status != Status::ShutDown && view.alerts == 0;
+    let is_misled = is_stale || (lacks_alert && due_alert(run, at).is_some());
+    let outcome = row(at, &result, &format!("{verb} “{status}”")).failures(usize::from(is_misled));
     let heard = replies.map(|it| it.running.with(it.shut_down).count());
-    let cause = if !is_stale && view.status != Status::ShutDown && view.alerts == 0 {
+    let cause = if !is_stale && lacks_alert {
         why_no_alert(run, at)
     } else if heard.is_some_and(|count| count < run.settings.nodes.into()) {
         let last = run.trace.last();
@@ -98,9 +100,13 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     outcome.because(cause)
 }
 
+/// Returns the first alert that is due before `event`.
+fn due_alert<'r>(run: &Run<'r>, event: u32) -> Option<Order<'r>> {
+    run.orders().into_iter().find(|it| asks_for(it, Action::Alert) && it.due < event)
+}
+
 pub(super) fn why_no_alert(run: &Run, event: u32) -> String {
-    let is_due = |it: &Order| asks_for(it, Action::Alert) && it.due < event;
-    let Some(alert) = run.orders().into_iter().find(is_due) else {
+    let Some(alert) = due_alert(run, event) else {
         return "No sensor has raised an alert by then.".to_string();
     };
     let mut faults = Vec::from_iter(outage(run.trace, alert.node, alert.due, event));
@@ -116,8 +122,9 @@ pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
     let event = tasks.iter().map(|task| answer(task).unwrap_or(run.trace.last())).max()?;
     let confirmed = tasks.iter().filter_map(answer).count();
     let total = tasks.len();
+    let noun = if total == 1 { "reading" } else { "readings" };
     let mut outcome =
-        Outcome::new(event, format!("Replies confirm {confirmed} of {total} readings."))
+        Outcome::new(event, format!("Replies confirm {confirmed} of {total} {noun}."))
             .row("readings", "Sensor readings", &format!("{confirmed} of {total} confirmed"))
             .failures(total - confirmed);
     let mut failed = tasks.iter().filter(|task| answer(task).is_none());

@@ -69,13 +69,9 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     }
     let news = latest_news(run, id);
     let is_open = copies::is_kept_behind(run, id) || why_uncounted(taps).is_some();
-    let cause = match broken_rule(run).filter(|_| count != right && !copies::lacks_copy(run, id)) {
-        Some(rule) if run.settings.merge == Merge::LastWriterWins => {
-            format!("{rule} Even with the rule, only the later count would survive.")
-        }
-        Some(rule) => rule,
-        None => why_this_count(run, taps, id),
-    };
+    let is_harmed = count != right && !copies::lacks_copy(run, id);
+    let by_rule = why_wrong_without_rule(run, id).filter(|_| is_harmed);
+    let cause = by_rule.unwrap_or_else(|| why_this_count(run, taps, id));
     let overwrite = news.filter(|(_, it)| {
         it.merges == MergeAction::Replaces && it.clock == run.end.world.node(id).feed.post.clock
     });
@@ -89,6 +85,28 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     let tapped = taps.iter().map(|tap| tap.time).max().unwrap_or_default();
     outcome.holdups = holdups(run, tapped, arrival);
     outcome.waited(run.trace.record(arrival).time.since(tapped), NOTICED)
+}
+
+/// Explains the wrong count at server `id`, if a rule that is switched off has done any harm.
+fn why_wrong_without_rule(run: &Run, id: NodeId) -> Option<String> {
+    let (event, victim, harm) = first_harm(run)?;
+    let last_copy =
+        run.notes(0).iter().rev().find_map(|(at, by, note)| {
+            (*by == id && matches!(note, Note::Compared(_))).then_some(*at)
+        });
+    let is_untouched = victim != id && last_copy < Some(event);
+    let unheard = run.notes(last_copy.unwrap_or(0)).iter().find_map(|(_, by, note)| match note {
+        Note::Liked(click) if *by != id => Some(&click.user),
+        _ => None,
+    });
+    if let Some(user) = unheard.filter(|_| is_untouched) {
+        let name = server(id);
+        return Some(format!("{name} gets no copy after User {user}’s like, and so misses it."));
+    }
+    if run.settings.merge == Merge::LastWriterWins {
+        return Some(format!("{harm} Even with the rule, only the later count would survive."));
+    }
+    Some(harm)
 }
 
 /// Returns the two most important reasons for the count at server `id`.
@@ -169,11 +187,20 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
 
 /// Returns the first harm that a rule which is switched off has done.
 pub(super) fn broken_rule(run: &Run) -> Option<String> {
+    Some(first_harm(run)?.2)
+}
+
+/// Returns the event, the server and the sentence of that harm.
+fn first_harm(run: &Run) -> Option<(u32, NodeId, String)> {
+    run.notes(0).iter().find_map(|(event, id, note)| Some((*event, *id, harm_in(run, *id, note)?)))
+}
+
+fn harm_in(run: &Run, id: NodeId, note: &Note) -> Option<String> {
     let like = |holder, other| {
         copies::like_only_in(run, holder, other).unwrap_or_else(|| "a change".to_string())
     };
-    run.notes(0).iter().find_map(|(_, id, note)| match note {
-        Note::Liked(click) if click.slot.server != *id => Some(
+    match note {
+        Note::Liked(click) if click.slot.server != id => Some(
             "All servers count in one entry, so different likes look like the same one.".into(),
         ),
         Note::Compared(it) if it.theirs.relation(&it.mine).is_none() => match it.found {
@@ -182,11 +209,11 @@ pub(super) fn broken_rule(run: &Run) -> Option<String> {
             }
             _ if it.merges == MergeAction::Replaces => Some(format!(
                 "{} overwrites its own copy instead of merging, which erases {}.",
-                server(*id),
+                server(id),
                 like(&it.mine, &it.theirs)
             )),
             _ => None,
         },
         _ => None,
-    })
+    }
 }

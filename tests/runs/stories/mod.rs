@@ -3,6 +3,7 @@
 //! has a file with its oracle.
 
 mod changes;
+mod coincidences;
 mod cold_opening;
 mod failure_detector;
 mod fast_forward;

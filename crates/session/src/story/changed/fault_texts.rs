@@ -42,10 +42,7 @@ impl FaultTexts<'_> {
             }
             Act::Command(Node(node), ..) => format!("A fault at {}", self.noun(node)),
             Act::Split(_) => self.split_title(fault),
-            Act::Cut(ref from, ref to) if from.len() == 1 && to.len() == 1 => {
-                format!("One-way cut from {} to {}", self.nouns(from), self.nouns(to))
-            }
-            Act::Cut(..) => "Some connections are cut".to_string(),
+            Act::Cut(ref from, ref to) => self.cut_title(from, to),
             Act::Heal => "The network is repaired".to_string(),
             Act::Message(name, kind) => {
                 format!("A message to {} is {}", self.noun(name.to), participle(kind))
@@ -131,6 +128,15 @@ impl FaultTexts<'_> {
         }
         let nouns: Vec<String> = side.into_iter().map(|node| self.noun(node)).collect();
         format!("Cut off: {}", nouns.join(", "))
+    }
+
+    fn cut_title(self, from: &[Target], to: &[Target]) -> String {
+        match (from.len(), to.len()) {
+            (1, 1) => format!("One-way cut from {} to {}", self.nouns(from), self.nouns(to)),
+            (1, _) => format!("One-way cut from {}", self.nouns(from)),
+            (_, 1) => format!("One-way cut to {}", self.nouns(to)),
+            _ => "The network is cut one way".to_string(),
+        }
     }
 
     fn cut_meaning(self, from: &[Target], to: &[Target], event: u32) -> String {

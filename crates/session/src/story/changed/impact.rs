@@ -59,6 +59,20 @@ impl Hit<'_> {
     }
 }
 
+/// Returns the message that arrives at `event`, if `fault` has stopped its sender meanwhile.
+pub(crate) fn sent_just_before<'t>(
+    fault: &Addition,
+    trace: &'t Trace,
+    event: u32,
+) -> Option<&'t Message> {
+    let stretch = fault.stretch(trace)?;
+    let message = trace.letters.iter().find(|it| arrival(it) == Some(event))?;
+    let sender = message.name.from;
+    let stops_sender =
+        matches!(stretch.kind, StretchKind::Down(id) | StretchKind::Paused(id) if id == sender);
+    (stops_sender && (message.sent_by..event).contains(&stretch.from)).then_some(message)
+}
+
 /// Whether `time` is in the interval of a fault.
 pub(crate) fn is_during(trace: &Trace, stretch: &Stretch, time: Time) -> bool {
     time >= trace.record(stretch.from).time

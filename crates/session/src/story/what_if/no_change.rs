@@ -20,6 +20,17 @@ pub(super) struct NoChange<'t> {
     pub baseline: &'t Trace,
 }
 
+/// Whether a message on these `connections` fails to arrive during `cut`, for any reason.
+fn is_forestalled(trace: &Trace, cut: &Stretch, connections: &[(NodeId, NodeId)]) -> bool {
+    let sent = trace.letters.iter().filter(|it| cut.to.is_none_or(|end| it.sent_by < end));
+    let mut crossing = sent.filter(|it| connections.contains(&(it.name.from, it.name.to)));
+    crossing.any(|message| match message.ending {
+        Ending::Lost(event, _) => event > cut.from,
+        Ending::Open(arrival) => arrival.is_none() && message.sent_by > cut.from,
+        Ending::Arrived(_) => false,
+    })
+}
+
 impl NoChange<'_> {
     pub fn explain(&self, edits: &Edits, comparison: &Comparison) -> Option<String> {
         let mut sentences = Vec::new();
@@ -46,6 +57,18 @@ impl NoChange<'_> {
         }
         sentences.dedup();
         (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    /// Says so if `fault` is a cut or a stop that meets nothing, whatever other faults change.
+    pub fn idleness(&self, fault: &Addition) -> Option<String> {
+        let stretch = fault.stretch(self.texts.trace)?;
+        let is_silent = match stretch.kind {
+            StretchKind::Cut(_) => true,
+            StretchKind::Down(node) | StretchKind::Paused(node) => self.unsent(stretch, node) == 0,
+            _ => false,
+        };
+        let is_idle = is_silent && hits(fault, self.texts.trace, self.baseline).is_empty();
+        self.without_hits(fault).filter(|_| is_idle)
     }
 
     /// Says so if the run without `fault` has the same crash, only later.
@@ -88,6 +111,11 @@ impl NoChange<'_> {
         let (node, subject) = match stretch.kind {
             StretchKind::Skewed(node) => return Some(self.clock(node)),
             StretchKind::Slow(node) => return Some(self.idle_disk(stretch, node)),
+            StretchKind::Cut(ref pairs) if is_forestalled(trace, stretch, pairs) => {
+                return Some(format!(
+                    "Each message across your {noun} is stopped by another fault anyway."
+                ));
+            }
             StretchKind::Cut(_) if matches!(fault.act, Act::Cut(..)) => {
                 (None, "message travels in the blocked direction".to_string())
             }
@@ -104,13 +132,18 @@ impl NoChange<'_> {
         Some(first + &node.map(|node| self.silence(stretch, node)).unwrap_or_default())
     }
 
-    /// Says what a stopped node would have sent.
-    fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
+    /// Returns the number of messages that a stopped node would have sent.
+    fn unsent(&self, stretch: &Stretch, node: NodeId) -> usize {
         let count_in = |run: &Trace| {
             let own = run.letters.iter().filter(|it| it.name.from == node);
             own.filter(|it| is_during(self.texts.trace, stretch, it.sent)).count()
         };
-        match count_in(self.baseline).saturating_sub(count_in(self.texts.trace)) {
+        count_in(self.baseline).saturating_sub(count_in(self.texts.trace))
+    }
+
+    /// Says what a stopped node would have sent.
+    fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
+        match self.unsent(stretch, node) {
             0 => " It has nothing to send in that time either.".to_string(),
             count => format!(
                 " No result needs the {} that it would have sent in that time.",

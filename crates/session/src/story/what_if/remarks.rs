@@ -32,6 +32,7 @@ impl WhatIf {
             return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
         }
         let mut all = Vec::from_iter(self.why_no_change(texts));
+        all.extend(self.idle_faults(texts));
         if let Some(clashes) = Clashes::new(texts, &self.edits) {
             // A chapter that does not fit has a part for it.
             let omission = clashes.omission().filter(|_| telling.fits);
@@ -45,6 +46,20 @@ impl WhatIf {
             }
         }
         all
+    }
+
+    /// Names those of several faults that no changed request can come from.
+    fn idle_faults(&self, texts: FaultTexts) -> Vec<Remark> {
+        let faults = Vec::from_iter(self.edits.faults.iter().filter(|it| !it.is_repair()));
+        let is_needed = faults.len() > 1 && self.rows.iter().any(|row| row.is_changed);
+        let Some(baseline) = self.edits.baseline.as_deref().filter(|_| is_needed) else {
+            return Vec::new();
+        };
+        // A late fault has its own notice.
+        let timely = &faults[..faults.len() - usize::from(self.is_late)];
+        let idle = timely.iter().filter_map(|fault| NoChange { texts, baseline }.idleness(fault));
+        let event = texts.trace.last();
+        idle.map(|text| Remark { lead: "One fault stops no message:", text, event }).collect()
     }
 
     fn why_no_change(&self, texts: FaultTexts) -> Option<Remark> {

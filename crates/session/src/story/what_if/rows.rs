@@ -1,12 +1,13 @@
 //! Selects the rows of the **What if** card, their order, and those whose causes are shown.
 
 use super::WhatIf;
-use crate::lesson::telling::{Harm, Telling};
+use crate::lesson::telling::{Harm, Outcome, Telling};
 use crate::run::trace::Source;
 use crate::sim::sorted::sort_by_key;
-use crate::story::changed::comparison::{Comparison, row_in};
+use crate::story::changed::comparison::{Comparison, is_lasting, row_in};
 use crate::story::changed::edits::Edits;
 use crate::story::changed::fault_texts::FaultTexts;
+use crate::story::changed::impact::sent_just_before;
 use crate::{Action, Session};
 use std::cmp::Ordering;
 
@@ -26,6 +27,8 @@ pub struct Row {
     pub trend: Trend,
     /// Whether the result is wrong or missing even without the change.
     pub usually_fails: bool,
+    /// Whether the result is wrong or missing with the change.
+    pub fails: bool,
     /// The event that reveals the row.
     pub event: u32,
     /// The cause of the result in the changed run. May be empty.
@@ -92,8 +95,9 @@ pub(super) fn table(
                 is_changed,
                 trend: if is_changed { trend } else { Trend::Same },
                 usually_fails: usually_fails(&row.key),
+                fails: outcome.harm.failures > 0,
                 event: outcome.event.max(onset),
-                cause: outcome.cause.clone(),
+                cause: cause_of(outcome, edits, texts),
             });
         }
     }
@@ -107,6 +111,7 @@ pub(super) fn table(
             is_changed: true,
             trend: Trend::Different,
             usually_fails: usually_fails(&row.key),
+            fails: false,
             event: texts.trace.last(),
             cause: why_not_made(edits, texts),
         });
@@ -115,6 +120,18 @@ pub(super) fn table(
         rows.remove(least_important(comparison, &rows, violation));
     }
     rows
+}
+
+/// Returns the cause of `outcome`, and says so if its reply has escaped the stop of its sender.
+fn cause_of(outcome: &Outcome, edits: &Edits, texts: FaultTexts) -> String {
+    let escape = edits.faults.iter().filter(|_| !is_lasting(outcome)).find_map(|fault| {
+        let it = texts.message(sent_just_before(fault, texts.trace, outcome.event)?);
+        Some(format!("{it} was sent before your {}, so it still arrives.", fault.noun()))
+    });
+    match escape {
+        Some(sentence) => format!("{sentence} {}", outcome.cause).trim_end().to_string(),
+        None => outcome.cause.clone(),
+    }
 }
 
 /// Explains a request that only the run without `edits` has.

@@ -1,0 +1,119 @@
+//! Checks that the **What if** card gives a fault or a rule no share in a result that it has not
+//! caused, and that a question stays only if the fault leaves its answer true.
+
+use super::changes::{at, with_faults};
+use patternscope::session::Session;
+use patternscope::session::what_if::{Row, Trend};
+
+fn row(session: &Session, subject: &str) -> Row {
+    let row = session.what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);
+    row.unwrap_or_else(|| panic!("no {subject} in {}", session.printed_story()))
+}
+
+fn has_question(session: &Session) -> bool {
+    session.chapter().unwrap().1.parts.iter().any(|part| {
+        part.quiz.is_some() && ["finds-allergy", "asks-every-clinic"].contains(&part.id)
+    })
+}
+
+fn remarks(session: &Session) -> String {
+    session.what_if().unwrap().remarks.into_iter().map(|remark| remark.text).collect()
+}
+
+#[test]
+fn a_question_lapses_if_a_later_fault_changes_its_answer() {
+    assert!(has_question(&with_faults("quorum", 3, &["140ms.crash.A"])));
+    assert!(!has_question(&with_faults("quorum", 3, &["140ms.crash.E"])));
+}
+
+#[test]
+fn no_question_asks_about_replies_that_cannot_all_come() {
+    assert!(has_question(&at("quorum?n=9&r=8&do=0.crash.B&note=chapter.2")));
+    assert!(!has_question(&at("quorum?n=9&r=9&do=0.crash.B&note=chapter.2")));
+}
+
+#[test]
+fn a_cut_is_blamed_for_a_slow_write_only_once_it_has_lost_it() {
+    let session = with_faults("quorum", 1, &["14.124ms.split.A,B,C"]);
+    assert!(row(&session, "Doctor 2’s read").cause.contains("Clinic D is still underway"));
+    assert!(row(&session, "Up-to-date charts").cause.contains("cut kept the write from Clinic D"));
+}
+
+#[test]
+fn a_running_machine_that_overheats_is_no_better_answer() {
+    let session = with_faults("state-machine-replication", 1, &["0.crash.A"]);
+    let check = row(&session, "The operator’s check");
+    assert_eq!((check.trend, check.fails), (Trend::Different, true));
+}
+
+#[test]
+fn a_stopped_node_on_the_smaller_side_had_no_majority_anyway() {
+    let cause = |chapter, fault| {
+        let session = with_faults("state-machine-replication", chapter, &[fault]);
+        row(&session, "The hot machine").cause
+    };
+    assert!(cause(3, "373ms.pause.C").contains("Node C had no majority"));
+    assert!(!cause(2, "373ms.pause.C").contains("had no majority"));
+}
+
+#[test]
+fn a_missing_rule_explains_only_the_counts_that_its_harm_reaches() {
+    for rule in ["keep-larger", "own-entry"] {
+        let session = at(&format!("vector-clock?chapter=3&off={rule}"));
+        let spared = row(&session, "Phone at Server 1");
+        let harmed = row(&session, "Phone at Server 2");
+        assert!(!spared.is_changed && harmed.is_changed, "{rule}");
+        assert!(spared.cause.contains("gets no copy") && !harmed.cause.contains("gets no copy"));
+    }
+}
+
+#[test]
+fn a_reply_that_has_left_before_the_crash_is_named() {
+    let first_query = |fault| row(&with_faults("federated-query", 2, &[fault]), "The first query");
+    let escaped = first_query("2.047075s.crash.E");
+    assert!(!escaped.is_changed && escaped.cause.contains("sent before your crash"));
+    assert!(!first_query("2.047075s.crash.P1").cause.contains("sent before"));
+}
+
+#[test]
+fn a_second_fault_that_meets_nothing_says_so() {
+    let paxos = with_faults("paxos", 1, &["0.pause.M", "340ms.split.M,A,B,C"]);
+    assert!(remarks(&paxos).contains("no message has to cross it"));
+    assert!(row(&paxos, "The next car").cause.contains("Tom lacks a quorum"));
+    assert_eq!(remarks(&with_faults("quorum", 2, &["0.split.D", "1ms.split.B"])), "");
+}
+
+#[test]
+fn a_cut_around_a_paused_node_is_not_said_to_meet_no_message() {
+    let session = with_faults("quorum", 2, &["0.pause.D", "1ms.split.D"]);
+    assert!(remarks(&session).contains("by another fault"), "{}", remarks(&session));
+}
+
+#[test]
+fn alike_obstacles_share_a_clause() {
+    for (pattern, chapter, fault, subject, clause) in [
+        ("lease", 1, "0.split.S", "Further changes", "Nodes A and B are cut off from the store"),
+        ("leader-follower", 1, "0.split.Ana,Ben", "Further saves", "phone and Ben's phone are cut"),
+        (
+            "state-machine-replication",
+            1,
+            "0.cut.OP-A,B",
+            "The operator’s check",
+            "to Nodes A and B",
+        ),
+    ] {
+        let cause = row(&with_faults(pattern, chapter, &[fault]), subject).cause;
+        assert!(cause.contains(clause), "{cause}");
+    }
+}
+
+#[test]
+fn a_one_way_cut_is_named_after_its_single_node() {
+    for (fault, title) in [
+        ("0.cut.A-B,C", "One-way cut from Clinic A"),
+        ("0.cut.B,C-A", "One-way cut to Clinic A"),
+        ("0.cut.A,B-C,D", "The network is cut one way"),
+    ] {
+        assert_eq!(with_faults("quorum", 2, &[fault]).what_if().unwrap().headings[0].text, title);
+    }
+}

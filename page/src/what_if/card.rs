@@ -21,6 +21,8 @@ use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
+const CONTINUE: &str = "Continue in Free play";
+
 #[component]
 pub fn Card(panel: &Panel) -> Html {
     adopt_styles(include_str!("style.css"));
@@ -154,6 +156,8 @@ fn luck_remark(session: &Session, card: &WhatIf) -> Html {
 fn buttons(panel: &Panel, card: &Rc<WhatIf>) -> Html {
     let session = &panel.session;
     let can_repair = card.can_repair(session);
+    // The column has no room for both labels in full.
+    let label = if can_repair { "Free play" } else { CONTINUE };
     html! {
         if can_repair || session.can_branch() {
             <div class="fault-foot">
@@ -164,9 +168,9 @@ fn buttons(panel: &Panel, card: &Rc<WhatIf>) -> Html {
                         { glyph(Style::Repair) }{ "Repair from here" }</button>
                 }
                 if session.can_branch() {
-                    <a class="quiet" data-test="continue-free"
-                        href={href(&card.continued(session))}>
-                        { "Continue in Free play" }{ glyph(Style::Request) }</a>
+                    <a class="quiet" data-test="continue-free" title={CONTINUE}
+                        aria-label={CONTINUE} href={href(&card.continued(session))}>
+                        { label }{ glyph(Style::Request) }</a>
                 }
             </div>
         }

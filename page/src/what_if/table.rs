@@ -132,14 +132,13 @@ fn revealed(
                 </th>
                 <td>
                     <span data-test="usual">{ prose(&row.usual) }</span>
-                    if row.usually_fails {
-                        <small class="worse">{ icon("cross") }{ "goes wrong" }</small>
-                    }
+                    if row.usually_fails { { failure_mark() } }
                 </td>
                 <td>
                     <div class={classes!("fault-now", row.is_changed.then(|| row.trend.word()))}>
                         <b data-test="now">{ prose(&row.now) }</b>
                         { trend_mark(row.trend) }
+                        if row.fails && row.trend != Trend::Worse { { failure_mark() } }
                     </div>
                 </td>
             </tr>
@@ -148,6 +147,10 @@ fn revealed(
             }
         </tbody>
     }
+}
+
+fn failure_mark() -> Html {
+    html! { <small class="worse" data-test="fails">{ icon("cross") }{ "goes wrong" }</small> }
 }
 
 /// A sign and a word, so that color is never the only cue.

@@ -209,6 +209,27 @@ fn a_worse_result_says_so_and_a_closing_part_keeps_the_card() {
 }
 
 #[test]
+fn a_result_that_goes_wrong_in_both_runs_is_marked_twice() {
+    let page = Page::open("#/quorum?chapter=1&do=0.split.E");
+    page.wait_for(CARD);
+    page.click(LAST_PART);
+    page.wait_count("[data-test=fails]", 2);
+    assert_eq!(page.count(".fault-now [data-test=fails]"), 1);
+}
+
+#[test]
+fn the_buttons_of_the_card_share_one_line() {
+    for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
+        let page = Page::open_sized(BLOCKED_BANK, width, height);
+        page.click(LAST_PART);
+        page.wait_for("[data-test=repair-fault]");
+        let (_, repair_top, _, repair_height) = page.rect("[data-test=repair-fault]");
+        let (_, other_top, ..) = page.rect("[data-test=continue-free]");
+        assert!((other_top - repair_top).abs() < repair_height / 2.0, "{width} × {height}");
+    }
+}
+
+#[test]
 fn a_phone_shows_a_long_part_together_with_its_row() {
     let page = Page::open_sized("#/message-queue?do=0.crash.B&note=chapter.2&at=4", 390, 750);
     page.click(REVEAL);

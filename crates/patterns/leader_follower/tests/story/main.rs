@@ -257,7 +257,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
             "Does not finish",
             "gets too few",
         ),
-        (changed!(3, "", "~0.split.M"), "Ana: save Elm St 1", "Saved", "cut off from Node B"),
+        (changed!(3, "", "~0.split.M"), "Ana: save Elm St 1", "Saved", "from Nodes A, B and C"),
         ("do=110ms.hold.A-B.1", "Ben: reload at Node B 1", "Oak St (stale)", "held back"),
         ("do=0.drop.B-Ben.1", "Ben: reload at Node C 1", "Oak St (stale)", "got no page"),
         ("reads=any&do=0.delay.Ana-C.1.207ms", "Ana: reload at Node C 1", "Elm St", "delayed"),

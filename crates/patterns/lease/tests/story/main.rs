@@ -228,7 +228,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
         (paused!("off=step-down"), "overlap", "Two", "ignores its deadline"),
         ("off=one-at-a-time", "Node A: set the price to $95 1", "Store rejects it", "Every node"),
         (unleased!("do=1.54s.crash.S"), "saving", "At 0 of 2 nodes", "the store is down"),
-        (unleased!("do=0.split.S"), "saving", "At 0 of 2 nodes", "Node B is cut off"),
+        (unleased!("do=0.split.S"), "saving", "At 0 of 2 nodes", "A and B are cut off"),
         (paused!("", "~0.split.L"), "holder", "None", "cut off from the coordinator"),
         (paused!("", "~8s.crash.B"), "holder", "Node A", "lease of Node B has expired"),
         (unleased!("do=0.cut.S-A"), "saving", "At 2 of 2 nodes", "reach the store"),

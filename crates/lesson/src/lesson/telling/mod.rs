@@ -44,8 +44,8 @@ pub use outcome::{Harm, Holdup, Measure, Row};
 pub use part::ToldQuiz;
 pub use part::{Question, ToldPart};
 pub use run::Run;
-#[doc(hidden)]
 pub(crate) use story::link_params;
+#[doc(hidden)]
 pub use story::{AnyStory, Repetition};
 pub use story::{Plot, Script, Story, Tell};
 

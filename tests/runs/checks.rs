@@ -55,7 +55,11 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
             (RecordKind::Timer, _) => actual.push(format!("{}: a timer", name(record.node))),
             (RecordKind::Forced, _) => actual.push(format!("{}: a write", name(record.node))),
             (RecordKind::Fault, _) if settings.iter().any(|set| record.text.contains(set)) => {}
-            (RecordKind::Fault, _) => actual.push(record.text.trim_end_matches('.').to_string()),
+            // A pattern may go on to say in which state its node restarts.
+            (RecordKind::Fault, _) => actual.push(match record.text.split_once(" restarts") {
+                Some((machine, _)) => format!("{machine} restarts"),
+                None => record.text.trim_end_matches('.').to_string(),
+            }),
             _ => {}
         }
     }

@@ -28,7 +28,7 @@ pub fn Card(panel: &Panel) -> Html {
     adopt_styles(include_str!("style.css"));
     let session = &panel.session;
     let card = use_memo(ByAddress(session.trace.clone()), |_| session.what_if().map(Rc::new));
-    let is_folded = use_folding(session);
+    let is_folded = use_folding(session, card.as_deref());
     let is_open = !*is_folded;
     use_news_in_view(session, card.as_deref().filter(|_| is_open));
     let is_in_column = !session.is_presented() && !session.embedded();
@@ -83,14 +83,16 @@ pub fn Card(panel: &Panel) -> Html {
     }
 }
 
-/// Returns whether the card is folded. It makes room for a newer card until the next part.
+/// Returns whether the card is folded. It makes room for a newer card until the next part, unless
+/// every result is already revealed: a setting may have changed them, and no part may follow.
 #[hook]
-fn use_folding(session: &Session) -> UseStateHandle<bool> {
+fn use_folding(session: &Session, card: Option<&WhatIf>) -> UseStateHandle<bool> {
     let run = ByAddress(session.trace.clone());
     let part = session.page().number;
     let changed_in = *use_memo(run.clone(), |_| part);
-    let gives_way =
-        session.has_changed_setting() && !session.is_change_older() && part == changed_in;
+    let is_newer = session.has_changed_setting() && !session.is_change_older();
+    let is_covered = card.is_none_or(|it| it.rows.iter().any(|row| !session.reveals(row.event)));
+    let gives_way = is_newer && part == changed_in && is_covered;
     let is_folded = use_state_eq(|| gives_way);
     let fold = is_folded.setter();
     use_effect_with((run, gives_way), move |_| fold.set(gives_way));

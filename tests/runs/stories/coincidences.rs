@@ -117,3 +117,34 @@ fn a_one_way_cut_is_named_after_its_single_node() {
         assert_eq!(with_faults("quorum", 2, &[fault]).what_if().unwrap().headings[0].text, title);
     }
 }
+
+#[test]
+fn replies_to_another_request_of_the_same_event_are_no_substitute() {
+    let session = with_faults("state-machine-replication", 2, &["1.427532s.delay.ES-A.1.35ms"]);
+    assert!(remarks(&session).contains("arrives after 35"), "{}", remarks(&session));
+    assert!(!remarks(&session).contains("other replies"), "{}", remarks(&session));
+}
+
+#[test]
+fn a_request_that_waits_for_split_votes_does_not_blame_the_cut() {
+    let cause = row(&at("raft?chapter=3&off=random-timeout"), "Sensor readings").cause;
+    assert!(cause.contains("tries. Equal timers") && !cause.contains("because"), "{cause}");
+}
+
+#[test]
+fn a_crash_after_the_last_attempt_does_not_explain_the_phone() {
+    let session = with_faults("idempotency", 3, &["0.split.Ana", "11.329916s.crash.S"]);
+    assert!(!row(&session, "Ana's phone").cause.contains("crash"));
+}
+
+#[test]
+fn a_delayed_heartbeat_that_heads_into_a_cut_names_both() {
+    let cause = row(&with_faults("failure-detector", 1, &["1.895s.split.M"]), "False alarms").cause;
+    assert!(cause.contains("Service 2 is delayed, and the cut"), "{cause}");
+}
+
+#[test]
+fn a_restart_that_a_missing_rule_brings_forward_is_named() {
+    let cause = row(&at("quorum?chapter=1&off=wait-for-w"), "Up-to-date charts").cause;
+    assert!(cause.contains("after the early confirmation"), "{cause}");
+}

@@ -123,6 +123,19 @@ fn the_older_card_folds_and_undoing_the_setting_keeps_the_fault() {
 }
 
 #[test]
+fn a_setting_leaves_the_card_open_once_every_result_is_revealed() {
+    let page = Page::open("#/quorum?at=12");
+    crash(&page, 1);
+    for _ in 0..2 {
+        page.click(REVEAL);
+    }
+    page.wait_gone(REVEAL);
+    page.click("[data-test='key-r+1']");
+    page.wait_for("[data-test=fold-change][aria-expanded=true]");
+    assert_eq!(page.count("[data-test=fold-what-if][aria-expanded=true]"), 1);
+}
+
+#[test]
 fn a_rule_that_is_off_gets_the_card() {
     let page = Page::open("#/two-phase-commit?off=check-money&note=chapter.2");
     page.wait_text(HEADING, "A node does not check the balance");

@@ -59,7 +59,7 @@ impl WhatIf {
         let timely = &faults[..faults.len() - usize::from(self.is_late)];
         let idle = timely.iter().filter_map(|fault| NoChange { texts, baseline }.idleness(fault));
         let event = texts.trace.last();
-        idle.map(|text| Remark { lead: "One fault stops no message:", text, event }).collect()
+        idle.map(|text| Remark { lead: "One fault affects no request:", text, event }).collect()
     }
 
     fn why_no_change(&self, texts: FaultTexts) -> Option<Remark> {

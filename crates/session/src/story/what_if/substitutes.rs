@@ -95,9 +95,9 @@ fn other_replies(
     missed: &Message,
     arrived: &[&Message],
 ) -> Option<String> {
-    let asked = asked_at(trace, missed)?;
+    let request = request_of(trace, missed)?;
     let others = arrived.iter().filter(|it| it.name.from != missed.name.from);
-    match others.filter(|it| asked_at(trace, it) == Some(asked)).count() {
+    match others.filter(|it| request_of(trace, it).as_ref() == Some(&request)).count() {
         0 => None,
         _ if !goes_on(trace, baseline, missed.name.to) => {
             Some("the run reaches the same results in another way".to_string())
@@ -116,12 +116,14 @@ fn goes_on(trace: &Trace, baseline: &Trace, node: NodeId) -> bool {
     })
 }
 
-/// Returns the event that has sent the message to which `reply` responds.
-fn asked_at(trace: &Trace, reply: &Message) -> Option<u32> {
+/// Identifies the request to which `reply` responds, by the event that has sent it and its title.
+/// One event may send different requests.
+fn request_of(trace: &Trace, reply: &Message) -> Option<(u32, String)> {
     let mut step = trace.record(reply.sent_by);
     if step.kind == RecordKind::Forced {
         step = trace.record(step.cause?);
     }
     let request = &trace.letters[step.message? as usize];
-    (request.name.from == reply.name.to).then_some(request.sent_by)
+    (request.name.from == reply.name.to)
+        .then(|| (request.sent_by, trace.message_title(request).to_string()))
 }

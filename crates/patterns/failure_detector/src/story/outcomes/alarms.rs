@@ -68,6 +68,9 @@ pub(super) fn why_raised(facts: &Facts, alarm: &Alarm, told: u32) -> String {
             "The monitor hears no heartbeat while it is paused.".to_string()
         }
         Cause::LostHeartbeat => format!("A lost heartbeat makes {name} silent for too long."),
+        Cause::LateHeartbeat if facts.run.is_cut_off(service, MONITOR, at) => {
+            format!("The heartbeat of {name} is delayed, and the cut is in its way too.")
+        }
         Cause::LateHeartbeat => format!("A delayed heartbeat makes {name} silent for too long."),
         Cause::Unknown => format!("By the monitor’s clock, {name} is silent for too long."),
     }

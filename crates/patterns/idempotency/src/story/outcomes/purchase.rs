@@ -129,7 +129,7 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
     if !run.settings.has_retries() {
         return format!("The phone never retries, and its only attempt gets no “Paid”{reason}.");
     }
-    let sequel = if has_missed_restart(run) {
+    let sequel = if has_missed_restart(run) && run.stoppage(SERVICE, end).is_some() {
         " The crash now comes after the planned restart, so the service stays down."
     } else {
         ""

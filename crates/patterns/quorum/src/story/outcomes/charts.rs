@@ -5,7 +5,8 @@ use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::{Ending, StretchKind};
+use crate::run::trace::{Ending, Source, StretchKind};
+use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Clinics, Obstacles, Order, Request, Status, largest_group};
 use crate::story::phrases::{
@@ -79,7 +80,18 @@ fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
     })?;
     let write = if run.is_slowed(lucky, run.trace.last()) { "delayed write" } else { "write" };
     let clinic = run.trace.name(lucky.name.to);
-    Some(format!("By lucky timing, {clinic} is back when the {write} arrives."))
+    let luck = format!("By lucky timing, {clinic} is back when the {write} arrives.");
+    if !run.settings.is_enabled(Line::WaitForW) && is_restarted_by_script(run, lucky.name.to) {
+        return Some(format!("{luck} The chapter restarts it after the early confirmation."));
+    }
+    Some(luck)
+}
+
+/// Whether the chapter's script ends the first outage of `clinic`.
+fn is_restarted_by_script(run: &Run, clinic: NodeId) -> bool {
+    let outage = run.trace.stretches.iter().find(|it| it.kind == StretchKind::Down(clinic));
+    let restart = outage.and_then(|it| run.trace.record(it.to?).act);
+    restart.is_some_and(|act| matches!(run.trace.acts[act as usize].source, Source::Script(_)))
 }
 
 fn how_spread(run: &Run) -> String {

@@ -112,6 +112,12 @@ pub(super) fn with_course(
     let aside = outnumbered(run, &own, request.sent).unwrap_or_default();
     let election = election(run, order.due, event).unwrap_or_default();
     let kind = if matches!(request.ask, Action::Reading(..)) { "slowest one" } else { "request" };
+    // Without a leader, no try could have succeeded, whatever else was in its way.
+    if has_election && has_split_votes(run) {
+        let faults = told(run, " Meanwhile, ", &[own, others].concat(), event);
+        let stop = if faults.is_empty() { "" } else { "." };
+        return outcome.because(format!("The {kind} {opening}.{election}{faults}{stop}"));
+    }
     let cause = |lead_in: &str, faults: &[Obstacle]| {
         format!("The {kind} {opening}{why}{}.{aside}{election}", told(run, lead_in, faults, event))
     };
@@ -152,8 +158,13 @@ fn election(run: &Run, from: u32, to: u32) -> Option<String> {
     if repairs.any(|at| !run.before(at, |world| run.settings.has_majority(world))) {
         return Some(format!(" No side had a majority at first. Then {wins_term}."));
     }
-    if !run.settings.is_enabled(Line::RandomTimeout) && candidacies(run, 1).len() > 1 {
+    if has_split_votes(run) {
         return Some(format!(" Equal timers split the votes until {wins_term}."));
     }
     Some(format!(" It succeeds after {wins_term}."))
+}
+
+/// Whether equal timers have made several nodes candidates in the first term.
+fn has_split_votes(run: &Run) -> bool {
+    !run.settings.is_enabled(Line::RandomTimeout) && candidacies(run, 1).len() > 1
 }

@@ -95,6 +95,12 @@ fn several_faults_share_one_comparison_and_undo_removes_the_latest() {
 }
 
 #[test]
+fn undo_returns_to_the_last_part_and_not_to_a_closing_part_at_its_event() {
+    let last = open(at("isolation?chapter=1").link_to_part("card-declined").unwrap());
+    assert_eq!(undone(&with(&last, "pause.D")).part().unwrap().id, "card-declined");
+}
+
+#[test]
 fn a_repair_leaves_the_past_as_it_was() {
     let paused = with(&at("quorum"), "pause.A");
     let repaired = repaired_at_the_end(&paused);

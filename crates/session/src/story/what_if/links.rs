@@ -70,6 +70,16 @@ impl Session {
         Some(self.with_own_origin(Link { embed, clocks, notes, ..kept.experiment() }))
     }
 
+    /// Returns the value of `at=` for this run's last part at `event`. In the unchanged chapter, a
+    /// plain number may select a closing part there, which is about another run.
+    fn own_moment(&self, event: u32) -> String {
+        let chapter = self.storyboard().zip(self.chapter()).filter(|_| !self.is_further_run());
+        let written = chapter.map_or(&[][..], |(all, (index, _))| all.chapters[index].parts);
+        let count = written.iter().filter(|part| part.event == event).count();
+        let shown = self.parts_at(event);
+        if (1..count).contains(&shown) { format!("{event}.{shown}") } else { event.to_string() }
+    }
+
     /// Returns `link` at the last of its additions that this run does not have.
     fn at_addition(&self, catalog: &Catalog, link: Link) -> Option<Link> {
         let next = self.open_next(catalog, link)?;
@@ -111,7 +121,7 @@ impl WhatIf {
         let before = undone.iter().map(|it| it.injected).min()?.saturating_sub(1);
         // The run without the change may end before the time of that change.
         let event = before.min(session.lesson?.run(&link).last()).max(session.trace.opening);
-        Some(Action::Open(Box::new(Link { at: Some(event.to_string()), ..link })))
+        Some(Action::Open(Box::new(Link { at: Some(session.own_moment(event)), ..link })))
     }
 
     /// Returns the link that continues in free play at the cursor, but not before the first fault.

@@ -37,6 +37,8 @@ const SUBJECT: Subject = Subject {
     },
     folder: env!("CARGO_MANIFEST_DIR"),
     other_runs: &[
+        // A delayed heartbeat that heads into a cut.
+        problem_with!("1.895s.split.M"),
         // A monitor that misses a pause, and a standby that misses a failover.
         "latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000~5.36s.crash.M\
          &note=chapter.3",

@@ -14,6 +14,8 @@ use crate::scene::cue::NO_QUORUMS;
 
 /// The most clinics between which the labels of [`NO_QUORUMS`] fit.
 const LABELED_MAX: u16 = 5;
+/// The most words of a failure's cause that leave room in its part to introduce the coordinator.
+const SHORT_CAUSE_WORDS: usize = 16;
 
 pub(super) const PROBLEM: Plot<Quorum> =
     Plot::new("The problem", "r=1&w=1&read_repair=off&seed=2", problem)
@@ -63,13 +65,18 @@ fn five_charts(run: &Run, story: &mut Telling) {
 fn records_allergy(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {
     let is_confirmed = write.is_confirmed(run)?;
     let part = story.part("records-allergy", write.end, "A doctor records an allergy");
-    part.focus(&["writer"]).say(format!(
-        "[[Doctor 1]] records a penicillin allergy. A program at her clinic, the coordinator, \
-         sends it to {}.",
+    part.focus(&["writer"]).say("[[Doctor 1]] records a penicillin allergy.");
+    let cause = (!is_confirmed).then(|| why_too_few(run, write));
+    if let Some(cause) = cause.as_ref().filter(|it| it.split(' ').count() > SHORT_CAUSE_WORDS) {
+        part.say(format!("The write fails, because {cause}."));
+        return Some(());
+    }
+    part.say(format!(
+        "A program at her clinic, the coordinator, sends it to {}.",
         all_clinics(run)
     ));
-    if !is_confirmed {
-        part.say(format!("It reports a failure, because {}.", why_too_few(run, write)));
+    if let Some(cause) = cause {
+        part.say(format!("It reports a failure, because {cause}."));
         return Some(());
     }
     part.say(format!("After {}, it reports success.", replies(run.settings.w)));

@@ -114,4 +114,6 @@ const OTHER_RUNS: &[&str] = &[
     write_back!("", "~141ms.split.D"),
     "conflict=siblings&latency=constant&skip=all&do=6ms.write.A.penicillin~7ms.write.D.latex&\
      note=chapter.3.7",
+    // The cause of the failed write is too long for the usual part.
+    "r=1&w=1&read_repair=off&seed=2&timeout=1ms&note=chapter.1",
 ];

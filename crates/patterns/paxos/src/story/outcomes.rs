@@ -15,7 +15,7 @@ use crate::lesson::telling::{Obstacle, Outcome};
 use crate::lesson::{Choice, pluralize};
 use crate::sim::{NodeId, Span};
 use crate::text::rules_off::RULES_OFF;
-use pieces::causes::{clause, timed};
+use pieces::causes::{clauses, timed};
 
 /// The change in a wait that Mia or Tom notices.
 const NOTICED: Span = Span::ms(100);
@@ -148,8 +148,8 @@ fn why_ruined(run: &Run) -> String {
 fn next_car(run: &Run) -> Outcome {
     let last = run.trace.last();
     let needed = run.settings.0.largest_quorum();
-    let stops = ROBOTS.into_iter().filter_map(|robot| run.stoppage(robot, last));
-    let stops: Vec<String> = stops.map(|stop| clause(run, stop, last)).collect();
+    let stops = Vec::from_iter(ROBOTS.into_iter().filter_map(|robot| run.stoppage(robot, last)));
+    let stops = clauses(run, &stops, last);
     let [hers, his] = ROBOTS.map(|robot| Obstacles::at_end(run, robot));
     let (who, worst) = if hers.clause(run, last) == his.clause(run, last) {
         ("each robot", hers)

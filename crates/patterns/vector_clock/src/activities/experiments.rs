@@ -27,7 +27,7 @@ pub(crate) const EXPERIMENTS: Experiments = experiments![
         2,
         "gossip",
         "Gossip alone brings every like to six servers",
-        "No user asks for an exchange. Each server sends its copy to its neighbours until they \
+        "No user asks for an exchange. Each server sends its copy to its neighbors until they \
          acknowledge it.",
         "servers=6&users=8&topology=line&skip=8~9~10",
     ),

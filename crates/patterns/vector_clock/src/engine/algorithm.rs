@@ -106,7 +106,7 @@ pub(crate) static RULES: [Rule; 10] = [
         ..rule(
             "send-again",
             CONVERGED,
-            "A single message can be lost, so a server must repeat its state until each neighbour \
+            "A single message can be lost, so a server must repeat its state until each neighbor \
              has it (Demers and others 1987).",
             TWO_LIKES,
         )
@@ -136,7 +136,7 @@ pub(crate) static RULES: [Rule; 10] = [
     rule(
         "ack-this-state",
         CONVERGED,
-        "An ACK says only that the neighbour has the copy that was sent. A like counted since then \
+        "An ACK says only that the neighbor has the copy that was sent. A like counted since then \
          still has to be sent (Almeida, Shoker and Baquero 2018).",
         "latency=constant&skip=all&do=10ms.like.S1.B~20ms.sync.S1~27ms.like.S1.C",
     ),

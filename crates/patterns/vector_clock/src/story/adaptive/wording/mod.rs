@@ -298,7 +298,7 @@ pub fn double_counted(who: NodeId, shown: i128, given: i128) -> String {
 
 pub fn comment(who: NodeId, Comment { author, text, .. }: &Comment) -> String {
     format!(
-        "User {author} writes “{text}” on {}. The server sends it to its neighbours, with a \
+        "User {author} writes “{text}” on {}. The server sends it to its neighbors, with a \
          vector of the comments that were shown there.",
         server(who)
     )

@@ -61,6 +61,17 @@ fn a_card_without_a_change_says_why() {
 }
 
 #[test]
+fn faults_that_affect_no_request_share_one_remark() {
+    let faults = ["1ms.split.N2", "2ms.heal", "3ms.split.N2", "4ms.heal", "6ms.crash.N1"];
+    let remarks = |faults| with_faults("two-phase-commit", 2, faults).what_if().unwrap().remarks;
+    let [one] = &remarks(&faults[2..])[..] else { panic!("not one remark about one cut") };
+    assert_eq!(one.lead, "One fault affects no request:");
+    let [both] = &remarks(&faults)[..] else { panic!("not one remark about two cuts") };
+    assert_eq!(both.lead, "Some faults affect no request:");
+    assert!(both.text.contains("cut at 1") && both.text.contains("cut at 3"), "{both:?}");
+}
+
+#[test]
 fn only_a_retry_counts_as_the_same_message() {
     assert_remarked(&with_faults("leader-follower", 3, &["701ms.drop.A-B.2"]), "is sent again");
     let story = with_faults("caching", 1, &["0.delay.D-A.1.500ms"]).printed_story();

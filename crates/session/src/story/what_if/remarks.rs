@@ -49,17 +49,20 @@ impl WhatIf {
     }
 
     /// Names those of several faults that no changed request can come from.
-    fn idle_faults(&self, texts: FaultTexts) -> Vec<Remark> {
+    fn idle_faults(&self, texts: FaultTexts) -> Option<Remark> {
         let faults = Vec::from_iter(self.edits.faults.iter().filter(|it| !it.is_repair()));
         let is_needed = faults.len() > 1 && self.rows.iter().any(|row| row.is_changed);
-        let Some(baseline) = self.edits.baseline.as_deref().filter(|_| is_needed) else {
-            return Vec::new();
-        };
+        let baseline = self.edits.baseline.as_deref().filter(|_| is_needed)?;
         // A late fault has its own notice.
         let timely = &faults[..faults.len() - usize::from(self.is_late)];
         let idle = timely.iter().filter_map(|fault| NoChange { texts, baseline }.idleness(fault));
-        let event = texts.trace.last();
-        idle.map(|text| Remark { lead: "One fault affects no request:", text, event }).collect()
+        let reasons: Vec<String> = idle.collect();
+        let lead = match reasons.len() {
+            0 => return None,
+            1 => "One fault affects no request:",
+            _ => "Some faults affect no request:",
+        };
+        Some(Remark { lead, text: reasons.join(" "), event: texts.trace.last() })
     }
 
     fn why_no_change(&self, texts: FaultTexts) -> Option<Remark> {

@@ -1,5 +1,6 @@
 //! Tells a screen reader each row and remark of the card, when it is revealed or has changed.
 
+use super::table::FAILS;
 use gloo_timers::callback::Timeout;
 use patternscope::session::Session;
 use patternscope::session::what_if::{Row, WhatIf};
@@ -15,7 +16,9 @@ pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
     let spoken = |row @ Row { subject, usual, now, .. }: &Row| {
         let cause = if row.has_own_part(session) { "" } else { &row.cause };
         let trend = row.trend.word();
-        format!("{subject}. {without}: {usual}. {with}: {now} ({trend}). {cause}")
+        let usual_mark = if row.usually_fails { format!(" ({FAILS})") } else { String::new() };
+        let now_mark = if row.fails { format!("{trend}, {FAILS}") } else { trend.to_string() };
+        format!("{subject}. {without}: {usual}{usual_mark}. {with}: {now} ({now_mark}). {cause}")
     };
     let rows = card.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
     let broken = card.broken.as_ref().filter(|broken| session.reveals(broken.event));

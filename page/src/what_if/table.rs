@@ -10,6 +10,9 @@ use patternscope::session::what_if::{Row, Trend, WhatIf};
 use patternscope::session::{Action, Guess, Session};
 use yew::prelude::*;
 
+/// The words that mark a result as a failure.
+pub const FAILS: &str = "goes wrong";
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
@@ -150,7 +153,7 @@ fn revealed(
 }
 
 fn failure_mark() -> Html {
-    html! { <small class="worse" data-test="fails">{ icon("cross") }{ "goes wrong" }</small> }
+    html! { <small class="worse" data-test="fails">{ icon("cross") }{ FAILS }</small> }
 }
 
 /// A sign and a word, so that color is never the only cue.

@@ -141,7 +141,7 @@ fn has_hidden_change(session: &Session, own: &Session) -> bool {
 }
 
 /// Returns each node that `part` names and the run lacks, and each vector in its text that the
-/// run's notes, badges and messages do not have.
+/// run's notes, badges and messages do not have, nor the nodes' state at the part's event.
 fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<String> {
     let (trace, storyboard) = (&session.trace, session.storyboard().unwrap());
     let marked = part.pieces().filter(|(_, is_marked)| *is_marked);
@@ -150,7 +150,9 @@ fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<St
     let notes = trace.records.iter().flat_map(|record| &record.notes);
     let chips = trace.records.iter().filter_map(|record| Some(&record.chip.as_ref()?.0));
     let labels = trace.letters.iter().map(|message| &message.label);
-    let texts = notes.map(|note| &note.text).chain(chips).chain(labels);
+    let cards = trace.stage().cards(part.event.min(trace.last()));
+    let state = cards.iter().flat_map(|card| &card.rows).map(|row| &row.value);
+    let texts = notes.map(|note| &note.text).chain(chips).chain(labels).chain(state);
     let captions: String = texts.map(|text| text.replace('\u{a0}', " ")).collect();
     let text: String = part.pieces().map(|(piece, _)| piece.replace('\u{a0}', " ")).collect();
     let vectors = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0));

@@ -44,7 +44,10 @@ pub(super) fn packers(run: &Run) -> Outcome {
     let total = run.settings.packer_ids().count();
     let mut faults: Vec<String> =
         run.settings.packer_ids().filter_map(|packer| packers_obstacle(run, packer)).collect();
-    let cell = format!("{} of {total}", total - faults.len());
+    let working = total - faults.len();
+    let cell = format!("{working} of {total}");
+    let noun = if total == 1 { "packer" } else { "packers" };
+    let verb = if working == 1 || total == 1 { "is" } else { "are" };
     let idle = faults.len() as u64;
     faults.dedup();
     let cause = if faults.is_empty() {
@@ -52,7 +55,8 @@ pub(super) fn packers(run: &Run) -> Outcome {
     } else {
         format!("{}.", capitalize(&listed(&faults)))
     };
-    Outcome::new(run.trace.last(), format!("In the end, {cell} packers are in working order."))
+    let text = format!("In the end, {cell} {noun} {verb} in working order.");
+    Outcome::new(run.trace.last(), text)
         .because(cause)
         .row("packers", "Working packers", &cell)
         .costing(idle)

@@ -226,6 +226,7 @@ fn a_result_that_goes_wrong_in_both_runs_is_marked_twice() {
     page.click(LAST_PART);
     page.wait_count("[data-test=fails]", 2);
     assert_eq!(page.count(".fault-now [data-test=fails]"), 1);
+    page.wait_text("[data-test=what-if-news]", "(goes wrong). With");
 }
 
 #[test]

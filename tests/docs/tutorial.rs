@@ -1,4 +1,4 @@
-//! Checks that the tutorial's code blocks match the files of its example exactly.
+//! Checks that the tutorial shows each file of its example exactly, or links to it.
 //! The package `tutorial` compiles and runs those files.
 
 use crate::docs::manual::{Page, read, root};
@@ -37,9 +37,10 @@ fn may_be_omitted(path: &str) -> bool {
 }
 
 #[test]
-fn the_code_blocks_are_the_files_of_the_example() {
+fn the_tutorial_shows_or_links_every_file_of_the_example() {
+    let page = Page::open(TUTORIAL);
     let mut shown = BTreeMap::new();
-    for block in Page::open(TUTORIAL).blocks {
+    for block in page.blocks {
         match block.file {
             Some(file) => assert_eq!(shown.insert(format!("{EXAMPLE}/{file}"), block.text), None),
             None => assert_ne!(block.language, "rust", "code that is in no file: {}", block.text),
@@ -47,7 +48,8 @@ fn the_code_blocks_are_the_files_of_the_example() {
     }
     for path in files(&format!("{EXAMPLE}/src")) {
         let Some(block) = shown.remove(&path) else {
-            assert!(may_be_omitted(&path), "{TUTORIAL} omits {path}");
+            let is_linked = page.destinations.contains(&format!("../{path}"));
+            assert!(is_linked || may_be_omitted(&path), "{TUTORIAL} omits {path}");
             continue;
         };
         assert!(block == read(&path), "{TUTORIAL} differs from {path}: copy the file into it");

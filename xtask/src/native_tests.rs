@@ -21,17 +21,11 @@ pub const NEEDS_ENGINE: &str = "quickjs";
 /// lacks [`NEEDS_ENGINE`] by mistake thus fails on every machine.
 const WITHHELD: &str = "PATTERNSCOPE_TEST_WITHOUT_ENGINE";
 
-/// CPU seconds to compile the tests and run them at quick effort, on a fast machine.
-const FIRST_RUN_SECONDS: u32 = 1_200;
-
 /// Says how long the tests take, if they have never been compiled.
 pub fn announce_first_run(toolbox: &Toolbox) -> Result {
     if !native_command(toolbox)?.is_file() {
-        let time = estimate::minutes(FIRST_RUN_SECONDS);
-        report(&format!(
-            "At quick effort, the first run of the native tests takes {time}, and 2 GB of disk \
-             space."
-        ));
+        let cost = estimate::TEST.cost();
+        report(&format!("At quick effort, the first run of the native tests takes {cost}."));
     }
     Ok(())
 }

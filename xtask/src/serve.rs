@@ -11,9 +11,6 @@ use crate::shell::{self, Result, Shell};
 use crate::tools::{Tool, Toolbox, report};
 use crate::{chunks, estimate};
 
-/// CPU seconds for the first compilation of the page and its server, on a fast machine.
-const FIRST_BUILD_SECONDS: u32 = 620;
-
 /// The cargo options with which the server and Trunk.toml build the development page.
 const PAGE: &str = "--profile serve --target wasm32-unknown-unknown --package page";
 
@@ -22,8 +19,7 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     toolbox.need(&[Tool::WasmTarget])?;
     let target = chunks::target_folder(&toolbox.shell)?;
     if !target.join("wasm32-unknown-unknown/serve/page.wasm").is_file() {
-        let time = estimate::minutes(FIRST_BUILD_SECONDS);
-        report(&format!("The first start takes {time}, and 2.5 GB of disk space."));
+        report(&format!("The first start takes {}.", estimate::SERVE.cost()));
     }
     compile(toolbox)?;
     let program = target.join(format!("tool/devserver{EXE_SUFFIX}"));

@@ -183,7 +183,9 @@ impl<'l> Pattern<'l> {
     }
 
     fn settings(&self, common: &Params) -> Vec<(Row<4>, Settings)> {
-        let own = || self.params.iter().filter(|param| common.get(param.name).is_none());
+        // The page's introduction explains `off`, and the table of rules lists its values.
+        let is_own = |name: &str| common.get(name).is_none() && name != "off";
+        let own = || self.params.iter().filter(|param| is_own(param.name));
         let rows = self.union(|Variant { values, .. }| {
             own().filter(|it| it.applies(values)).map(|it| setting(it, values)).collect()
         });

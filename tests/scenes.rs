@@ -369,7 +369,7 @@ const SHOWN_AT_PARTS: &[(&str, &[&str])] = &[
     ("blocking", &["crashed", "account locked?", "might disagree"]),
     ("abort", &["No decision on disk: ABORT", "$2,500", "for 430"]),
     ("records-allergy", &["is saved.", "crashed", "write is slow"]),
-    ("another-clinic", &["Trusts the first reply", "at Clinic D", "slow write to D"]),
+    ("another-clinic", &["Trusts the first reply", "at Clinic D", "Write v2"]),
     ("dangerous-answer", &["give penicillin.", "No allergies, v1"]),
     ("to-every-clinic", &["Has 0 ACKs, needs 3", "crashed"]),
     ("three-acks", &["Has 3 ACKs: enough", "is saved."]),

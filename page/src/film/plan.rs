@@ -214,7 +214,7 @@ fn motion(session: &Session, model: Frame, scale: f64) -> Vec<Frame> {
     // how they play shorter delays.
     let ms = (clip_ms / count / 10 * 10).max(FRAME_MS / 2);
     let frame = |number: u32| {
-        let time = session.clip_time(clip, f64::from(number) / f64::from(count));
+        let time = clip.time(&session.trace, f64::from(number) / f64::from(count));
         let event = session.trace.event_at(time).clamp(clip.from, clip.to);
         Frame { event, time, percent: 100 * number / count, ms, ..model }
     };

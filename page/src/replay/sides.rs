@@ -3,9 +3,9 @@
 
 use super::clock::Clock;
 use super::scene::{self, SideView, needs_width};
-use super::transport::event_text;
 use crate::browser::href;
 use crate::widgets::icon::icon;
+use patternscope::session::clip::described;
 use patternscope::session::trade_offs::{PlaybackKind, SIDES, Side};
 use yew::prelude::*;
 
@@ -71,7 +71,7 @@ pub fn Sides(Props { clock, view }: &Props) -> Html {
                 }
                 { picture }
                 if is_pair && !is_change && !has_outcomes {
-                    <p class="show-event">{ event_text(side.trace.record(moment.0)) }</p>
+                    <p class="show-event">{ described(side.trace.record(moment.0)) }</p>
                 } else if !side.outcome.text.is_empty() {
                     <p class="show-outcome" data-test={format!("show-outcome-{index}")}>
                         <span>{ &side.outcome.text }</span></p>

@@ -3,18 +3,11 @@
 
 use super::clock::{Clock, Msg};
 use crate::playback_controls::speed_list;
-use crate::stage::subtitle::sentence;
 use crate::text;
 use crate::widgets::icon::icon;
-use patternscope::run::trace::Record;
+use patternscope::session::clip::described;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-/// Returns the description of an event, with the nodes' reports.
-pub(super) fn event_text(record: &Record) -> String {
-    let notes = record.notes.iter().map(|note| format!(" {}", sentence(&note.text)));
-    record.text.clone() + &notes.collect::<String>()
-}
 
 pub(super) fn transport(clock: &Clock, set_speed: UseStateSetter<u16>) -> Html {
     let Clock { playback, position, send, .. } = clock;
@@ -24,7 +17,7 @@ pub(super) fn transport(clock: &Clock, set_speed: UseStateSetter<u16>) -> Html {
     let caption = match &sides[..] {
         // The notes quote version vectors, which a picture of event clocks does not show.
         [side] if side.link.clocks.is_some() => record(0).text.clone(),
-        [_] => event_text(record(0)),
+        [_] => described(record(0)),
         _ => String::new(),
     };
     let (step, last) = (playback.0.step(*position), playback.0.step(playback.0.end));

@@ -4,7 +4,8 @@
 
 use super::scene_patch::{Handle, Layers};
 use crate::browser::window;
-use crate::widgets::player::{FRAME_MS, reduced_motion};
+use crate::widgets::elapsed::Elapsed;
+use crate::widgets::player::reduced_motion;
 use patternscope::draw::Scene;
 use patternscope::session::Session;
 use patternscope::session::clip::Clip;
@@ -30,6 +31,9 @@ pub struct Props {
     /// The picture from which a new clip starts, if not the one that is showing.
     #[prop_or_default]
     pub start: Option<Rc<Scene>>,
+    /// Receives each picture that is drawn, so that HTML above the scene can follow it.
+    #[prop_or_default]
+    pub on_draw: Option<Callback<Rc<Scene>>>,
 }
 
 impl Props {
@@ -41,9 +45,7 @@ impl Props {
 struct Transition {
     from: Rc<Scene>,
     is_reverse: bool,
-    duration_ms: f64,
-    /// The time at which the transition began. `None` until its first animation frame.
-    start_ms: Option<f64>,
+    elapsed: Elapsed,
 }
 
 /// A component that draws the items of a scene. It must be placed inside an `<svg>`.
@@ -80,6 +82,10 @@ impl Component for Animation {
             || new.clip().is_none() && (reduced_motion() || new.scene == self.shown);
         let is_resized = new.scene.room != self.shown.room;
         if is_same && !is_resized {
+            // The speed may have changed.
+            if let Some(transition) = self.transition.as_mut().filter(|_| new.clip().is_some()) {
+                transition.elapsed.duration_ms = new.duration_ms;
+            }
             self.draw(ctx);
         } else if new.duration_ms == 0.0 || is_resized || has_nothing_to_play() {
             self.finish(ctx);
@@ -87,9 +93,9 @@ impl Component for Animation {
             self.transition = Some(Transition {
                 from: new.start.as_ref().unwrap_or(&self.shown).clone(),
                 is_reverse: new.position < old.position,
-                duration_ms: new.duration_ms.max(1.0),
-                start_ms: None,
+                elapsed: Elapsed::of(new.duration_ms),
             });
+            new.on_draw.iter().for_each(|it| it.emit(self.shown.clone()));
             self.mark_moving();
             self.request_frame();
         }
@@ -99,8 +105,7 @@ impl Component for Animation {
     fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.request = None;
         let Some(transition) = &mut self.transition else { return false };
-        let start_ms = *transition.start_ms.get_or_insert(now_ms - FRAME_MS);
-        let (time, target) = ((now_ms - start_ms) / transition.duration_ms, &ctx.props().scene);
+        let (time, target) = (transition.elapsed.advance(now_ms), &ctx.props().scene);
         let playback = ctx.props().playback.as_ref();
         // A clip keeps its last frame until the player has ended it.
         if time >= 1.0 && playback.is_none() {
@@ -140,6 +145,7 @@ impl Animation {
     /// Updates the DOM to match the current frame.
     fn draw(&mut self, ctx: &Context<Self>) {
         self.layers.draw(&self.shown, &ctx.props().scene, &ctx.props().handles);
+        ctx.props().on_draw.iter().for_each(|it| it.emit(self.shown.clone()));
     }
 
     fn finish(&mut self, ctx: &Context<Self>) {

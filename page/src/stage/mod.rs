@@ -23,6 +23,7 @@ pub mod scene;
 pub mod scene_patch;
 mod setting_lines;
 
+use crate::by_address::ByAddress;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use crate::widgets::experiment::use_experiment;
@@ -102,8 +103,8 @@ pub fn Stage(props: &Props) -> Html {
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
     let rooms = scene::rooms(undivided, props.text_px);
-    let fast_forward = session.fast_forward_label();
-    let style = (fast_forward.is_some(), session.narrator() == Narrator::Step);
+    let planned = session.clip().and_then(|clip| clip.end()).cloned().map(ByAddress);
+    let style = (planned, session.narrator() == Narrator::Step);
     let scene = use_memo((moment, style, session.direction(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
     });
@@ -150,7 +151,7 @@ pub fn Stage(props: &Props) -> Html {
     let branches = session.can_branch() && !props.is_editing;
     let effect = if branches { Effect::Branch } else { Effect::InPlace };
     let FirstTouch { touch, loader, acting } = use_first_touch(&panel, effect, (*scene).as_ref());
-    let setting_lines = use_setting_lines(&panel, &fitted);
+    let (setting_lines, on_draw) = use_setting_lines(&panel, &fitted);
     let size = (menu::SIZE.0 / zoom, menu::SIZE.1 / zoom);
     // Place the menu near the selection, where it hides as little of the drawing as possible.
     let menu_position = match (session.selected, &fitted) {
@@ -164,7 +165,7 @@ pub fn Stage(props: &Props) -> Html {
         _ => None,
     };
     let side = ring.map_or(Side::Top, |ring| (ring.best_side)(&session.trace, &options, size));
-    let verdict = (*scene).as_ref().and_then(|scene| scene.verdict.as_ref());
+    let verdict = (*scene).as_ref().and_then(|scene| session.status(scene));
     html! {
         <>
         { key_settings(&panel, verdict) }
@@ -173,7 +174,7 @@ pub fn Stage(props: &Props) -> Html {
             onfocusin={touch.reform(drop)}>
             { loader }
             if let Some((fitted, acting)) = fitted.clone().zip(acting) {
-                <SceneView session={session.clone()} {fitted} {gestures} {acting} />
+                <SceneView session={session.clone()} {fitted} {gestures} {acting} {on_draw} />
                 { setting_lines }
             } else if let Some(ring) = ring.filter(|_| measured) {
                 { (ring.drawing)(svg::Props {
@@ -189,9 +190,6 @@ pub fn Stage(props: &Props) -> Html {
             }
             if let Some(line) = cut_line {
                 { draw_line(line, (options.width, options.height)) }
-            }
-            if let Some(label) = fast_forward {
-                <p class="fast-forward" data-test="fast-forward">{ label }</p>
             }
         </section>
         if let Some(cut_line) = cut_line {
@@ -216,7 +214,7 @@ pub fn mechanism_class(session: &Session) -> Option<&'static str> {
 
 /// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text.
 pub fn narrator_class(session: &Session) -> Option<&'static str> {
-    (session.narrator() == Narrator::Step).then_some("stepping")
+    (session.narrator() != Narrator::Part).then_some("stepping")
 }
 
 /// Returns the CSS variable that sizes the diagram by its number of lanes.

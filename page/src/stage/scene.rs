@@ -85,10 +85,11 @@ pub struct Props {
     pub fitted: Fitted,
     pub gestures: Gestures,
     pub acting: Acting,
+    pub on_draw: Option<Callback<Rc<Scene>>>,
 }
 
 #[component]
-pub fn SceneView(Props { session, fitted, gestures, acting }: &Props) -> Html {
+pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -> Html {
     let root = use_node_ref();
     let Fitted { scene, frame, .. } = fitted;
     let handlers = use_handlers(&root, frame.width, gestures.clone());
@@ -107,7 +108,8 @@ pub fn SceneView(Props { session, fitted, gestures, acting }: &Props) -> Html {
             onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
             onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
             <Animation scene={scene.clone()} handles={acting.handles.clone()} {duration_ms}
-                position={(session.cursor, session.page().number)} {playback} {start} />
+                position={(session.cursor, session.page().number)} {playback} {start}
+                on_draw={on_draw.clone()} />
         </svg>
     }
 }

@@ -6,10 +6,13 @@
 
 use super::scene::Fitted;
 use crate::panel::Panel;
+use crate::widgets::dom;
 use crate::widgets::gesture::position_in;
 use crate::widgets::svg::number;
-use patternscope::draw::SettingLine;
+use patternscope::draw::{Scene, SettingLine};
 use patternscope::session::Action;
+use patternscope::view::stage::line_in;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -24,19 +27,30 @@ struct Drag {
     sent: Option<i64>,
 }
 
-/// Returns the knobs, which lie above the scene `fitted`.
+/// Returns the knobs, which lie above the scene `fitted`, and the callback that moves them with
+/// their lines in each picture of an animation.
 #[hook]
-pub fn use_setting_lines(panel: &Panel, fitted: &Option<Fitted>) -> Html {
+pub fn use_setting_lines(
+    panel: &Panel,
+    fitted: &Option<Fitted>,
+) -> (Html, Option<Callback<Rc<Scene>>>) {
     let (root, drag) = (use_node_ref(), use_mut_ref(|| None::<Drag>));
-    let Some(fitted) = fitted else { return html! {} };
+    let Some(fitted) = fitted else { return (html! {}, None) };
+    let lines = panel.session.setting_lines(&fitted.scene);
+    let on_draw = (!lines.is_empty()).then(|| {
+        let (root, lines, scale) = (root.clone(), lines.clone(), fitted.scale);
+        Callback::from(move |picture: Rc<Scene>| follow_lines(&root, &lines, &picture, scale))
+    });
     let grip = |line: SettingLine| {
         let Fitted { scale, frame, .. } = *fitted;
         let [left, top, height, knob] =
             [line.foot.x - frame.x, line.foot.y - line.height - frame.y, line.height, line.knob]
                 .map(|length| number(length * scale));
         let style = format!(
-            "left:{left}px;top:{top}px;height:{height}px;--knob:{knob}px;color:var({})",
-            line.color.variable()
+            "left:{left}px;top:{top}px;height:{height}px;--knob:{knob}px;color:var({});\
+             translate:var(--{name}-shift);opacity:var(--{name}-opacity)",
+            line.color.variable(),
+            name = line.setting,
         );
         let (setting, root, drag) = (line.setting, root.clone(), drag.clone());
         let onpointerdown = move |event: PointerEvent| {
@@ -67,11 +81,28 @@ pub fn use_setting_lines(panel: &Panel, fitted: &Option<Fitted>) -> Html {
             drag.borrow_mut().take_if(|drag| drag.pointer == event.pointer_id());
         })
     };
-    html! {
+    let knobs = html! {
         <div class="setting-lines" aria-hidden="true" ref={root.clone()} {onpointermove}
             onpointerup={release.clone()} onpointercancel={release}>
-            { for panel.session.setting_lines(&fitted.scene).into_iter().map(grip) }
+            { for lines.into_iter().map(grip) }
         </div>
+    };
+    (knobs, on_draw)
+}
+
+/// Moves each knob to where `picture` has its line. The variables are on the root, because a knob
+/// may not have been rendered yet.
+fn follow_lines(root: &NodeRef, lines: &[SettingLine], picture: &Scene, scale: f64) {
+    let Some(root) = root.cast::<Element>() else { return };
+    let mut style = String::new();
+    for line in lines {
+        let (foot, opacity) = line_in(picture, line).unwrap_or((line.foot, 0.0));
+        let [x, y] = [foot.x - line.foot.x, foot.y - line.foot.y].map(|it| number(it * scale));
+        let (name, opacity) = (line.setting, number(opacity));
+        style += &format!("--{name}-shift:{x}px {y}px;--{name}-opacity:{opacity};");
+    }
+    if root.get_attribute("style").as_ref() != Some(&style) {
+        dom::set_text(&root, "style", &style);
     }
 }
 

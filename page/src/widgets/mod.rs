@@ -2,6 +2,7 @@
 
 pub mod cells;
 pub mod dom;
+pub mod elapsed;
 pub mod experiment;
 pub mod field;
 pub mod node_picker;

@@ -9,6 +9,7 @@
 use crate::browser::window;
 use crate::deferred_redraw;
 use crate::widgets::dom;
+use crate::widgets::elapsed::Elapsed;
 use patternscope::draw::Room;
 use patternscope::run::Trace;
 use patternscope::session::clip::Clip;
@@ -26,8 +27,6 @@ use yew::Callback;
 const STEP_MS: f64 = 300.0;
 /// Screen time of an event in an embedded live run, in ms.
 const LIVE_EVENT_MS: f64 = 400.0;
-/// An animation starts this far in the past, so that its first frame already shows movement.
-pub const FRAME_MS: f64 = 16.0;
 
 /// The drawings that have animated elements. The player keeps a separate list for each.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -84,9 +83,7 @@ impl Mover {
 struct Tween {
     from_us: f64,
     to_us: f64,
-    /// The time at which it began. `None` until its first animation frame.
-    start_ms: Option<f64>,
-    duration_ms: f64,
+    elapsed: Elapsed,
     /// The action that advances playback at the end, if any.
     advance: Option<Action>,
     /// Whether the elements stay in place until the end, because the user prefers reduced motion.
@@ -184,11 +181,15 @@ impl Player {
         let time_us = |event: u32| trace.record(event).time.0 as f64;
         if let Some(clip) = session.clip() {
             if last_clip.is_some_and(|last| Rc::ptr_eq(&last, clip)) {
+                // The speed may have changed.
+                if let Some(tween) = &mut state.tween {
+                    tween.elapsed.duration_ms = session.clip_ms();
+                }
                 return;
             }
             let advance = Some(session.action_after_clip());
-            let from_us = session.clip_time(clip, 0.0).0 as f64;
-            state.start(from_us, time_us(clip.to), session.clip_ms(), advance);
+            let from_us = clip.time(trace, 0.0).0 as f64;
+            state.start(from_us, clip.time(trace, 1.0).0 as f64, session.clip_ms(), advance);
         } else if session.playing && session.live.is_none() {
             // A link has opened playing, and its way is not planned yet.
             state.start(here_us, here_us, 0.0, Some(Action::Tick));
@@ -233,10 +234,9 @@ impl Inner {
             drop(state);
             return deferred_redraw::flush();
         };
-        let start_ms = *tween.start_ms.get_or_insert(now_ms - FRAME_MS);
-        let fraction = (now_ms - start_ms) / tween.duration_ms;
+        let fraction = tween.elapsed.advance(now_ms);
         if fraction < 1.0 {
-            let now_us = tween.from_us + (tween.to_us - tween.from_us) * fraction.max(0.0);
+            let now_us = tween.from_us + (tween.to_us - tween.from_us) * fraction;
             if !tween.is_frozen {
                 state.now_us = now_us;
                 state.place();
@@ -259,11 +259,10 @@ impl Inner {
 
 impl State {
     fn start(&mut self, from_us: f64, to_us: f64, duration_ms: f64, advance: Option<Action>) {
-        let (duration_ms, is_frozen) =
-            (duration_ms.max(1.0), advance.is_some() && reduced_motion());
+        let is_frozen = advance.is_some() && reduced_motion();
         self.now_us = if is_frozen { to_us } else { from_us };
-        self.tween =
-            Some(Tween { from_us, to_us, start_ms: None, duration_ms, advance, is_frozen });
+        let elapsed = Elapsed::of(duration_ms);
+        self.tween = Some(Tween { from_us, to_us, elapsed, advance, is_frozen });
     }
 
     /// Positions every element at the current time.

@@ -23,6 +23,8 @@ const CAPSULES_MAX: usize = 80;
 
 /// Width of a halo around its item, where there is room for it.
 const HALO: f64 = 6.0;
+/// Width of a halo's outline, which gives it its contrast.
+const HALO_RING: f64 = 2.0;
 
 /// Minimum size of text on the screen, in CSS pixels. A `Room` is not used if scaling would shrink
 /// its smallest text below this size. `Room::Narrow` is exempt.
@@ -161,8 +163,8 @@ impl Scene {
         let color = if item.shapes.iter().any(is_alarming) { Color::Bad } else { Color::Request };
         let halo = self.halo_around(item);
         let spot = Item::new(format!("focus-{key}"), halo).backdrop();
-        let spot = spot.shape(Shape::rect(halo, 14.0).solid(color));
-        self.items.insert(0, Item { opacity: 0.15, ..spot });
+        let ring = Shape::rect(halo, 14.0).tinted(color).stroke(color, HALO_RING);
+        self.items.insert(0, spot.shape(ring));
     }
 
     /// Returns the box of a halo. On each side, it takes less than half of the gap to the next item

@@ -9,6 +9,8 @@ use std::rc::Rc;
 pub struct SettingLine {
     /// The setting's name in links.
     pub setting: &'static str,
+    /// The key of the item that draws it, as its first dashed shape. The knob follows that shape.
+    pub key: &'static str,
     /// The line's lower end.
     pub foot: Point,
     pub height: f64,

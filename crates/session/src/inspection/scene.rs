@@ -4,7 +4,7 @@
 use crate::draw::{Room, Scene, SettingLine};
 use crate::lesson::Direction;
 use crate::reducer::on_demand;
-use crate::{Narrator, Session};
+use crate::{Narrator, Session, Viewing};
 use view::{Sheet, TopologyOptions, stage, svg, topology};
 
 impl Session {
@@ -24,21 +24,22 @@ impl Session {
     }
 
     fn recorded_scene(&self, room: Room) -> Option<Scene> {
-        let direction = &self.direction();
-        let is_step = self.narrator() == Narrator::Step && !self.is_at_entrance();
-        let mut scene = if self.pacing.is_on && is_step {
-            stage::Camera { trace: &self.trace, room, direction }.step(self.cursor)?
-        } else {
-            stage::scene(&self.trace, self.cursor, room, direction)?
-        };
-        if self.is_fast_forwarding() {
-            if self.pacing.is_on {
-                stage::remove_labels(&mut scene);
-            } else {
+        if !self.pacing.is_on {
+            let mut scene = stage::scene(&self.trace, self.cursor, room, &self.direction())?;
+            if self.is_fast_forwarding() {
                 scene.capsules.clear();
             }
+            return Some(scene);
         }
-        Some(scene)
+        let planned = self.clip().and_then(|clip| clip.end()).filter(|scene| scene.room == room);
+        if let Some(scene) = planned {
+            Some(Scene::clone(scene))
+        } else if self.narrator() == Narrator::Step && !self.is_at_entrance() {
+            self.step_scene(room)
+        } else {
+            let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
+            self.viewed(viewing, self.direction()).focused(self.cursor)
+        }
     }
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise

@@ -1,16 +1,24 @@
 //! A `Clip` is one timed piece of playback, such as a move or a wait. This file draws its frames.
 
 use crate::Session;
-use crate::draw::Scene;
+use crate::draw::{Color, Scene};
 use crate::lesson::Direction;
+use crate::run::Trace;
 use crate::sim::time::Time;
-use view::stage::{Camera, Sequence, frame, with_arrivals};
+use std::rc::Rc;
+use view::stage::{Camera, Sequence, Transition, frame, rearranged, remove_labels, with_arrivals};
+
+pub use super::sentences::{described, reading_ms, sentence};
 
 /// Time in which a wait takes over from the picture before it.
 const BLEND_MS: f64 = 350.0;
+/// Time in which the halo returns to a part's focus.
+const SETTLING_MS: f64 = 300.0;
+/// Time for which a new layout rests, unless that is more than a third of its clip.
+const LAYOUT_REST_MS: f64 = 800.0;
 
 /// The kinds of clips.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Kind {
     /// Time passes until just before the event.
     Wait,
@@ -18,8 +26,10 @@ pub enum Kind {
     Move,
     /// A move that lights its causes in order.
     KeyMoment(Sequence),
-    /// A move over many events, with the story's clause about them.
-    FastForward(Option<&'static str>),
+    /// The picture changes to another layout or another run, while no event happens.
+    Layout,
+    /// A move over many events.
+    FastForward,
     /// **Play** rests at a part while its text is read.
     Reading,
 }
@@ -37,16 +47,57 @@ pub struct Clip {
     pub wait_ms: f64,
     /// The duration of the move at normal speed.
     pub move_ms: f64,
-    /// The scene's display options during the wait.
-    pub(super) direction: Direction,
+    /// The words below the picture. Consecutive clips may share them.
+    pub subtitle: Option<Rc<str>>,
+    /// Its pictures, if the run has a scene.
+    pub(super) pictures: Option<Rc<Pictures>>,
     /// Whether it follows a wait.
     pub(super) is_continuation: bool,
 }
 
+/// The scenes between which a clip moves.
+#[derive(Debug, PartialEq)]
+pub(super) struct Pictures {
+    /// The picture after the previous move.
+    pub before: Rc<Scene>,
+    /// The picture at the end. A wait has that from before it.
+    pub end: Rc<Scene>,
+    /// The schedule of a move, and the picture that it leads to, in which the halo is on the
+    /// action. A part's picture then takes over from it.
+    pub action: Option<(Transition, Rc<Scene>)>,
+    /// The scene's display options during a wait, and the keys of the items with a halo.
+    pub waiting: (Direction, Vec<String>),
+}
+
+impl Pictures {
+    pub fn between(before: Rc<Scene>, end: Rc<Scene>) -> Pictures {
+        Pictures { before, end, action: None, waiting: Default::default() }
+    }
+
+    /// Returns the time that the move needs at normal speed.
+    pub fn action_ms(&self) -> f64 {
+        let Some((transition, lit)) = &self.action else { return 0.0 };
+        transition.ms() + if lit.items == self.end.items { 0.0 } else { SETTLING_MS }
+    }
+
+    fn action_frame(&self, from: &Scene, (trace, event): (&Trace, u32), share: f64) -> Scene {
+        let Some((transition, lit)) = &self.action else {
+            return frame(from, &with_arrivals(from, &self.end, trace, event), share);
+        };
+        let ms = share * self.action_ms();
+        if ms < transition.ms() {
+            transition.frame(from, &with_arrivals(from, lit, trace, event), ms)
+        } else {
+            frame(lit, &self.end, (ms - transition.ms()) / SETTLING_MS)
+        }
+    }
+}
+
 impl Clip {
     pub(super) fn new(kind: Kind, from: u32, to: u32) -> Clip {
-        let direction = Direction::default();
-        Clip { kind, from, to, wait_ms: 0.0, move_ms: 0.0, direction, is_continuation: false }
+        let (wait_ms, move_ms) = (0.0, 0.0);
+        let (subtitle, pictures) = (None, None);
+        Clip { kind, from, to, wait_ms, move_ms, subtitle, pictures, is_continuation: false }
     }
 
     /// Returns the duration at normal speed.
@@ -54,9 +105,112 @@ impl Clip {
         self.wait_ms + self.move_ms
     }
 
-    /// Returns the session's current event while the clip plays.
-    pub(super) fn cursor(&self) -> u32 {
+    /// Returns the current event while the clip plays.
+    pub fn cursor(&self) -> u32 {
         if self.kind == Kind::Wait { self.from } else { self.to }
+    }
+
+    /// Returns the picture that the clip leads to. A wait has that from before it.
+    pub fn end(&self) -> Option<&Rc<Scene>> {
+        Some(&self.pictures.as_ref()?.end)
+    }
+
+    /// Returns the simulated time when the clip has played this `share` of its time.
+    pub fn time(&self, trace: &Trace, share: f64) -> Time {
+        if self.kind == Kind::Layout {
+            return trace.record(self.from).time;
+        }
+        // The wait before a move has already reached the time of its first event.
+        let has_waited = self.is_continuation && self.kind != Kind::Wait;
+        let start = trace.record(self.from + u32::from(has_waited)).time;
+        let span = trace.record(self.to).time.since(start);
+        Time(start.0 + (span.0 as f64 * share) as u64)
+    }
+
+    /// Returns the picture with which the clip begins, if playback has not been interrupted.
+    pub fn start(&self, trace: &Trace) -> Option<Rc<Scene>> {
+        let before = &self.pictures.as_ref()?.before;
+        if !self.is_continuation {
+            return Some(before.clone());
+        }
+        self.waited(trace, before, self.from, self.time(trace, 0.0)).map(Rc::new)
+    }
+
+    /// Returns the picture when the clip has played this `share` of its time. `start` is the
+    /// picture that was showing when it began. Returns `None` if it has no scene in that room.
+    pub fn frame(&self, trace: &Trace, start: &Scene, share: f64) -> Option<Scene> {
+        let pictures = self.pictures.as_ref().filter(|it| it.end.room == start.room)?;
+        let ms = self.ms() * share.min(1.0);
+        let waited = self.wait_frame(trace, start, ms.min(self.wait_ms));
+        let mut scene = if ms < self.wait_ms || self.kind == Kind::Wait {
+            waited?
+        } else if share >= 1.0 {
+            return Some(Scene::clone(&pictures.end));
+        } else {
+            let from = waited.as_ref().unwrap_or(start);
+            self.move_frame(trace, from, pictures, (ms - self.wait_ms) / self.move_ms)
+        };
+        scene.verdict.clone_from(&pictures.before.verdict);
+        Some(scene)
+    }
+
+    /// Like [`frame`](Self::frame), for a reader who prefers reduced motion. A move shows its
+    /// result at once, and a key moment one group at a time.
+    pub fn still_frame(&self, trace: &Trace, start: &Scene, share: f64) -> Option<Scene> {
+        let share = match &self.kind {
+            Kind::KeyMoment(sequence) => {
+                sequence.end_of_turn(share * sequence.ms()) / sequence.ms()
+            }
+            _ => 1.0,
+        };
+        self.frame(trace, start, share)
+    }
+
+    fn move_frame(&self, trace: &Trace, from: &Scene, pictures: &Pictures, share: f64) -> Scene {
+        let end = &pictures.end;
+        match &self.kind {
+            Kind::KeyMoment(sequence) => {
+                let to = with_arrivals(from, end, trace, self.to);
+                sequence.frame(from, &to, share * sequence.ms())
+            }
+            Kind::Layout => {
+                let moving_ms = self.move_ms - LAYOUT_REST_MS.min(self.move_ms / 3.0);
+                rearranged(from, end, (share * self.move_ms / moving_ms).min(1.0))
+            }
+            Kind::FastForward => {
+                let mut from = from.clone();
+                remove_labels(&mut from);
+                pictures.action_frame(&from, (trace, self.to), share)
+            }
+            _ => pictures.action_frame(from, (trace, self.to), share),
+        }
+    }
+
+    fn wait_frame(&self, trace: &Trace, start: &Scene, ms: f64) -> Option<Scene> {
+        if self.wait_ms == 0.0 {
+            return None;
+        }
+        let now = self.time(trace, ms / self.wait_ms);
+        let event = trace.event_at(now).clamp(self.from, self.to - 1);
+        let scene = self.waited(trace, start, event, now)?;
+        let blend_ms = BLEND_MS.min(self.wait_ms);
+        if self.is_continuation || ms >= blend_ms {
+            return Some(scene);
+        }
+        // The dots are on their way already, so only the items and the other messages blend.
+        let mut before = start.clone();
+        before.capsules.retain(|old| !old.flight.is_in_transit());
+        before.capsules.extend_from_slice(&scene.capsules);
+        Some(frame(&before, &scene, ms / blend_ms))
+    }
+
+    fn waited(&self, trace: &Trace, start: &Scene, event: u32, now: Time) -> Option<Scene> {
+        let (direction, lit) = &self.pictures.as_ref()?.waiting;
+        let mut scene = Camera { trace, room: start.room, direction }.waiting(start, event, now)?;
+        for key in lit {
+            scene.highlight(key);
+        }
+        Some(scene)
     }
 }
 
@@ -65,54 +219,18 @@ impl Session {
     /// is the picture that was showing when it began, and `target` is this session's scene.
     #[doc(hidden)]
     pub fn clip_frame(&self, start: &Scene, target: &Scene, share: f64) -> Scene {
-        let Some(clip) = self.clip() else { return target.clone() };
-        let ms = clip.ms() * share.min(1.0);
-        let waited = self.wait_frame(clip, start, ms.min(clip.wait_ms));
-        if ms < clip.wait_ms || clip.kind == Kind::Wait {
-            return waited.unwrap_or_else(|| target.clone());
-        }
-        if share >= 1.0 {
-            return target.clone();
-        }
-        let from = waited.as_ref().unwrap_or(start);
-        let to = with_arrivals(from, target, &self.trace, clip.to);
-        let ms = ms - clip.wait_ms;
-        let is_still = self.pacing.viewing.reduces_motion;
-        match &clip.kind {
-            Kind::KeyMoment(sequence) => {
-                sequence.frame(from, &to, if is_still { sequence.end_of_turn(ms) } else { ms })
-            }
-            _ if is_still => to,
-            _ => frame(from, &to, ms / clip.move_ms),
-        }
+        let draw = if self.pacing.viewing.reduces_motion { Clip::still_frame } else { Clip::frame };
+        let clip = self.clip().filter(|clip| share < 1.0 || clip.kind == Kind::Wait);
+        clip.and_then(|clip| draw(clip, &self.trace, start, share))
+            .unwrap_or_else(|| target.clone())
     }
 
-    /// Returns the simulated time when `clip` has come this `share` of its way.
+    /// Returns the status line above `scene`, this session's scene. It changes only when a move has
+    /// ended, so that it gives nothing away.
     #[doc(hidden)]
-    pub fn clip_time(&self, clip: &Clip, share: f64) -> Time {
-        // The wait before a move has already reached the time of its first event.
-        let has_waited = clip.is_continuation && clip.kind != Kind::Wait;
-        let start = self.trace.record(clip.from + u32::from(has_waited)).time;
-        let span = self.trace.record(clip.to).time.since(start);
-        Time(start.0 + (span.0 as f64 * share) as u64)
-    }
-
-    fn wait_frame(&self, clip: &Clip, start: &Scene, ms: f64) -> Option<Scene> {
-        if clip.wait_ms == 0.0 {
-            return None;
-        }
-        let now = self.clip_time(clip, ms / clip.wait_ms);
-        let event = self.trace.event_at(now).clamp(clip.from, clip.to - 1);
-        let camera = Camera { trace: &self.trace, room: start.room, direction: &clip.direction };
-        let scene = camera.waiting(start, event, now)?;
-        let blend_ms = BLEND_MS.min(clip.wait_ms);
-        if clip.is_continuation || ms >= blend_ms {
-            return Some(scene);
-        }
-        // The dots are on their way already, so only the items and the other messages blend.
-        let mut before = start.clone();
-        before.capsules.retain(|old| !old.flight.is_in_transit());
-        before.capsules.extend_from_slice(&scene.capsules);
-        Some(frame(&before, &scene, ms / blend_ms))
+    pub fn status<'s>(&'s self, scene: &'s Scene) -> Option<&'s (String, Color)> {
+        let pictures = self.clip().and_then(|clip| clip.pictures.as_ref());
+        let is_moving = |_: &&Rc<Pictures>| !self.pacing.viewing.reduces_motion || !self.playing;
+        pictures.filter(is_moving).map_or(scene, |it| &it.before).verdict.as_ref()
     }
 }

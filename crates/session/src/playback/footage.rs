@@ -1,6 +1,7 @@
 //! Plays a range of events without the page, so that an exported film has the page's pace.
 
-use super::paced::Viewing;
+use super::plan::{Goal, Way};
+use super::viewed::Viewing;
 use crate::Session;
 use crate::draw::Room;
 
@@ -36,14 +37,18 @@ impl Session {
     /// Plays to the next part, or else to the event `end`, and appends each clip to `all`.
     fn filmed_until(self, end: u32, all: &mut Vec<Session>) -> Session {
         if let Some(pending_parts) = self.pending_parts.checked_sub(1) {
-            let next = self.with_pending_parts(pending_parts).with_move_in_place();
+            let next = self.clone().with_pending_parts(pending_parts).with_move_in_place(&self);
             all.push(next.clone());
             return next;
         }
-        let mut way = self.way_from(self.cursor);
-        way.end = if way.has_goal { way.end.min(end) } else { end };
-        way.has_goal = true;
-        let mut session = self.playing_along(&way);
+        let way = self.coming_way();
+        let is_whole = way.goal.is_some() && way.end <= end;
+        let way = if is_whole {
+            way
+        } else {
+            Way { end, goal: Some(Goal::default()), closing: None, ..way }
+        };
+        let mut session = self.playing_along(way.plan());
         all.push(session.clone());
         while session.cursor < way.end && session.playing {
             session = session.after_clip();

@@ -2,17 +2,24 @@
 //! closing page. Pressing Play skips an unanswered question. Pressing it at the end of a run starts
 //! over.
 //!
-//! In the page, playback follows the picture. Start at `paced.rs`, its reducer. `way.rs` classifies
-//! the events, `plan.rs` times them, `clip.rs` draws the frames, and `narrator.rs` picks the text.
+//! In the page, playback follows the picture. Start at `paced.rs`, its reducer. `way.rs` finds the
+//! stretch to play, `plan.rs` times it without a session, `clip.rs` draws the frames, and
+//! `narrator.rs` picks the text.
 
 pub mod clip;
 mod footage;
+mod kinds;
+mod moves;
 pub(crate) mod narrator;
 pub(crate) mod paced;
-mod plan;
-mod steps;
-mod way;
+mod passage;
+pub(crate) mod plan;
 pub(crate) mod result_playback;
+mod sentences;
+mod steps;
+mod subtitles;
+pub(crate) mod viewed;
+mod way;
 
 use super::{END, Guess, Session};
 

@@ -1,13 +1,28 @@
 //! Decides which text speaks, so that only one does: a part's text once its picture has settled,
-//! the event's sentence between two parts, and neither while a way plays. Also offers **Replay**.
+//! the step's sentence between two parts, and the plan's subtitles while a way plays. Also offers
+//! **Replay**.
 
 use super::clip::Kind;
-use crate::run::trace::Announcement;
+use super::paced::Drive;
+use super::sentences::described;
+use super::viewed::Viewing;
 use crate::tour::Page;
 use crate::{Action, Session};
 
-/// Beyond this many words, a subtitle has only one report of each kind.
-const REPEATS_MAX_WORDS: usize = 30;
+/// The words below the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Subtitle {
+    /// The description of a step or a move.
+    Sentence(String),
+    /// The title of the part whose text is showing.
+    Title(&'static str),
+    /// The label of a fast-forward.
+    FastForward(String),
+    /// No words, although the reader has moved on from the start.
+    Blank,
+    /// No words yet, which leaves room for a hint.
+    Unused,
+}
 
 /// The text that goes with the picture.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -16,7 +31,7 @@ pub enum Narrator {
     Part,
     /// The sentence of the current event.
     Step,
-    /// Only the coming part's title.
+    /// The coming part's title, and the subtitles of the way.
     Title,
 }
 
@@ -35,6 +50,51 @@ impl Session {
         }
     }
 
+    /// Returns the words below the picture.
+    #[doc(hidden)]
+    pub fn subtitle(&self, viewing: Viewing) -> Subtitle {
+        let is_step = self.pacing.drive == Drive::Step;
+        let clip = self.clip().filter(|_| !self.is_reading());
+        if let Some(label) = self.fast_forward_label() {
+            Subtitle::FastForward(label)
+        } else if let Some(clip) = clip.filter(|clip| !is_step || clip.kind == Kind::Layout) {
+            let words = clip.subtitle.as_deref();
+            words.map_or(Subtitle::Blank, |words| Subtitle::Sentence(words.to_string()))
+        } else if self.narrator() == Narrator::Step || viewing.shows_events {
+            Subtitle::Sentence(self.step_sentence(viewing))
+        } else if self.narrator() == Narrator::Title {
+            Subtitle::Blank
+        } else if self.is_at_start() {
+            Subtitle::Unused
+        } else {
+            self.page().parts.last().map_or(Subtitle::Unused, |part| Subtitle::Title(part.title))
+        }
+    }
+
+    /// Returns the description of the current event. The nodes' reports give away its outcome, so
+    /// if several parts share it, they are hidden until the last one, as in the scene.
+    #[doc(hidden)]
+    pub fn event_sentence(&self) -> String {
+        let record = self.trace.record(self.cursor);
+        if self.has_another_part_here() { record.text.clone() } else { described(record) }
+    }
+
+    /// Returns the headline of the most important guarantee that the current event breaks, once its
+    /// move has ended. A chapter's own text reveals the violation, possibly after a question.
+    #[doc(hidden)]
+    pub fn violation_headline(&self) -> Option<String> {
+        if self.tells_violations()
+            || !self.has_shown(self.cursor)
+            || self.is_running() && !self.is_reading() && self.live.is_none()
+        {
+            return None;
+        }
+        let (trace, statements) = (&self.trace, self.trace.statements());
+        let broken =
+            trace.record(self.cursor).breaks.iter().map(|at| &trace.verdicts[*at as usize]);
+        Some(format!("{}.", statements.headline(statements.most_important(broken)?)))
+    }
+
     /// Whether the part on `page` is still to be told.
     #[doc(hidden)]
     pub fn is_heading_for(&self, page: &Page) -> bool {
@@ -51,7 +111,7 @@ impl Session {
 
     /// Whether the picture of `event` has been shown, so that a text may tell its result.
     pub(crate) fn has_shown(&self, event: u32) -> bool {
-        match self.clip().filter(|_| self.is_settling()) {
+        match self.clip() {
             Some(clip) => event <= clip.from,
             None => event <= self.cursor,
         }
@@ -76,52 +136,23 @@ impl Session {
         }
     }
 
-    /// Returns the nodes' reports during this event, and the number of those that a subtitle has no
-    /// room for. They give away the event's outcome, so if several parts share it, they are hidden
-    /// until the last one, as in the scene.
-    #[doc(hidden)]
-    pub fn reports(&self) -> (Vec<&Announcement>, usize) {
-        let mut shown: Vec<&Announcement> = Vec::new();
-        if self.has_another_part_here() {
-            return (shown, 0);
-        }
-        let record = self.trace.record(self.cursor);
-        let mut words = record.text.split(' ').count();
-        for note in &record.notes {
-            let with_note = words + note.text.split(' ').count();
-            if with_note <= REPEATS_MAX_WORDS || shown.iter().all(|it| it.fact != note.fact) {
-                shown.push(note);
-                words = with_note;
-            }
-        }
-        let omitted = record.notes.len() - shown.len();
-        (shown, omitted)
-    }
-
     /// Returns the label to show while playback fast-forwards.
     #[doc(hidden)]
     pub fn fast_forward_label(&self) -> Option<String> {
-        Some(match self.fast_forward_summary()? {
-            Some(summary) => format!("Fast forward: {summary}"),
-            None => "Fast forward to the next part".to_string(),
-        })
+        if !self.pacing.is_on {
+            return Some(match self.fast_forward()?.summary {
+                Some(summary) => format!("Fast forward: {summary}"),
+                None => "Fast forward to the next part".to_string(),
+            });
+        }
+        let clip = self.clip().filter(|clip| clip.kind == Kind::FastForward)?;
+        clip.subtitle.as_deref().map(str::to_string)
     }
 
     /// Whether playback is fast-forwarding.
     #[doc(hidden)]
     pub fn is_fast_forwarding(&self) -> bool {
-        self.fast_forward_summary().is_some()
-    }
-
-    /// During a fast-forward, returns the story's clause about it, which may be missing.
-    fn fast_forward_summary(&self) -> Option<Option<&'static str>> {
-        if !self.pacing.is_on {
-            return Some(self.fast_forward()?.summary);
-        }
-        match self.clip()?.kind {
-            Kind::FastForward(summary) => Some(summary),
-            _ => None,
-        }
+        self.fast_forward_label().is_some()
     }
 
     /// Returns the actions that play the way to the current part again, if it has one.

@@ -5,40 +5,28 @@
 //! The page sends [`Session::action_after_clip`] whenever a clip has ended. `Session::update` alone
 //! keeps its released behavior, with one event for each step and tick.
 
-use super::clip::{Clip, Kind};
-use super::plan::MOVE_MS;
-use super::way::{Changes, Way};
-use crate::draw::Room;
-use crate::lesson::telling::KeyMoment;
+use super::clip::{Clip, Kind, Pictures};
+use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
+use super::viewed::{Cache, Viewing};
 use crate::rehearsal::Reducer;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::stage::{Camera, Sequence};
 
 /// **Play** rests at a part for this long, plus `WORD_MS` for each word.
 const READING_MS: f64 = 1_000.0;
 const WORD_MS: f64 = 250.0;
-
-/// The way in which the page shows a run.
-#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub struct Viewing {
-    /// The room of the scene, if there is a scene.
-    pub room: Option<Room>,
-    /// Whether a view is open that shows every event, such as the diagram.
-    pub shows_events: bool,
-    /// Whether the reader prefers reduced motion.
-    pub reduces_motion: bool,
-}
+/// The least time of the move between two parts at one event.
+const IN_PLACE_MS: f64 = 1_200.0;
 
 /// The state of paced playback.
 #[derive(Clone, Default)]
 pub(crate) struct Pacing {
     /// Whether the session is the page's.
     pub is_on: bool,
-    pub(super) viewing: Viewing,
-    pub(super) changes: Rc<RefCell<Changes>>,
+    pub viewing: Viewing,
+    pub(super) cache: Rc<RefCell<Cache>>,
     /// The rest of the way in reverse, so that the clip that is playing comes last.
     clips: Vec<Rc<Clip>>,
     pub(super) drive: Drive,
@@ -104,7 +92,7 @@ impl Session {
             _ if self.live.is_some() => update(self, catalog, action),
             Action::Tick => now.after_clip().with_playback_after(self, &action),
             Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
-            Action::Onward | Action::Beat(1..) if self.is_settling() => now.after_clip(),
+            Action::Onward | Action::Beat(1..) if self.is_settling() => now.settled(),
             Action::TogglePlay if self.is_running() => now.at_rest(),
             Action::TogglePlay if self.is_settling() => now.driven_by(Drive::Play),
             Action::TogglePlay if self.has_next_part_elsewhere() => {
@@ -179,12 +167,11 @@ impl Session {
         };
         let goes_on = matches!(action, Action::Onward | Action::TogglePlay);
         if self.playing && !is_same_event {
-            // The first picture of another run has to be seen before it changes.
-            self.with_move_in_place()
+            self.with_first_picture()
         } else if self.playing {
             self.after_clip()
         } else if goes_on && is_same_event && self.pending_parts < before.pending_parts {
-            self.with_move_in_place()
+            self.with_move_in_place(before)
         } else if goes_on && self.place.chapter_index() == before.place.chapter_index() {
             self.settled()
         } else if self.is_held {
@@ -198,7 +185,7 @@ impl Session {
     pub(super) fn after_clip(mut self) -> Session {
         self.pacing.clips.pop();
         if self.playing && self.pacing.clips.is_empty() {
-            self.pacing.clips = queue(&self.way_from(self.cursor));
+            self.pacing.clips = queue(self.coming_way().plan());
         }
         self.at_clip()
     }
@@ -212,59 +199,54 @@ impl Session {
         if cursor == self.cursor { self } else { self.played_to(cursor).with_arrival_clip() }
     }
 
-    /// Starts to play `way`, which begins at the cursor.
-    pub(super) fn playing_along(&self, way: &Way) -> Session {
+    /// Starts to play `clips`, which begin at the cursor.
+    pub(super) fn playing_along(&self, clips: Vec<Clip>) -> Session {
         let mut next = self.clone();
         next.playing = true;
-        next.pacing.clips = queue(way);
+        next.pacing.clips = queue(clips);
         next.at_clip()
     }
 
-    pub(super) fn with_move_in_place(self) -> Session {
-        let clip = Clip::new(Kind::Move, self.cursor, self.cursor);
-        self.with_clip(Clip { move_ms: MOVE_MS, ..clip })
+    /// Shows the first picture of another run, which has to be seen before it changes.
+    fn with_first_picture(self) -> Session {
+        let clip = self.opening_clip().unwrap_or_else(|| {
+            let clip = Clip::new(Kind::Layout, self.cursor, self.cursor);
+            Clip { move_ms: PLAIN_MOVE_MS, pictures: self.own_pictures().map(Rc::new), ..clip }
+        });
+        self.with_clips(vec![clip])
     }
 
-    pub(super) fn with_clip(mut self, clip: Clip) -> Session {
-        self.pacing.clips = vec![Rc::new(clip)];
+    /// Returns the clip with which a further run begins: it says what differs.
+    pub(super) fn opening_clip(&self) -> Option<Clip> {
+        Some(told_layout(self.cursor, self.opening_statement()?, self.own_pictures()))
+    }
+
+    /// Returns the pictures of a clip that leads here from whatever is showing.
+    fn own_pictures(&self) -> Option<Pictures> {
+        self.resting_picture().map(|picture| Pictures::between(picture.clone(), picture))
+    }
+
+    /// Plays the move from `before`, which shows the previous part at the same event.
+    pub(super) fn with_move_in_place(self, before: &Session) -> Session {
+        let (run, goal) = (self.viewed(self.pacing.viewing, self.direction()), self.goal());
+        let before = before.resting_picture();
+        let clip = run.move_clip((&[], self.cursor), before.as_ref(), Some(&goal), Novelty::New);
+        let action = clip.pictures.as_ref().and_then(|it| it.action.as_ref());
+        let is_empty = action.is_none_or(|(transition, _)| transition.is_empty());
+        let move_ms = if is_empty { clip.move_ms } else { clip.move_ms.max(IN_PLACE_MS) };
+        self.with_clips(vec![Clip { move_ms, ..clip }])
+    }
+
+    pub(super) fn with_clips(mut self, clips: Vec<Clip>) -> Session {
+        self.pacing.clips = queue(clips);
         self.with_arrival_clip()
     }
 
-    /// Turns a last move into its part's key moment. With reduced motion, any other is over at
-    /// once.
-    fn with_arrival_clip(mut self) -> Session {
-        if self.playing {
-            return self;
-        }
-        let sequence = self.key_sequence();
-        if let Some((sequence, clip)) = sequence.zip(self.pacing.clips.last_mut()) {
-            let move_ms = sequence.ms();
-            *clip = Rc::new(Clip { move_ms, kind: Kind::KeyMoment(sequence), ..Clip::clone(clip) });
-        } else if self.pacing.viewing.reduces_motion {
-            return self.settled();
-        }
-        self
-    }
-
-    fn key_sequence(&self) -> Option<Sequence> {
-        let moment = self.key_moment()?;
-        let room = self.pacing.viewing.room?;
-        let draw = |it: &Session| {
-            Camera { trace: &it.trace, room, direction: &it.direction() }.after(it.cursor)
-        };
-        Sequence::new(moment, &draw(&self.before_clip()?)?, &draw(self)?)
-    }
-
-    /// Returns the key moment of the part at the cursor. Most keys name a node, so a changed part
-    /// has one only if its title and its focus are still the same.
-    fn key_moment(&self) -> Option<&'static KeyMoment> {
-        self.beat_now().filter(|part| part.at == Some(self.cursor))?;
-        let part = self.part()?;
-        let moment =
-            self.lesson?.story()?.all_key_moments().iter().find(|it| it.part == part.id)?;
-        let written = self.written_chapter()?.parts.iter().find(|it| it.id == part.id);
-        let is_same = written.is_some_and(|it| it.title == part.title && it.focus == part.focus);
-        (is_same || moment.fits_any_run).then_some(moment)
+    /// With reduced motion, ends a last move at once, unless it is a key moment.
+    fn with_arrival_clip(self) -> Session {
+        let is_key_moment = self.clip().is_some_and(|clip| matches!(clip.kind, Kind::KeyMoment(_)));
+        let is_over = self.pacing.viewing.reduces_motion && !self.playing && !is_key_moment;
+        if is_over { self.settled() } else { self }
     }
 
     /// Returns the resting session from which the clip sets out.
@@ -315,13 +297,7 @@ impl Session {
     }
 }
 
-/// Returns the clips of `way` in reverse, ready to be drawn.
-fn queue(way: &Way) -> Vec<Rc<Clip>> {
-    let mut all: Vec<Rc<Clip>> = Vec::new();
-    for clip in way.plan() {
-        let is_continuation = all.last().is_some_and(|last| last.kind == Kind::Wait);
-        all.push(Rc::new(Clip { direction: way.direction.clone(), is_continuation, ..clip }));
-    }
-    all.reverse();
-    all
+/// Returns `clips` in reverse, so that the next one can be taken from the end.
+fn queue(clips: Vec<Clip>) -> Vec<Rc<Clip>> {
+    clips.into_iter().rev().map(Rc::new).collect()
 }

@@ -1,19 +1,33 @@
 //! **Step** and **Step back** in the page. A step is a visible change, a part, a teacher's note, a
-//! broken guarantee or an intervention of the reader. Where the page shows single events, every
-//! event is a step.
+//! broken guarantee or an intervention of the reader. The first step of a kind stands alone, and
+//! the like steps after it are one step. Where the page shows single events, every event is a step.
 
 use super::clip::Clip;
-use super::paced::{Drive, Viewing};
-use super::way::{CLASSIFIED_MAX, Way};
-use crate::draw::Capsule;
+use super::kinds::are_alike;
+use super::moves::Novelty;
+use super::paced::Drive;
+use super::passage::WAIT_MIN_MS;
+use super::plan::CLASSIFIED_MAX;
+use super::sentences::{described, with_count};
+use super::viewed::{Viewed, Viewing};
+use crate::draw::{Room, Scene};
 use crate::run::trace::Source;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 
+/// The limit for the wait of a single step.
+const STEP_WAIT_MAX_MS: f64 = 1_000.0;
+
+/// The steps of one way.
+struct Steps<'s> {
+    session: &'s Session,
+    run: Viewed<'s>,
+}
+
 impl Session {
     /// Takes one step forward, or back if `by` is negative.
     pub(super) fn stepped(self, catalog: &Catalog, by: i32) -> Session {
-        let has_unread_part = self.is_settling() && !self.steps_by_event();
+        let has_unread_part = self.is_settling() && !self.steps_by_event(self.pacing.viewing);
         let resting = self.at_rest();
         if by < 0 {
             resting.stepped_back(catalog)
@@ -24,30 +38,44 @@ impl Session {
         }
     }
 
-    fn steps_by_event(&self) -> bool {
-        let viewing = self.pacing.viewing;
+    fn steps_by_event(&self, viewing: Viewing) -> bool {
         viewing.shows_events || viewing.room.is_none() || self.exercise.is_some()
     }
 
+    /// Returns the steps of the way that goes on after the event `start`.
+    fn steps_from(&self, start: u32, viewing: Viewing) -> Steps<'_> {
+        Steps { session: self, run: self.way_from(start, viewing).run }
+    }
+
     fn stepped_forward(self, catalog: &Catalog) -> Session {
+        let viewing = self.pacing.viewing;
         let is_at_end = self.cursor == self.trace.last();
-        let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event();
+        let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event(viewing);
         if leaves_run && self.has_next_part_elsewhere() {
             return self.update(catalog, Action::Onward).at_rest();
         }
         if self.has_another_part_here() {
             let next = self.update(catalog, Action::Beat(1));
-            return next.driven_by(Drive::Step).with_move_in_place();
+            return next.driven_by(Drive::Step).with_move_in_place(&self);
         }
         if is_at_end {
             return self;
         }
-        let way = self.way_from(self.cursor);
-        let last = self.trace.last();
-        let event = (self.cursor + 1..last).find(|event| way.is_step(*event)).unwrap_or(last);
-        let clip = Clip { direction: way.direction.clone(), ..way.step_to(event) };
-        let next = self.update(catalog, Action::Go(event)).at_first_part();
-        next.driven_by(Drive::Step).with_clip(clip)
+        let steps = self.steps_from(self.cursor, viewing);
+        let events = steps.after(self.cursor);
+        let to = events[events.len() - 1];
+        let next = self.update(catalog, Action::Go(to)).at_first_part().paced();
+        let mut before = self.resting_picture();
+        let layout = before.as_ref().and_then(|it| steps.run.layout_clip(self.cursor, it));
+        before = layout.as_ref().map_or(before, |clip| clip.end().cloned());
+        let clip =
+            steps.run.move_clip((&events, to), before.as_ref(), Some(&next.goal()), Novelty::New);
+        let wait_ms: f64 = (self.cursor + 1..=events[0]).map(|it| steps.run.wait_ms(it)).sum();
+        let has_wait = wait_ms >= WAIT_MIN_MS && events.len() == 1;
+        let wait_ms = if has_wait { wait_ms.min(STEP_WAIT_MAX_MS) } else { 0.0 };
+        let clip = Clip { from: self.cursor, wait_ms, ..clip };
+        let layout = layout.map(|layout| Clip { to, ..layout });
+        next.driven_by(Drive::Step).with_clips(layout.into_iter().chain([clip]).collect())
     }
 
     fn stepped_back(self, catalog: &Catalog) -> Session {
@@ -55,15 +83,16 @@ impl Session {
             return self.update(catalog, Action::Beat(-1));
         }
         let Some(previous) = self.cursor.checked_sub(1) else { return self };
-        let way = self.way_from(previous);
-        let event = (1..self.cursor).rfind(|event| way.is_step(*event)).unwrap_or(0);
-        self.update(catalog, Action::Go(event))
+        let steps = self.steps_from(previous, self.pacing.viewing);
+        let first = steps.ending_at(self.cursor)[0];
+        self.update(catalog, Action::Go(steps.before(first).unwrap_or(0)))
     }
 
     /// Whether the previous step is a part at the same event, or in another run.
     pub(crate) fn steps_back_to_part(&self) -> bool {
         let is_at_entrance = self.place.further_run().is_none_or(|run| self.cursor <= run.start);
-        let leaves_run = is_at_entrance && (self.cursor == 0 || !self.steps_by_event());
+        let by_event = self.steps_by_event(self.pacing.viewing);
+        let leaves_run = is_at_entrance && (self.cursor == 0 || !by_event);
         self.pending_parts + 1 < self.parts_at(self.cursor)
             || leaves_run && self.part_elsewhere(&Action::Beat(-1)).is_some()
     }
@@ -73,24 +102,45 @@ impl Session {
         self.place.further_run().is_some_and(|run| run.start == self.cursor)
     }
 
-    /// Returns the subtitle of a step that only reaches the start or the end of a run. The event
-    /// there is not what the picture shows.
-    #[doc(hidden)]
-    pub fn boundary(&self, viewing: Viewing) -> Option<String> {
-        let is_at_end = self.cursor == self.trace.last() && self.cursor > 0;
-        if viewing.shows_events || !self.is_between_parts() {
-            None
-        } else if self.is_at_entrance() {
-            let (invitation, _) = self.part()?.runs.first()?;
-            let progress =
-                if self.cursor > self.trace.opening { ", already under way" } else { "" };
-            Some(format!("This is a new run{progress}. {invitation}."))
-        } else if is_at_end && !self.seen_as(viewing).way_from(self.cursor - 1).is_step(self.cursor)
-        {
-            Some("The run ends here.".to_string())
-        } else {
-            None
+    /// Returns the words with which a further run begins, if this is its first picture.
+    pub(super) fn opening_statement(&self) -> Option<&'static str> {
+        if !self.is_at_entrance() || !self.is_entering_further_run() {
+            return None;
         }
+        let place = (self.place.chapter_index()?, Some(self.part()?.id));
+        let own = self.lesson?.story()?.opening_of(place).filter(|_| !self.is_changed());
+        Some(own.unwrap_or("This is a new run."))
+    }
+
+    /// Returns the scene of the current step, with the halo on whatever acts in it.
+    pub(crate) fn step_scene(&self, room: Room) -> Option<Scene> {
+        let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
+        let run = self.viewed(viewing, self.direction());
+        run.acted(&self.steps_from(self.cursor.saturating_sub(1), viewing).ending_at(self.cursor))
+    }
+
+    /// Returns the subtitle of the current step. A step that only reaches the start or the end of a
+    /// run says so, because the event there is not what the picture shows.
+    pub(super) fn step_sentence(&self, viewing: Viewing) -> String {
+        let sentence = self.event_sentence();
+        if self.steps_by_event(viewing) || self.live.is_some() {
+            return sentence;
+        }
+        if let Some(statement) = self.opening_statement() {
+            return statement.to_string();
+        }
+        let Some(previous) = self.cursor.checked_sub(1) else { return sentence };
+        let steps = self.steps_from(previous, viewing);
+        if self.cursor == self.trace.last() && self.is_between_parts() && !steps.has(self.cursor) {
+            return "The run ends here.".to_string();
+        }
+        let events = steps.ending_at(self.cursor);
+        let earlier = steps.before(events[0]).filter(|event| !self.has_text_at(*event));
+        let is_repeated = earlier.is_some_and(|it| described(self.trace.record(it)) == sentence);
+        if is_repeated && events.len() == 1 {
+            return format!("{sentence} (Once more.)");
+        }
+        with_count(&sentence, events.len())
     }
 
     /// Whether `event` is a step even if the scene does not show it.
@@ -109,27 +159,63 @@ impl Session {
     }
 }
 
-impl Way<'_> {
-    fn is_step(&self, event: u32) -> bool {
+impl Steps<'_> {
+    /// Whether `event` is a step, or a member of one.
+    fn has(&self, event: u32) -> bool {
+        self.stands_alone(event) || self.is_visible(event)
+    }
+
+    fn stands_alone(&self, event: u32) -> bool {
         let session = self.session;
         // In a long run, this bounds the search for the next change.
         let is_milestone =
             session.trace.last() > 2 * CLASSIFIED_MAX && event.is_multiple_of(CLASSIFIED_MAX);
-        session.steps_by_event()
-            || is_milestone
-            || session.is_landmark(event)
-            || self.is_visible(event)
+        session.steps_by_event(self.run.viewing) || is_milestone || session.is_landmark(event)
     }
 
-    pub(super) fn is_visible(&self, event: u32) -> bool {
-        let change = self.change(event);
+    fn is_visible(&self, event: u32) -> bool {
+        let change = self.run.change(event);
         // A crowded scene, or a part's cue, may leave a message out.
-        let labels = |event: u32| {
-            let session = self.session.clone().at_rest().with_cursor(event).paced();
-            let mut scene = session.scene(session.pacing.viewing.room?)?;
-            scene.capsules.retain(|capsule| !capsule.is_hidden());
-            Some(scene.capsules.iter().map(Capsule::item).collect::<Vec<_>>())
+        let messages = |event: u32| {
+            let resting = self.session.clone().at_rest().with_cursor(event).paced();
+            self.session.viewed(self.run.viewing, resting.direction()).messages(event)
         };
-        change.changes_items || change.moves_label && labels(event - 1) != labels(event)
+        change.changes_items || change.moves_label && messages(event - 1) != messages(event)
+    }
+
+    fn before(&self, event: u32) -> Option<u32> {
+        (1..event).rfind(|earlier| self.has(*earlier))
+    }
+
+    /// Whether the step `later` only repeats the step `earlier`, which is the one before it.
+    fn repeats(&self, earlier: u32, later: u32) -> bool {
+        are_alike(self.run.trace, earlier, later)
+            && !self.stands_alone(earlier)
+            && !self.stands_alone(later)
+    }
+
+    /// Returns the events of the step that follows the event `start`.
+    fn after(&self, start: u32) -> Vec<u32> {
+        let last = self.run.trace.last();
+        let mut later = (start + 1..=last).filter(|event| self.has(*event));
+        let first = later.next().unwrap_or(last);
+        let mut events = vec![first];
+        if self.has(first) && self.before(first).is_some_and(|it| self.repeats(it, first)) {
+            events.extend(later.take_while(|event| self.repeats(first, *event)));
+        }
+        events
+    }
+
+    /// Returns the events of the step that ends with the event `end`.
+    fn ending_at(&self, end: u32) -> Vec<u32> {
+        let mut events = vec![end];
+        if end == 0 || self.stands_alone(end) || !self.is_visible(end) {
+            return events;
+        }
+        while let Some(earlier) = self.before(events[0]).filter(|it| self.repeats(*it, end)) {
+            events.insert(0, earlier);
+        }
+        // The first of them is a step of its own.
+        events.split_off(usize::from(events.len() > 1))
     }
 }

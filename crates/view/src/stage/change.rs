@@ -1,17 +1,22 @@
 //! Finds out what an event changes in a scene. This decides whether the event is a step, whether
-//! the time before it is worth watching, and which item gets the halo.
+//! the time before it is worth watching, which item gets the halo, and which values are marked.
 //!
 //! Two consecutive scenes differ even if only time has passed. So the state before the event is
 //! drawn again at the event's time, and then compared with the state after it.
 
-use crate::draw::{Capsule, Form, Item, Progress, Rect, Room, Scene, Shape};
+use crate::draw::{Capsule, Form, Item, Progress, Rect, Room, Scene, Shape, Text};
 use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
+use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{Span, Time};
 
 /// The size of the area around the end of a track in which its receiver is looked for.
 const REACH: f64 = 16.0;
+/// The most values of one item that are marked.
+const VALUES_MAX: usize = 2;
+/// An item with more new texts than this is redrawn as a whole, so no value stands out.
+const REDRAWN: usize = 5;
 
 /// The visible effect of an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -29,6 +34,17 @@ impl Change {
     pub fn is_step(self) -> bool {
         self.changes_items || self.moves_label
     }
+}
+
+/// The place at which an event acts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Effect {
+    /// The key of the item that gets the halo.
+    pub(super) actor: Option<String>,
+    /// The bounds of that item's texts that have changed.
+    pub(super) values: Vec<Rect>,
+    /// The message that has arrived, as the event's own scene draws it.
+    pub(super) arrival: Option<Capsule>,
 }
 
 /// Draws a run in one room and under one direction, without placing its messages.
@@ -75,26 +91,56 @@ impl Camera<'_> {
         }
     }
 
-    /// Returns the key of the item that gets the halo of a step. That is the event's node if it
-    /// changes. A scene may draw a node's role apart from the node, so the item that a message
-    /// reaches comes next, and then any item that changes.
-    pub(super) fn changed_item(self, event: u32, after: &Scene) -> Option<String> {
-        let before = self.before(event)?;
+    /// Returns the place at which `event` acts.
+    pub fn effect(self, event: u32) -> Option<Effect> {
+        let (before, after) = (self.before(event)?, self.after(event)?);
         let record = self.trace.record(event);
-        let has_changed = |item: &&Item| {
-            can_act(item) && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
-        };
-        let actor = record.node.and_then(|node| after.node(node));
-        let item = actor.filter(has_changed).or_else(|| receiver(record, &before, after));
-        let item = item.or_else(|| after.items.iter().find(has_changed)).or(actor)?;
-        Some(item.key.clone())
+        let actor = actor(record, &before, &after);
+        let values = actor.map(|new| changed_values(before.item(&new.key), new));
+        let arrival = after.capsules.iter().find(|it| it.flight.progress == Progress::Arrived);
+        Some(Effect {
+            actor: actor.map(|item| item.key.clone()),
+            values: values.unwrap_or_default(),
+            arrival: arrival.cloned(),
+        })
     }
+}
+
+/// Returns the item that gets the halo. That is the event's node if it changes. A scene may draw a
+/// node's role apart from the node, so the item that a message reaches comes next, and then any
+/// item that changes.
+fn actor<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s Item> {
+    let has_changed = |item: &&Item| {
+        can_act(item) && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
+    };
+    let node = record.node.and_then(|node| after.node(node));
+    let item = node.filter(has_changed).or_else(|| receiver(record, before, after));
+    item.or_else(|| after.items.iter().find(has_changed)).or(node)
+}
+
+/// Returns the bounds of the largest texts of `new` that `old` does not have in the same place.
+fn changed_values(old: Option<&Item>, new: &Item) -> Vec<Rect> {
+    let Some(old) = old.map(Item::texts) else { return Vec::new() };
+    let mut texts = new.texts();
+    texts.retain(|new| {
+        let is_same =
+            |old: &&Text| old.content == new.content && old.at.distance(new.at) < new.size;
+        !new.content.is_empty() && !old.iter().any(is_same)
+    });
+    if texts.len() > REDRAWN {
+        return Vec::new();
+    }
+    // A text that has only moved, such as an older record of a log, comes last.
+    let has_moved = |new: &Text| old.iter().any(|old| old.content == new.content);
+    sort_by_key(&mut texts, |text| (has_moved(text), -(text.size as i64)));
+    let count = texts.iter().filter(|text| !has_moved(text)).count().clamp(1, VALUES_MAX);
+    texts.iter().take(count).map(|text| text.bounds()).collect()
 }
 
 /// Whether an item is more than a backdrop or a label.
 fn can_act(item: &Item) -> bool {
     let is_label = item.children.is_empty() && item.subject.is_none() && item.shapes.len() <= 2;
-    !item.is_backdrop && !is_label
+    !item.is_backdrop && !is_label && item.opacity > 0.0
 }
 
 /// Returns the item at the end of the track on which the event's message arrives.

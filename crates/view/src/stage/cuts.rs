@@ -1,6 +1,7 @@
 //! Keeps a message that a cut stops from seeming to get through. It is drawn in front of the cut's
-//! cross, or as lost if there is no room for it.
+//! cross, or as lost if there is no room for it. Once lost, it lies as near to the cross as it can.
 
+use super::obstacles::Obstacles;
 use crate::draw::cross::cross_position;
 use crate::draw::{Capsule, Item, Progress, Rect, Scene};
 use crate::run::Trace;
@@ -9,6 +10,10 @@ use crate::sim::simulation::Loss;
 
 /// The preferred position of a stopped message, as a fraction of the way to the cross.
 const IN_FRONT: f64 = 0.5;
+/// A lost message whose tip is this near to the cross has reached the cut.
+const NEAR: f64 = 26.0;
+/// Distance between the positions that are tried for a lost message.
+const STEP: f64 = 4.0;
 
 /// Removes each message that a cut has lost and a later one repeats. Retries would pile up.
 pub(super) fn remove_repeated_losses(scene: &mut Scene, trace: &Trace) {
@@ -42,6 +47,34 @@ pub(super) fn mark_overshoots(scene: &mut Scene, trace: &Trace) {
         let spot = Rect::around(capsule.track.at(cross), 1.0, 1.0);
         if capsule.fraction >= cross || capsule.body().contains(spot) {
             capsule.flight.progress = Progress::Lost;
+        }
+    }
+}
+
+/// Moves each lost message on until it reaches its cross. If a node lies in front of the cross, the
+/// message comes to rest on the cross itself.
+pub(super) fn advance_losses(scene: &mut Scene, trace: &Trace) {
+    for index in 0..scene.capsules.len() {
+        let mut lost = scene.capsules[index].clone();
+        if lost.flight.progress != Progress::Lost {
+            continue;
+        }
+        let Some(cross) = stopping_cross(&lost, &scene.items, trace) else { continue };
+        let others = scene.visible_capsules().filter(|it| it.flight.id != lost.flight.id);
+        let mut taken = Obstacles::of(scene).boxes;
+        taken.extend(others.map(Capsule::bounds));
+        let (spot, step) = (lost.track.at(cross), STEP / lost.track.length());
+        let has_reached = |it: &Capsule| {
+            it.tip_bounds().unwrap_or(it.body()).center().distance(spot) <= NEAR
+                || it.body().grown(STEP).contains(Rect::around(spot, 1.0, 1.0))
+        };
+        while !has_reached(&scene.capsules[index]) && lost.fraction <= cross + 3.0 * step {
+            lost.fraction += step;
+            let bounds = lost.bounds();
+            let is_free = !taken.iter().any(|it| it.overlaps(bounds.grown(1.0)));
+            if is_free && scene.room.area().contains(bounds) {
+                scene.capsules[index].fraction = lost.fraction;
+            }
         }
     }
 }

@@ -5,16 +5,21 @@
 //! new messages leave.
 
 use super::change::looks_like;
+use super::flights::{self, Flights, Phases};
 use super::motion::{
-    counterpart, interpolate_capsule, interpolate_items, phase, with_legible_texts,
+    counterpart, elapsed, interpolate_items, paired, phase, with_legible_texts, without_children,
 };
 use super::signs::ARRIVED;
+use super::transition::LANDING_MS;
 use crate::draw::{Capsule, Item, Progress, Scene};
 use crate::lesson::telling::KeyMoment;
 
-/// Time for one group, and for all groups together.
+/// Time for one group.
 const GROUP_MS: f64 = 800.0;
-const GROUPS_MAX_MS: f64 = 2_400.0;
+/// The limit for the groups and the ending together.
+const SEQUENCE_MAX_MS: f64 = 2_900.0;
+/// The least time for all groups together, however far the new messages fly.
+const GROUPS_MIN_MS: f64 = 1_800.0;
 /// The share of a group's time in which it is lit, before it changes.
 const LIGHTING: f64 = 1.0 / 3.0;
 /// Time for the light to return.
@@ -25,9 +30,10 @@ const DIM: f64 = 0.28;
 const UNLISTED: usize = usize::MAX;
 
 /// The groups of a key moment that have items in its scenes.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Sequence {
     groups: Vec<&'static str>,
+    flights: Flights,
 }
 
 /// An item before and after the key moment.
@@ -53,7 +59,7 @@ impl Sequence {
                 groups.push(*group);
             }
         }
-        (!groups.is_empty()).then_some(Sequence { groups })
+        (!groups.is_empty()).then(|| Sequence { groups, flights: Flights::between(from, to) })
     }
 
     /// Returns the groups, in order.
@@ -63,20 +69,30 @@ impl Sequence {
 
     /// Returns the duration at normal speed.
     pub fn ms(&self) -> f64 {
-        self.start_ms(UNLISTED) + ENDING_MS
+        self.start_ms(UNLISTED) + self.ending_ms()
+    }
+
+    /// Returns the time before the first group, in which the event's message arrives.
+    pub fn arrival_ms(&self) -> f64 {
+        self.flights.arrival_ms
+    }
+
+    fn ending_ms(&self) -> f64 {
+        ENDING_MS.max(self.flights.departure_ms).max(self.flights.drift_ms)
     }
 
     fn group_ms(&self) -> f64 {
-        GROUP_MS.min(GROUPS_MAX_MS / self.groups.len() as f64)
+        let all_ms = GROUPS_MIN_MS.max(SEQUENCE_MAX_MS - self.ending_ms());
+        GROUP_MS.min(all_ms / self.groups.len() as f64)
     }
 
     fn start_ms(&self, turn: usize) -> f64 {
-        self.group_ms() * turn.min(self.groups.len()) as f64
+        self.arrival_ms() + self.group_ms() * turn.min(self.groups.len()) as f64
     }
 
     /// Returns the time at which the group that plays at `ms` is complete.
     pub fn end_of_turn(&self, ms: f64) -> f64 {
-        let turn = (ms / self.group_ms()) as usize;
+        let turn = ((ms - self.arrival_ms()) / self.group_ms()) as usize;
         if turn < self.groups.len() { self.start_ms(turn + 1) } else { self.ms() }
     }
 
@@ -99,9 +115,9 @@ impl Sequence {
         with_legible_texts(from, to, self.items(&pairs, 1.0, ms), self.capsules(from, to, ms))
     }
 
-    /// Returns how far the items of `turn` have been lit.
+    /// Returns how far the items of `turn` have been lit. The first group never dims.
     fn lighting(&self, turn: usize, ms: f64) -> f64 {
-        let start = self.start_ms(turn);
+        let start = if turn == 0 { 0.0 } else { self.start_ms(turn) };
         phase(ms, start, start + LIGHTING * self.group_ms())
     }
 
@@ -143,23 +159,27 @@ impl Sequence {
     }
 
     fn capsules(&self, from: &Scene, to: &Scene, ms: f64) -> Vec<Capsule> {
-        let opening = self.lighting(0, ms);
-        let mut all = Vec::new();
-        for old in from.capsules.iter().filter(|old| counterpart(to, old).is_none()) {
-            all.push(Capsule { opacity: old.opacity * (1.0 - opening), ..old.clone() });
-        }
-        for new in &to.capsules {
-            let is_moving = matches!(new.flight.progress, Progress::Moving(_));
-            let progress = if is_moving { self.progress(UNLISTED, ms) } else { opening };
-            let mut capsule = interpolate_capsule(counterpart(from, new), new, progress);
-            if is_moving {
+        let arrived = self.arrival_ms();
+        let ending = elapsed(ms, self.start_ms(UNLISTED), self.ms());
+        let phases = Phases {
+            opening: self.lighting(0, ms),
+            arrival: elapsed(ms, 0.0, arrived),
+            landing: elapsed(ms, arrived, arrived + LANDING_MS),
+            departure: ending,
+            drift: ending,
+        };
+        let mut all = flights::capsules(from, to, phases);
+        for capsule in &mut all {
+            if counterpart(to, capsule).is_some_and(is_moving) {
                 capsule.opacity *= self.brightness(UNLISTED, ms);
             }
-            all.push(capsule);
         }
-        all.retain(|capsule| !capsule.is_hidden());
         all
     }
+}
+
+fn is_moving(capsule: &Capsule) -> bool {
+    matches!(capsule.flight.progress, Progress::Moving(_))
 }
 
 /// Pairs the children of the item with this path and turn, back to front.
@@ -169,15 +189,8 @@ fn pairs<'s>(
     to: &'s [Item],
     (parent_path, parent_turn): (&str, usize),
 ) -> Vec<Pair<'s>> {
-    let find = |all: &'s [Item], item: &Item| all.iter().find(|other| other.key == item.key);
-    let mut items: Vec<&Item> = to.iter().collect();
-    for (index, old) in from.iter().enumerate().filter(|(_, old)| find(to, old).is_none()) {
-        items.insert(index.min(items.len()), old);
-    }
     let mut all = Vec::new();
-    for latest in items {
-        let old = find(from, latest);
-        let new = find(to, latest);
+    for (latest, (old, new)) in paired(from, to) {
         let path = [parent_path, &latest.key].concat();
         let selects = |key: &str| match key.strip_prefix('+') {
             Some(key) => {
@@ -195,7 +208,7 @@ fn pairs<'s>(
 }
 
 /// Whether `path` matches `pattern`, in which `*` stands for any text without a slash.
-fn matches(pattern: &str, path: &str) -> bool {
+pub(super) fn matches(pattern: &str, path: &str) -> bool {
     let Some((start, pattern)) = pattern.split_once('*') else { return pattern == path };
     let Some(rest) = path.strip_prefix(start) else { return false };
     let longest = rest.find('/').unwrap_or(rest.len());
@@ -213,8 +226,4 @@ fn light_from(pair: &mut Pair, turn: usize) {
 
 fn children_of(item: Option<&Item>) -> &[Item] {
     item.map_or(&[], |item| &item.children)
-}
-
-fn without_children(item: &Item) -> Item {
-    Item { key: item.key.clone(), shapes: item.shapes.clone(), children: Vec::new(), ..*item }
 }

@@ -9,6 +9,8 @@ mod change;
 mod cuts;
 pub(crate) mod description;
 mod fate;
+mod flights;
+mod halo;
 mod key_moment;
 mod markup;
 mod motion;
@@ -17,8 +19,10 @@ pub mod obstacles;
 mod partition_text;
 mod paused;
 mod placement;
+mod setting_line;
 mod signs;
 mod spacing;
+mod transition;
 mod wait;
 
 #[doc(hidden)]
@@ -40,35 +44,52 @@ pub use paused::label_messages;
 #[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
 #[doc(hidden)]
-pub use {change::Camera, change::Change, key_moment::Sequence, wait::with_arrivals};
+pub use {
+    change::{Camera, Change, Effect},
+    halo::{actors, show_action},
+    key_moment::Sequence,
+    setting_line::line_in,
+    transition::{Cast, Transition, rearranged},
+    wait::{add_landings, with_arrivals},
+};
 
 /// Returns the scene after `event`, or `None` if the pattern draws no scene. The items in
 /// `direction.focus` are highlighted. If the scene has none of those items, the node of the event
 /// is highlighted instead.
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
     let event = event.min(trace.last());
-    let drawn = trace.stage().scene(trace, event, room, direction)?;
-    let mut scene = with_placed_messages(drawn, trace, event, direction);
-    for key in direction.focus {
-        scene.highlight(key);
-    }
-    let has_focus = direction.focus.iter().any(|key| scene.item(key).is_some());
-    let actor = trace.record(event).node.filter(|_| !has_focus);
-    if let Some(item) = actor.and_then(|node| scene.node(node)) {
-        scene.highlight(&item.key.clone());
-    }
-    Some(with_faults(scene, trace, event))
+    let camera = Camera { trace, room, direction };
+    let mut scene = camera.placed(event)?;
+    camera.show_focus(&mut scene, event);
+    Some(scene)
 }
 
 impl Camera<'_> {
-    /// Like [`scene`], but highlights the item that `event` has changed.
-    pub fn step(self, event: u32) -> Option<Scene> {
-        let drawn = self.after(event)?;
-        let changed = self.changed_item(event, &drawn);
-        let mut scene = with_placed_messages(drawn, self.trace, event, self.direction);
-        if let Some(key) = changed {
-            scene.highlight(&key);
+    /// Like [`scene`], but without any highlight.
+    pub fn placed(self, event: u32) -> Option<Scene> {
+        let scene = with_placed_messages(self.after(event)?, self.trace, event, self.direction);
+        Some(with_faults(scene, self.trace, event))
+    }
+
+    /// Highlights the story's focus in the scene of `event`, or else the event's node.
+    pub fn show_focus(self, scene: &mut Scene, event: u32) {
+        let focus = self.direction.focus;
+        for key in focus {
+            scene.highlight(key);
         }
+        let has_focus = focus.iter().any(|key| scene.item(key).is_some());
+        let actor = self.trace.record(event).node.filter(|_| !has_focus);
+        if let Some(item) = actor.and_then(|node| scene.node(node)) {
+            scene.highlight(&item.key.clone());
+        }
+    }
+
+    /// Returns the picture of `event` in a fast-forward.
+    pub fn glimpse(self, event: u32) -> Option<Scene> {
+        let mut scene = self.after(event)?;
+        remove_labels(&mut scene);
+        cuts::hold_back(&mut scene, self.trace);
+        spacing::hide_stray_dots(&mut scene);
         Some(with_faults(scene, self.trace, event))
     }
 }
@@ -88,6 +109,7 @@ fn with_placed_messages(
     scene.place_capsules();
     spacing::spread_messages(&mut scene);
     cuts::mark_overshoots(&mut scene, trace);
+    cuts::advance_losses(&mut scene, trace);
     if is_story {
         spacing::hide_stray_dots(&mut scene);
         spacing::remove_covered_crosses(&mut scene);

@@ -4,8 +4,9 @@
 //! Each item of a scene has a key that identifies it. If a key occurs in both scenes, its item is
 //! interpolated.
 //!
-//! A transition has three phases: a message arrives, the state changes, and new messages leave. Its
-//! progress runs from 0 to 1. To step backward, play the same transition from 1 to 0.
+//! [`frame`] has three phases: a message arrives, the state changes, and new messages leave. Its
+//! progress runs from 0 to 1. To step backward, play it from 1 to 0. The moves of playback have a
+//! finer schedule, in `transition.rs`.
 //!
 //! A text that replaces another is never shown together with it. Old items are gone before new ones
 //! appear, and a text that fades is blank while a message or a lasting text is in its place.
@@ -110,11 +111,21 @@ fn fading_texts<'i>(
 
 /// Returns the eased progress of a movement that lasts from `start` to `end`.
 pub(super) fn phase(time: f64, start: f64, end: f64) -> f64 {
-    let remaining = 1.0 - ((time - start) / (end - start)).clamp(0.0, 1.0);
+    let remaining = 1.0 - elapsed(time, start, end);
     1.0 - remaining * remaining
 }
 
-fn lerp(from: f64, to: f64, fraction: f64) -> f64 {
+/// Returns the share of the time from `start` to `end` that has passed.
+pub(super) fn elapsed(time: f64, start: f64, end: f64) -> f64 {
+    if time >= end { 1.0 } else { ((time - start) / (end - start)).max(0.0) }
+}
+
+/// Eases a share of time in and out.
+pub(super) fn ease(share: f64) -> f64 {
+    share * share * (3.0 - 2.0 * share)
+}
+
+pub(super) fn lerp(from: f64, to: f64, fraction: f64) -> f64 {
     from + (to - from) * fraction
 }
 
@@ -126,7 +137,7 @@ pub(super) fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s
     scene.capsules.iter().find(|other| other.flight.id == capsule.flight.id)
 }
 
-pub(super) fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> Capsule {
+fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> Capsule {
     let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.fraction, old.opacity));
     // Keep the old appearance until the movement is complete, so that a lost message is drawn as
     // broken only once it reaches the point of loss.
@@ -142,25 +153,35 @@ pub(super) fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction
     }
 }
 
-pub(super) fn interpolate_items(from: &[Item], to: &[Item], fraction: f64) -> Vec<Item> {
-    let index_in = |all: &[Item], item: &Item| all.iter().position(|other| other.key == item.key);
-    let (fade_out, fade_in) = ((1.0 - 2.0 * fraction).max(0.0), (2.0 * fraction - 1.0).max(0.0));
-    let mut all: Vec<Item> = to
-        .iter()
-        .map(|new| match index_in(from, new) {
-            Some(old) => interpolate_item(&from[old], new, fraction),
-            None if new.is_backdrop => {
-                let share = if new.texts().is_empty() { fraction } else { fade_in };
-                Item { opacity: new.opacity * share, ..new.clone() }
-            }
-            None => Item { opacity: new.opacity * fade_in, ..lifted(new, DROP * (1.0 - fraction)) },
-        })
-        .collect();
-    for (index, old) in from.iter().enumerate().filter(|(_, old)| index_in(to, old).is_none()) {
-        all.insert(index.min(all.len()), Item { opacity: old.opacity * fade_out, ..old.clone() });
+/// Returns the items of both lists, back to front: the new one or else the old one, and both.
+pub(super) fn paired<'s>(
+    from: &'s [Item],
+    to: &'s [Item],
+) -> impl Iterator<Item = (&'s Item, (Option<&'s Item>, Option<&'s Item>))> {
+    let find = |all: &'s [Item], item: &Item| all.iter().find(|other| other.key == item.key);
+    let mut all: Vec<_> = to.iter().map(|new| (new, (find(from, new), Some(new)))).collect();
+    for (index, old) in from.iter().enumerate().filter(|(_, old)| find(to, old).is_none()) {
+        all.insert(index.min(all.len()), (old, (Some(old), None)));
     }
-    all.retain(|item| item.opacity > 0.0);
-    all
+    all.into_iter()
+}
+
+pub(super) fn without_children(item: &Item) -> Item {
+    Item { key: item.key.clone(), shapes: item.shapes.clone(), children: Vec::new(), ..*item }
+}
+
+pub(super) fn interpolate_items(from: &[Item], to: &[Item], fraction: f64) -> Vec<Item> {
+    let (fade_out, fade_in) = ((1.0 - 2.0 * fraction).max(0.0), (2.0 * fraction - 1.0).max(0.0));
+    let all = paired(from, to).map(|(item, pair)| match pair {
+        (Some(old), Some(new)) => interpolate_item(old, new, fraction),
+        (Some(_), None) => Item { opacity: item.opacity * fade_out, ..item.clone() },
+        _ if item.is_backdrop => {
+            let share = if item.texts().is_empty() { fraction } else { fade_in };
+            Item { opacity: item.opacity * share, ..item.clone() }
+        }
+        _ => Item { opacity: item.opacity * fade_in, ..lifted(item, DROP * (1.0 - fraction)) },
+    });
+    all.filter(|item| item.opacity > 0.0).collect()
 }
 
 fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
@@ -168,6 +189,7 @@ fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
         return to.clone();
     }
     let nearer = if fraction < 0.5 { from } else { to };
+    let bounds = from.bounds.toward(to.bounds, fraction);
     let shapes = if from.shapes.len() == to.shapes.len() {
         from.shapes
             .iter()
@@ -175,11 +197,16 @@ fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
             .map(|(from, to)| interpolate_shape(from, to, fraction))
             .collect()
     } else {
-        nearer.shapes.clone()
+        // The drawing changes halfway, but travels with the item all the way.
+        let (here, there) = (bounds.center(), nearer.bounds.center());
+        let has_moved = from.bounds.x != to.bounds.x && from.bounds.right() != to.bounds.right()
+            || from.bounds.y != to.bounds.y && from.bounds.bottom() != to.bounds.bottom();
+        let (dx, dy) = if has_moved { (here.x - there.x, here.y - there.y) } else { (0.0, 0.0) };
+        nearer.shapes.iter().map(|shape| shifted(shape, dx, dy)).collect()
     };
     Item {
         key: to.key.clone(),
-        bounds: from.bounds.toward(to.bounds, fraction),
+        bounds,
         shapes,
         children: interpolate_items(&from.children, &to.children, fraction),
         subject: to.subject,
@@ -241,17 +268,20 @@ fn interpolate_vertices(from: &Shape, to: &Shape, fraction: f64) -> Option<Vec<P
     (from.len() == to.len()).then(|| points.collect())
 }
 
-fn lifted(item: &Item, by: f64) -> Item {
-    let mut item = item.clone();
-    for shape in &mut item.shapes {
-        match &mut shape.geometry {
-            Geometry::Rect(rect, _) => rect.y -= by,
-            Geometry::Path { at, .. } | Geometry::Arc { center: at, .. } => at.y -= by,
-            Geometry::Text(text) => text.at.y -= by,
-        }
+pub(super) fn lifted(item: &Item, by: f64) -> Item {
+    let shapes = item.shapes.iter().map(|shape| shifted(shape, 0.0, -by)).collect();
+    let children = item.children.iter().map(|child| lifted(child, by)).collect();
+    Item { key: item.key.clone(), shapes, children, ..*item }
+}
+
+fn shifted(shape: &Shape, dx: f64, dy: f64) -> Shape {
+    let mut shape = shape.clone();
+    match &mut shape.geometry {
+        Geometry::Rect(rect, _) => *rect = rect.part(dx, dy, rect.width, rect.height),
+        Geometry::Path { at, .. } | Geometry::Arc { center: at, .. } => *at = at.offset(dx, dy),
+        Geometry::Text(text) => text.at = text.at.offset(dx, dy),
     }
-    item.children = item.children.iter().map(|child| lifted(child, by)).collect();
-    item
+    shape
 }
 
 /// Returns `from` with its first integer interpolated toward that of `to`. Returns `None` unless

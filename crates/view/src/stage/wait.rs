@@ -1,16 +1,17 @@
 //! Draws the time between two steps. Bars, countdowns and dots follow the simulated time, while
 //! labeled messages rest where they can be read.
 
-use super::change::{Camera, is_moving_dot};
+use super::change::{Camera, Effect, is_moving_dot};
 use super::{cuts, signs};
-use crate::draw::{Capsule, Progress, Scene};
+use crate::draw::{Capsule, Form, Progress, Scene};
 use crate::run::Trace;
 use crate::run::trace::Ending;
 use crate::sim::time::Time;
+use std::rc::Rc;
 
 impl Camera<'_> {
     /// Returns the picture at `now`, a time between `event` and the next one. `start` is the
-    /// picture with which the wait began.
+    /// picture with which the wait began. The picture has no halo.
     pub fn waiting(self, start: &Scene, event: u32, now: Time) -> Option<Scene> {
         let mut scene = self.at(event, now)?;
         for capsule in std::mem::take(&mut scene.capsules) {
@@ -24,9 +25,6 @@ impl Camera<'_> {
             }
         }
         signs::add(&mut scene, self.trace, event, self.direction);
-        for key in self.direction.focus {
-            scene.highlight(key);
-        }
         Some(scene)
     }
 }
@@ -42,6 +40,17 @@ fn elapsed(capsule: &Capsule) -> f64 {
     match capsule.flight.progress {
         Progress::Moving(share) => share,
         _ => 0.0,
+    }
+}
+
+/// Adds the messages that arrive in `effects` to `scene`, the scene after all of them. Each then
+/// lands where its own event has it.
+pub fn add_landings(scene: &mut Scene, effects: &[Rc<Effect>]) {
+    for arrival in effects.iter().filter_map(|effect| effect.arrival.as_ref()) {
+        if scene.capsules.iter().all(|it| it.flight.id != arrival.flight.id) {
+            let form = if arrival.form == Form::Dot { Form::Dot } else { Form::Short };
+            scene.capsules.push(Capsule { form, fraction: 1.0, opacity: 0.0, ..arrival.clone() });
+        }
     }
 }
 

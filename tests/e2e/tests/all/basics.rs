@@ -109,7 +109,7 @@ fn playing_moves_messages_and_stops_at_a_question() {
     page.click("[data-test=play]");
     page.wait_for("[data-test=predict]");
     page.wait_until("a stop", "document.querySelector('[data-test=play]').title == 'Play'");
-    // Message 3 is the slow write, which rests beside its doctor.
+    // Message 3 is the slow write, which rests on its track.
     let message_y = "document.querySelector('[data-test=stage]')
         .querySelector('.letter:not([data-target=l3]) > rect')?.getAttribute('y')";
     let before = page.exec(&format!("return {message_y}"));

@@ -12,7 +12,7 @@ fn played(viewing: Viewing, mut session: Session) -> Vec<(&'static str, Vec<&'st
         let (clips, arrived) = watch_in(viewing, &session, Action::Onward);
         for clip in clips.iter().filter_map(Session::clip) {
             if let Kind::KeyMoment(sequence) = &clip.kind {
-                assert!(clip.ms() <= 2_900.0);
+                assert!(sequence.ms() - sequence.arrival_ms() <= 3_000.0);
                 all.push((arrived.part().unwrap().id, sequence.groups().to_vec()));
             }
         }
@@ -78,7 +78,7 @@ fn the_merge_reaches_the_server_then_the_phone_and_only_then_the_ack_leaves() {
         let shows = |item: &Item| {
             item.key.starts_with(key) && item.texts().iter().any(|it| it.content == text)
         };
-        frames.iter().position(|(_, scene)| scene.layers().iter().any(shows)).expect(text)
+        frames.iter().position(|frame| frame.scene.layers().iter().any(shows)).expect(text)
     };
     let order = [
         first("inset", "Max of each"),
@@ -87,7 +87,7 @@ fn the_merge_reaches_the_server_then_the_phone_and_only_then_the_ack_leaves() {
         first("message", "ACK: got it"),
     ];
     assert!(order.is_sorted_by(|a, b| a < b), "{order:?}");
-    let opacity = |frame: usize, key: &str| frames[frame].1.item(key).unwrap().opacity;
+    let opacity = |frame: usize, key: &str| frames[frame].scene.item(key).unwrap().opacity;
     assert!(opacity(order[1], "server-2") == 1.0 && opacity(order[1], "phone-2") < 0.3);
     assert!(opacity(order[2], "server-2") == 1.0 && opacity(order[2], "server-1") < 0.3);
 }

@@ -3,6 +3,8 @@
 
 mod controls;
 mod key_moments;
+mod rules;
+mod scenarios;
 mod sentences;
 mod steps;
 mod ways;
@@ -17,6 +19,8 @@ use testing::support::{seeded_rng, with_random_interventions};
 
 const LAPTOP: Viewing =
     Viewing { room: Some(Room::Wide), shows_events: false, reduces_motion: false };
+/// Only the beginning of a longer run is checked. No chapter is that long.
+const STEPS_MAX: usize = 400;
 const PHONE: Viewing = Viewing { room: Some(Room::Narrow), ..LAPTOP };
 
 fn open(link: Link) -> Session {
@@ -58,9 +62,10 @@ fn is_over(session: &Session) -> bool {
 /// Returns the start and the session after each **Step**, up to the last part.
 fn steps(viewing: Viewing, link: &Link) -> Vec<Session> {
     let mut all = vec![open(link.clone())];
-    while let Some(last) = all.last().filter(|it| !is_over(it) && all.len() < 400) {
+    while let Some(last) = all.last().filter(|it| !is_over(it) && all.len() < STEPS_MAX) {
         all.push(watch_in(viewing, last, Action::Step(1)).1);
     }
+    assert!(all.len() < STEPS_MAX || all[0].is_changed() || all[0].chapter().is_none(), "{link}");
     all
 }
 
@@ -68,9 +73,11 @@ fn total_ms(clips: &[Session]) -> f64 {
     clips.iter().map(Session::clip_ms).sum()
 }
 
-/// Returns what a scene draws, without its halos.
+/// Returns what a scene draws, without its halos and marks.
 fn picture(scene: &Scene) -> Vec<Item> {
-    scene.layers().into_iter().filter(|item| !item.key.starts_with("focus-")).collect()
+    let is_highlight =
+        |item: &Item| ["focus-", "changed-"].iter().any(|it| item.key.starts_with(it));
+    scene.layers().into_iter().filter(|item| !is_highlight(item)).collect()
 }
 
 fn chapters(lesson: &dyn AnyLesson) -> Vec<Link> {

@@ -2,7 +2,7 @@
 
 use super::*;
 use patternscope::run::trace::Record;
-use patternscope::session::{Narrator, NodeId};
+use patternscope::session::{Narrator, NodeId, Subtitle};
 
 const WORDS_MAX: usize = 25;
 
@@ -61,7 +61,30 @@ fn a_burst_of_reports_is_cut_short_but_keeps_each_kind() {
     let burst = events.max_by_key(|event| start.trace.record(*event).notes.len()).unwrap();
     let session = press(&start, Action::Go(burst));
     let all = &session.trace.record(burst).notes;
-    let (shown, omitted) = session.reports();
-    assert!(omitted > shown.len() && shown.len() + omitted == all.len());
+    let text = session.event_sentence();
+    let shown: Vec<_> = all.iter().filter(|note| text.contains(&note.text)).collect();
+    let (_, omitted) = text.rsplit_once("(And ").unwrap();
+    let omitted: usize = omitted.split(' ').next().unwrap().parse().unwrap();
+    assert!(2 * omitted > all.len() && text.split(". ").count() < omitted);
     assert!(all.iter().all(|note| shown.iter().any(|it| it.fact == note.fact)));
+}
+
+#[test]
+fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
+    let text = |link: &str| super::ways::words(&at(link)).unwrap();
+    assert_eq!(
+        text("federated-query?chapter=1&at=59"),
+        "The central database requests 8 tables to copy."
+    );
+    let repairs = text("quorum?chapter=2&at=21");
+    assert!(names(&repairs, "Clinic D") && names(&repairs, "Clinic E"), "{repairs}");
+    assert!(text("sharding?chapter=2&nodes=5&at=8").contains("no cart to move"));
+}
+
+#[test]
+fn a_part_has_its_title_below_the_scene_once_the_reader_has_moved_on() {
+    let start = at("quorum");
+    assert_eq!(start.subtitle(LAPTOP), Subtitle::Unused);
+    let next = watch(&start, Action::Onward).1;
+    assert_eq!(next.subtitle(LAPTOP), Subtitle::Title(next.part().unwrap().title));
 }

@@ -7,6 +7,16 @@ fn place(session: &Session) -> (u64, u32, usize) {
     (session.trace.digest(), session.cursor, session.page().number)
 }
 
+/// Whether the step to `next` changes nothing but what follows the time. Both states are drawn at
+/// the same instant, so that a moving bar does not count.
+fn is_empty(previous: &Session, next: &Session, room: Room) -> bool {
+    let (trace, direction) = (&next.trace, next.direction());
+    let now = trace.record(next.cursor).time;
+    let draw = |event| trace.stage().scene_at(trace, (event, now), room, &direction);
+    let is_same_run = trace.digest() == previous.trace.digest();
+    is_same_run && previous.cursor < next.cursor && draw(previous.cursor) == draw(next.cursor)
+}
+
 fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
     let all = steps(viewing, link);
     let draw = |session: &Session| session.scene(viewing.room?).map(|scene| picture(&scene));
@@ -20,11 +30,16 @@ fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
                 faults.push(format!("{}: skips a part", next.link));
             }
             told = next.page().number;
-        } else if pictures[index].is_some()
-            && pictures[index] == pictures[index - 1]
-            && record.breaks.is_empty()
-        {
-            faults.push(format!("{}: changes nothing", next.link));
+        } else if pictures[index].is_some() && record.breaks.is_empty() {
+            let has_next = next.cursor < next.trace.last();
+            if pictures[index] == pictures[index - 1]
+                || has_next && is_empty(&all[index - 1], next, viewing.room.unwrap())
+            {
+                faults.push(format!("{}: changes nothing", next.link));
+            }
+            if next.subtitle(viewing) == all[index - 1].subtitle(viewing) {
+                faults.push(format!("{}: repeats {:?}", next.link, next.subtitle(viewing)));
+            }
         }
         let back = press_in(viewing, next, Action::Step(-1));
         if place(&back) != place(&all[index - 1]) {
@@ -35,7 +50,7 @@ fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
 }
 
 #[test]
-fn a_step_changes_the_scene_or_the_part_skips_no_part_and_can_be_undone() {
+fn a_step_shows_and_says_something_new_skips_no_part_and_can_be_undone() {
     check_runs(faults);
 }
 
@@ -70,6 +85,22 @@ fn the_halo_is_on_the_item_that_changed() {
         assert_eq!(lit.len(), 1, "{link}");
         assert!(scene.item(lit[0]).unwrap().texts().iter().any(|it| it.content == text), "{lit:?}");
     }
+}
+
+#[test]
+fn like_steps_after_the_first_are_one_step_that_gives_their_number() {
+    // Five clinics reply to the read at events 13 to 17.
+    let first = watch(&at("quorum?at=12"), Action::Step(1)).1;
+    let rest = watch(&first, Action::Step(1)).1;
+    assert_eq!((first.cursor, rest.cursor), (13, 17));
+    assert!(super::ways::words(&rest).unwrap().ends_with("(And 3 similar steps.)"));
+    let shared = open(rest.share());
+    assert_eq!(shared.subtitle(LAPTOP), rest.subtitle(LAPTOP));
+    assert_eq!(shared.scene(Room::Wide), rest.scene(Room::Wide));
+    assert_eq!(
+        press_in(Viewing { shows_events: true, ..LAPTOP }, &first, Action::Step(1)).cursor,
+        14
+    );
 }
 
 #[test]

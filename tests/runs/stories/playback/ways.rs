@@ -1,34 +1,88 @@
-//! Watches **Next part** frame by frame: how long it takes, and whether the picture keeps moving.
+//! Watches **Next part** frame by frame: how long it takes, whether it keeps the rules of motion,
+//! and whether effects follow their causes.
 
+use super::rules::{FRAME_MS, Frame, broken_rules, labels};
 use super::*;
-use patternscope::session::Narrator;
+use patternscope::draw::{Capsule, Progress};
 use patternscope::session::clip::Kind;
+use patternscope::session::{Narrator, Subtitle};
 
-const WAY_MAX_MS: f64 = 12_000.0;
-const STILL_MAX_MS: f64 = 1_000.0;
-const FRAME_MS: f64 = 100.0;
+const WAY_MAX_MS: f64 = 15_000.0;
 
-/// Returns the frames of `clips`, each with its time.
-pub fn frames(start: &Session, clips: &[Session], room: Room) -> Option<Vec<(f64, Scene)>> {
-    let mut all = vec![(0.0, start.scene(room)?)];
+pub fn words(session: &Session) -> Option<String> {
+    match session.subtitle(LAPTOP) {
+        Subtitle::Sentence(words) | Subtitle::FastForward(words) => Some(words),
+        _ => None,
+    }
+}
+
+/// Returns the frames of `clips`, which set out from the resting session `start`.
+pub fn frames(start: &Session, clips: &[Session], room: Room) -> Option<Vec<Frame>> {
+    let mut all = vec![Frame { ms: 0.0, scene: start.scene(room)?, words: None }];
     for session in clips {
-        let (begin_ms, from) = all.last()?.clone();
-        let target = session.scene(room)?;
+        let Frame { ms: begin_ms, scene: from, .. } = all.last()?.clone();
+        let (target, words) = (session.scene(room)?, words(session));
         let count = (session.clip_ms() / FRAME_MS).ceil() as u32;
         for share in (1..=count).map(|number| f64::from(number) / f64::from(count)) {
-            let frame = session.clip_frame(&from, &target, share);
-            all.push((begin_ms + share * session.clip_ms(), frame));
+            let scene = session.clip_frame(&from, &target, share);
+            all.push(Frame {
+                ms: begin_ms + share * session.clip_ms(),
+                scene,
+                words: words.clone(),
+            });
         }
     }
     Some(all)
 }
 
-/// Returns the start and the length of the longest time without a change.
-fn longest_still(frames: &[(f64, Scene)]) -> (f64, f64) {
-    let pictures: Vec<_> = frames.iter().map(|(ms, scene)| (ms, scene.layers())).collect();
-    let stills = pictures.chunk_by(|one, next| one.1 == next.1);
-    let stills = stills.map(|same| (*same[0].0, same[same.len() - 1].0 - same[0].0));
-    stills.max_by(|a, b| a.1.total_cmp(&b.1)).unwrap()
+/// Returns the faults in the order of one move: a value that changes before the message has landed,
+/// a reply that leaves before the receiver has changed, or a status that changes before the end.
+fn order_faults(session: &Session, frames: &[Frame]) -> Vec<String> {
+    let [first, .., last] = frames else { return Vec::new() };
+    let record = session.trace.record(session.cursor);
+    let texts = |frame: &Frame| -> Vec<String> {
+        let node = record.node.and_then(|node| frame.scene.node(node));
+        node.into_iter().flat_map(Item::texts).map(|text| text.content.clone()).collect()
+    };
+    let (before, after) = (texts(first), texts(last));
+    let mut faults = Vec::new();
+    for pair in frames[..frames.len() - 1].windows(2) {
+        let now = texts(&pair[0]);
+        let is_flying = labels(&pair[0].scene).any(|old| {
+            let is_its_message = Some(old.flight.id) == record.message;
+            let moves_on =
+                |new: &&Capsule| new.flight.id == old.flight.id && new.fraction > old.fraction;
+            is_its_message && labels(&pair[1].scene).any(|new| moves_on(&new))
+        });
+        if is_flying && now.iter().any(|text| !text.is_empty() && !before.contains(text)) {
+            faults.push(format!("event {} acts before its message arrives", session.cursor));
+        }
+        let has_left = labels(&pair[0].scene).any(|it| {
+            record.sent.contains(&it.flight.id) && matches!(it.flight.progress, Progress::Moving(_))
+        });
+        if has_left && now.iter().any(|text| !text.is_empty() && !after.contains(text)) {
+            faults.push(format!("event {} replies before its node changes", session.cursor));
+        }
+        if pair[1].scene.verdict != first.scene.verdict {
+            faults.push(format!("the status gives event {} away", session.cursor));
+        }
+    }
+    faults.dedup();
+    faults
+}
+
+/// Returns the faults in the order of each move among `clips`.
+fn move_faults(clips: &[Session], frames: &[Frame]) -> Vec<String> {
+    let mut faults = Vec::new();
+    let mut first = 0;
+    for session in clips {
+        let last = first + (session.clip_ms() / FRAME_MS).ceil() as usize;
+        if session.clip().is_some_and(|clip| clip.kind == Kind::Move && clip.from < clip.to) {
+            faults.extend(order_faults(session, &frames[first..=last]));
+        }
+        first = last;
+    }
+    faults
 }
 
 fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
@@ -45,11 +99,11 @@ fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
             report("speaks early".to_string());
         }
         if let Some(frames) = frames(&session, &clips, room).filter(|_| !clips.is_empty()) {
-            let (start_ms, still_ms) = longest_still(&frames);
-            if still_ms > STILL_MAX_MS {
-                report(format!("stands still for {still_ms:.0} ms after {start_ms:.0} ms"));
-            }
-            if arrived.scene(room).as_ref() != frames.last().map(|(_, scene)| scene) {
+            broken_rules(&frames)
+                .into_iter()
+                .chain(move_faults(&clips, &frames))
+                .for_each(&mut report);
+            if arrived.scene(room).as_ref() != frames.last().map(|frame| &frame.scene) {
                 report("ends with another picture than its part's".to_string());
             }
         }
@@ -59,15 +113,48 @@ fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
 }
 
 #[test]
-fn a_way_is_short_keeps_moving_and_ends_before_its_text() {
+fn a_way_is_short_keeps_the_rules_of_motion_and_ends_before_its_text() {
     check_runs(faults);
 }
 
 #[test]
-fn like_steps_that_are_due_together_are_one_move() {
+fn the_first_step_of_a_kind_plays_alone_and_its_repeats_together() {
     // Three clinics store the write at events 5 to 7.
     let (clips, _) = watch(&at("quorum?at=2"), Action::Onward);
-    assert!(clips.iter().filter_map(Session::clip).any(|clip| (clip.from, clip.to) == (4, 7)));
+    let stores: Vec<_> = clips.iter().filter(|it| (5..=7).contains(&it.cursor)).collect();
+    let [first, repeats] = stores[..] else { panic!("{} moves", stores.len()) };
+    assert_eq!((first.cursor, repeats.cursor), (5, 7));
+    assert!(first.clip_ms() > repeats.clip_ms());
+    assert_eq!(words(first), words(repeats));
+    assert!(words(first).unwrap().starts_with("Clinic B stores"));
+}
+
+#[test]
+fn a_way_with_a_single_move_takes_about_two_seconds() {
+    let (clips, _) = watch(&at("two-phase-commit?at=0"), Action::Onward);
+    assert!(clips.len() == 1 && (2_000.0..3_000.0).contains(&total_ms(&clips)));
+}
+
+#[test]
+fn every_further_run_begins_with_a_statement_of_its_own() {
+    check_patterns(|lesson| {
+        let mut openings = Vec::new();
+        for link in chapters(lesson) {
+            let mut session = open(link);
+            while !session.ends_chapter() {
+                let (clips, arrived) = watch(&session, Action::Onward);
+                if arrived.trace.digest() != session.trace.digest() && arrived.is_further_run() {
+                    openings.push((arrived.link.clone(), clips.first().and_then(words)));
+                }
+                session = arrived;
+            }
+        }
+        let is_stated = |words: &Option<String>| {
+            words.as_ref().is_some_and(|it| it.starts_with("This is a new run, "))
+        };
+        let unstated = openings.iter().filter(|(_, words)| !is_stated(words));
+        unstated.map(|(link, words)| format!("{link}: {words:?}")).collect()
+    });
 }
 
 #[test]

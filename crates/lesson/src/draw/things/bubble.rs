@@ -3,8 +3,11 @@
 use crate::draw::color::Color;
 use crate::draw::geometry::Rect;
 use crate::draw::item::Item;
-use crate::draw::shape::Shape;
+use crate::draw::shape::{Geometry, Shape};
 use crate::draw::text;
+
+/// The outlines of a tail that points left, right and down.
+const TAILS: [&str; 3] = ["M0-6l-11 6 11 6", "M0-6l11 6-11 6", "M-6 0l6 11 6-11"];
 
 /// The side of a speech bubble that points at the speaker.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -29,9 +32,9 @@ pub fn bubble(key: &str, slot: Rect, label: &str, color: Color, tail: Tail) -> I
         Tail::Down => slot.part(0.0, slot.height - height, slot.width, height),
     };
     let tail = match tail {
-        Tail::Left => Shape::path(frame.at(1.0, height / 2.0), "M0-6l-11 6 11 6"),
-        Tail::Right => Shape::path(frame.at(frame.width - 1.0, height / 2.0), "M0-6l11 6-11 6"),
-        Tail::Down => Shape::path(frame.at(frame.width / 2.0, height - 1.0), "M-6 0l6 11 6-11"),
+        Tail::Left => Shape::path(frame.at(1.0, height / 2.0), TAILS[0]),
+        Tail::Right => Shape::path(frame.at(frame.width - 1.0, height / 2.0), TAILS[1]),
+        Tail::Down => Shape::path(frame.at(frame.width / 2.0, height - 1.0), TAILS[2]),
     };
     let line = |(row, label): (u32, String)| {
         let center = frame.at(frame.width / 2.0, 7.0 + LINE * (f64::from(row) + 0.5));
@@ -40,4 +43,11 @@ pub fn bubble(key: &str, slot: Rect, label: &str, color: Color, tail: Tail) -> I
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 12.0).tinted(color), tail.tinted(color)])
         .shapes((0..).zip(lines).map(line))
+}
+
+/// Returns the color of `item`, if it is a speech bubble.
+pub fn bubble_color(item: &Item) -> Option<Color> {
+    let tail = item.shapes.get(1)?;
+    let is_tail = matches!(&tail.geometry, Geometry::Path { d, .. } if TAILS.contains(&&**d));
+    tail.stroke.filter(|_| is_tail)
 }

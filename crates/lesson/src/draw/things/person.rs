@@ -51,3 +51,8 @@ pub fn person(key: &str, feet: Point, name: &str, appearance: (Color, Outfit), m
         ])
         .shapes((outfit == Outfit::Doctor).then_some(badge))
 }
+
+/// Whether `item` is a person.
+pub fn is_person(item: &Item) -> bool {
+    item.shapes.iter().any(|shape| shape.fill == Some(Color::SKIN))
+}

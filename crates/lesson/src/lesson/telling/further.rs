@@ -10,6 +10,7 @@ pub struct Further<L: Lesson> {
     pub(super) entry: Entry,
     pub(super) tell: Tell<L>,
     pub(super) scripts: &'static [Script<L>],
+    pub(super) opening: Option<&'static str>,
 }
 
 /// The way from a chapter into a further run.
@@ -30,7 +31,7 @@ impl<L: Lesson> Further<L> {
         query: &'static str,
         tell: Tell<L>,
     ) -> Self {
-        Further { id, entry: Entry { event, button, query }, tell, scripts: &[] }
+        Further { id, entry: Entry { event, button, query }, tell, scripts: &[], opening: None }
     }
 
     /// Creates a further run without a place in the chapter's own run. It can be added to a
@@ -48,6 +49,13 @@ impl<L: Lesson> Further<L> {
     /// Sets the [scripts for other settings](super::Plot::scripts).
     pub const fn scripts(self, scripts: &'static [Script<L>]) -> Self {
         Further { scripts, ..self }
+    }
+
+    /// Sets the subtitle with which the run begins to play. It states what differs from the run
+    /// before it, and does not give away the result.
+    #[doc(hidden)]
+    pub const fn opening_with(self, statement: &'static str) -> Self {
+        Further { opening: Some(statement), ..self }
     }
 }
 

@@ -1,4 +1,5 @@
-//! Declares a key moment: a part whose picture is built up in order, one cause after another.
+//! Declares the order in which a picture changes: in a key moment, a part whose picture is built up
+//! one cause after another, and in any other move.
 
 /// The order in which the items of a part's scene light up and change.
 ///
@@ -27,4 +28,14 @@ impl KeyMoment {
     pub const fn in_any_run(self) -> KeyMoment {
         KeyMoment { fits_any_run: true, ..self }
     }
+}
+
+/// The items that change before and after the values of the node that acts. Each field is a group,
+/// as in a [`KeyMoment`], with paths of at most two steps.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
+pub struct ChangeOrder {
+    /// The items that lead to those values, such as the banknotes of a balance.
+    pub causes: &'static str,
+    /// The parts of that node which follow from them, such as its lock.
+    pub effects: &'static str,
 }

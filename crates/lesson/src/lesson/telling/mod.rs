@@ -33,7 +33,7 @@ pub use faults::Obstacle;
 pub use faults::{Disturbance, RuleOff};
 pub use further::Further;
 #[doc(hidden)]
-pub use key_moment::KeyMoment;
+pub use key_moment::{ChangeOrder, KeyMoment};
 pub use label::{label, labels};
 #[doc(hidden)]
 pub use order::Order;

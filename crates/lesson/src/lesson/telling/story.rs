@@ -1,6 +1,8 @@
 //! Declares a pattern's chapters, and derives its [`Storyboard`] from their unchanged runs.
 
-use super::{Disturbance, Further, KeyMoment, Outcome, RuleOff, Run, Telling, ToldPart};
+use super::{
+    ChangeOrder, Disturbance, Further, KeyMoment, Outcome, RuleOff, Run, Telling, ToldPart,
+};
 use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
 use crate::lesson::{Lesson, Params, Values};
@@ -122,6 +124,7 @@ pub struct Story<L: Lesson> {
     layout_cues: Texts,
     repetitions: &'static [Repetition],
     key_moments: &'static [KeyMoment],
+    change_order: ChangeOrder,
     chapters: OnceLock<Storyboard>,
 }
 
@@ -153,6 +156,7 @@ impl<L: Lesson> Story<L> {
             layout_cues: &[],
             repetitions: &[],
             key_moments: &[],
+            change_order: ChangeOrder { causes: "", effects: "" },
             chapters: OnceLock::new(),
         }
     }
@@ -235,6 +239,13 @@ impl<L: Lesson> Story<L> {
         self
     }
 
+    /// Refines the order in which the items of a move change.
+    #[doc(hidden)]
+    pub const fn changing_in(mut self, order: ChangeOrder) -> Self {
+        self.change_order = order;
+        self
+    }
+
     /// Returns the unchanged chapters. The first call simulates their runs.
     pub fn storyboard(&self) -> &Storyboard {
         self.chapters.get_or_init(|| {
@@ -296,6 +307,10 @@ pub trait AnyStory: Sync {
     fn repetitions(&self) -> &'static [Repetition];
     /// Returns the [key moments](Story::key_moments) of all chapters.
     fn all_key_moments(&self) -> &'static [KeyMoment];
+    /// Returns the [order](Story::changing_in) in which the items of a move change.
+    fn change_order(&self) -> ChangeOrder;
+    /// Returns the [statement](Further::opening_with) that opens the further run at `place`.
+    fn opening_of(&self, place: Place) -> Option<&'static str>;
     /// Returns the [scripts](Plot::scripts) of `place` under these settings.
     fn scripts(&self, place: Place, values: &Values) -> Vec<Option<String>>;
 }
@@ -337,6 +352,14 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn all_key_moments(&self) -> &'static [KeyMoment] {
         self.key_moments
+    }
+
+    fn change_order(&self) -> ChangeOrder {
+        self.change_order
+    }
+
+    fn opening_of(&self, place: Place) -> Option<&'static str> {
+        self.further_run(place)?.opening
     }
 
     fn scripts(&self, (chapter, further): Place, values: &Values) -> Vec<Option<String>> {

@@ -19,14 +19,16 @@ pub(super) const FURTHER_RUNS: &[Further<Caching>] = &[
         "leases=on&skip=all\
          &do=0.delay.A-C.2.500ms~100ms.read.A~400ms.write.B.30~1s.read.B~7s.rush.A.8",
         fill_with_leases,
-    ),
+    )
+    .opening_with("This is a new run, with the same slow fill and with leases."),
     Further::new(
         CROWD_WITH_LEASES,
         48,
         "See the crowd with leases",
         "leases=on&skip=all&do=100ms.rush.A.8",
         crowd_with_leases,
-    ),
+    )
+    .opening_with("This is a new run, with the same crowd and with leases."),
 ];
 
 fn fill_with_leases(run: &Run, story: &mut Telling) -> Option<()> {

@@ -153,6 +153,9 @@ impl<'s> Fleet<'s> {
         let framing = match (is_close && !is_hiding, shot.has_cue(cue::TRAFFIC)) {
             (true, false) => Framing::Board,
             (true, true) if room != Room::Narrow => Framing::Traffic,
+            (true, true) if shot.has_cue(cue::CURVE) && detector.model.is_graded() => {
+                Framing::Board
+            }
             _ => Framing::Overview,
         };
         let layout = Layout::new(detector.services, room, framing)?;

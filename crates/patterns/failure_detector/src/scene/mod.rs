@@ -56,6 +56,8 @@ pub(super) mod cue {
     /// Adds the clients, the gateway and the monitor's orders to the close-up. The narrow layout
     /// has no room for them there, and shows the overview.
     pub(crate) const TRAFFIC: &str = "traffic";
+    /// Keeps the monitor's large curve in the narrow layout, in place of that overview.
+    pub(crate) const CURVE: &str = "curve";
     /// Follows Service 2.
     pub(crate) const SERVICE_2: &str = "service-2";
     /// Follows Service 2 and Service 3.
@@ -68,7 +70,8 @@ pub(super) mod cue {
     pub(crate) const LONG_TIMEOUT: &str = "long-timeout";
     /// Explains the dots under the curve, and hides φ, which the story has not introduced yet.
     pub(crate) const LEARNING: &str = "learning";
-    /// Marks the silences at which φ is 1 and 2.
+    /// Marks the silences at which φ is 1 and 2. It takes precedence over `LEARNING`, which its part
+    /// keeps for the way there.
     pub(crate) const SCALE: &str = "scale";
     /// Marks the newest gap, and shows how that gap changed the silence needed for a failover.
     pub(crate) const WIDENED: &str = "widened";

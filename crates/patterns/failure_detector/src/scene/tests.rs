@@ -67,7 +67,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
         ("slow-again", &["slow network", "On call"]),
         ("suspicious", &["silent 1.49 s", "1 gap in 1,000 is this long: φ = 3.0", "Alerted"]),
         ("adapts", &["new gap: 1.60 s", "failover after 2.59 s", "before: 1.89 s", "On call"]),
-        ("real-crash", &["Service 3 crashed", "get no answers", "sees only silence"]),
+        ("real-crash", &["Service 3 crashed", "get no answers", "gaps of Service 3", "silent "]),
         ("sure-enough", &["silent 1.63 s", "φ = 8.0", "Fail over Service 3", "Replace Service 3"]),
         ("standby-serves", &["waited 1.65 s", "Service 3 starting", "has taken over"]),
         ("back-to-normal", &["Fail back Service 3", "outage of 2.91 s: ignored"]),
@@ -85,6 +85,7 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
         }
     }
     assert_shows(&scene_of_part("adapts", Room::Narrow), &["failover after 2.59 s"]);
+    assert_shows(&scene_of_part("sure-enough", Room::Narrow), &["gaps of Service 3", "φ = 8.0"]);
     assert_shows(&scene_of_part("suspicious", Room::Narrow), &["1 gap in 1,000", "Alerted"]);
 }
 

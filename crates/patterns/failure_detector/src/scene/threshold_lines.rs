@@ -30,28 +30,31 @@ pub(crate) fn threshold_lines(
         let has_alert = descendant(monitor, close_up::ALERT).is_some();
         (close_up::plot(&fleet, &view.watch.gaps), has_alert)
     };
-    let line = |setting: &'static str, phi: f64, share: f64, color: Color| {
-        let crossing = detector.crossing(&view.watch.gaps, phi);
-        let (detector, fit) = (detector.clone(), detector.fit(&view.watch.gaps));
-        let height = plot.frame().height;
-        let value_at = move |x: f64| {
-            let silence = Span(plot.gap_at(x) as u64);
-            libm::round(10.0 * detector.level_of(&fit, silence)) as i64
+    let line =
+        |(setting, key): (&'static str, &'static str), phi: f64, share: f64, color: Color| {
+            let crossing = detector.crossing(&view.watch.gaps, phi);
+            let (detector, fit) = (detector.clone(), detector.fit(&view.watch.gaps));
+            let height = plot.frame().height;
+            let value_at = move |x: f64| {
+                let silence = Span(plot.gap_at(x) as u64);
+                libm::round(10.0 * detector.level_of(&fit, silence)) as i64
+            };
+            let foot = plot.on_axis(crossing.0 as f64);
+            SettingLine {
+                setting,
+                key,
+                foot,
+                height,
+                knob: share * height,
+                color,
+                value_at: Rc::new(value_at),
+            }
         };
-        let foot = plot.on_axis(crossing.0 as f64);
-        SettingLine {
-            setting,
-            foot,
-            height,
-            knob: share * height,
-            color,
-            value_at: Rc::new(value_at),
-        }
-    };
     // The inset's line is only a short tick on the axis.
-    let share = if scene.item(INSET).is_some() { 0.3 } else { 0.75 };
-    let mut lines = vec![line("phi", detector.threshold(), share, Color::Bad)];
-    lines.extend(has_alert.then(|| line("alert", alert, 0.4, Color::Warn)));
+    let is_inset = scene.item(INSET).is_some();
+    let (share, key) = if is_inset { (0.3, curve::SKETCH) } else { (0.75, close_up::FAILOVER) };
+    let mut lines = vec![line(("phi", key), detector.threshold(), share, Color::Bad)];
+    lines.extend(has_alert.then(|| line(("alert", close_up::ALERT), alert, 0.4, Color::Warn)));
     Some(lines)
 }
 

@@ -8,7 +8,7 @@ use crate::FailureDetector;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::{Further, Plot, Story};
-use crate::scene::cue::{CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC};
+use crate::scene::cue::{CLOSE_UP, CURVE, PAIR, SERVICE_2, TIMELINE, TRAFFIC};
 use crate::scene::key_moments::KEY_MOMENTS;
 use crate::split_story;
 use crate::text::STORY_SETTINGS;
@@ -61,7 +61,7 @@ pub(crate) static STORY: Story<FailureDetector> =
         ])
         .key_moments(KEY_MOMENTS)
         .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
-        .layout_cues(&[CLOSE_UP, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
+        .layout_cues(&[CLOSE_UP, CURVE, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
 
 const PROBLEM: Plot<FailureDetector> = Plot::new(
     "The problem",
@@ -91,6 +91,7 @@ const WITH_HIGHER_THRESHOLD: Further<FailureDetector> = Further::new(
     "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
     further_runs::higher_threshold,
 )
+.opening_with("This is a new run, with a failover threshold of 16.")
 .scripts(&[chapter_scripts::crash_and_short_pause]);
 
 const WITH_SWIM: Further<FailureDetector> = Further::new(
@@ -100,6 +101,7 @@ const WITH_SWIM: Further<FailureDetector> = Further::new(
     "detector=swim&members=5&skip=all&do=1s.pause.M3~3.5s.resume.M3",
     further_runs::time_to_object,
 )
+.opening_with("This is a new run, in which the members watch each other with SWIM.")
 .scripts(&[chapter_scripts::paused_service]);
 
 pub(super) const MONITOR: &[&str] = &["monitor"];

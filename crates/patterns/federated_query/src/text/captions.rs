@@ -8,7 +8,7 @@ use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Command, Message, Note, SubId, Timer};
 use crate::engine::query_engine::SubQueryRun;
 use crate::engine::split::Request;
-use crate::kit::words::capitalize;
+use crate::kit::words::{capitalize, pluralize};
 use crate::lesson::{Moment, Switch};
 use crate::sim::{Event, NodeId, Outcome, World};
 use pieces::mishap;
@@ -142,7 +142,10 @@ fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
         (Timer::Retry(_), None) => " has waited too long",
         (Timer::Begin, Some(_)) => " queries the data",
         (Timer::Begin, None) => " is due to send a query",
-        (Timer::Copy, Some(_)) => " requests tables to copy",
+        (Timer::Copy, Some(_)) => {
+            let tables = pluralize(now.sent().count() as u64, "table");
+            return sentence(&[&who, " requests ", &tables, " to copy"]);
+        }
         (Timer::Copy, None) => " is due for a new copy",
         (Timer::Tick, Some(_)) if now.sent().all(|it| !now.world.reaches(node, it.name.to)) => {
             " cannot get its update past the cut"

@@ -20,14 +20,16 @@ pub(super) const FURTHER_RUNS: &[Further<Idempotency>] = &[
         "See the same crash with an outbox",
         "skip=all&do=0.drop.W-S.1~100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S",
         save_the_message,
-    ),
+    )
+    .opening_with("This is a new run, with the same crash and an outbox."),
     Further::new(
         KEYS_EXPIRE,
         9,
         "See a retry after its key has expired",
         "skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana~700ms.pause.Ana~90s.resume.Ana",
         keys_expire,
-    ),
+    )
+    .opening_with("This is a new run, in which the retry comes much later."),
 ];
 
 fn save_the_message(run: &Run, story: &mut Telling) -> Option<()> {

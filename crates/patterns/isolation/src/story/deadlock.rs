@@ -16,7 +16,8 @@ pub(super) const TWO_LOCKS: Further<Isolation> = Further::unplaced(
     "skip=all&do=100ms.add.A.adults.1~200ms.add.B.kids.1~300ms.add.A.kids.-1\
      ~400ms.add.B.adults.-1~500ms.commit.A~600ms.commit.B",
     tell,
-);
+)
+.opening_with("This is a new run, in which both clerks change the same two rows.");
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let (waits, _) = run.first(0, |Note(tx, step)| {

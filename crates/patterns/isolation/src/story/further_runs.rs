@@ -20,7 +20,8 @@ pub(super) const AFTER_PROBLEM: &[Further<Isolation>] = &[Further::new(
     "level=read-committed&skip=all\
      &do=100ms.sell.A.adults.2~200ms.sell.B.adults.2~300ms.commit.A~400ms.commit.B",
     one_level_up,
-)];
+)
+.opening_with("This is a new run, with the same sales at read committed.")];
 
 pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
     Further::new(
@@ -30,7 +31,8 @@ pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
         "level=serializable&skip=all&do=100ms.read.A.all~200ms.read.B.all\
          ~300ms.sell.A.kids.2~400ms.sell.B.adults.2~500ms.commit.A~600ms.commit.B",
         strictest_level,
-    ),
+    )
+    .opening_with("This is a new run, with the same sales at serializable."),
     Further::new(
         LOCKS_INSTEAD,
         18,
@@ -38,7 +40,8 @@ pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
         "level=read-committed&for_update=on&skip=all&do=100ms.read.A.all~200ms.read.B.all\
          ~300ms.sell.A.kids.2~400ms.sell.B.adults.2~500ms.commit.A~600ms.commit.B",
         locks_instead,
-    ),
+    )
+    .opening_with("This is a new run, in which both clerks lock the rows that they read."),
     Further::new(
         NEW_ROWS,
         18,
@@ -46,7 +49,8 @@ pub(super) const AFTER_LIMIT: &[Further<Isolation>] = &[
         "level=read-committed&for_update=on&skip=all&do=100ms.read.A.all~200ms.read.B.all\
          ~300ms.sell.A.dogs.2~400ms.sell.B.cats.2~500ms.commit.A~600ms.commit.B",
         new_rows,
-    ),
+    )
+    .opening_with("This is a new run, in which the clerks sell new kinds of tickets."),
     deadlock::TWO_LOCKS,
 ];
 

@@ -22,20 +22,23 @@ macro_rules! exchange {
 }
 
 pub(super) const AFTER_PATTERN: &[Further<Isolation>] = &[
-    Further::new(ONE_MOMENT, 17, "See two reads of one snapshot", exchange!(), one_moment),
+    Further::new(ONE_MOMENT, 17, "See two reads of one snapshot", exchange!(), one_moment)
+        .opening_with("This is a new run, in which Ben changes rows while Ana counts."),
     Further::unplaced(
         TWO_MOMENTS,
         "See read skew",
         concat!("level=read-committed&", exchange!()),
         |run, story| second_read(run, story, TWO_MOMENTS),
-    ),
+    )
+    .opening_with("This is a new run, with the same statements at read committed."),
     Further::unplaced(
         SAME_QUERY,
         "See the same query twice",
         "level=read-committed&skip=all&do=100ms.read.A.all~200ms.add.B.adults.1\
          ~300ms.set.B.dogs.1~400ms.commit.B~500ms.read.A.all~600ms.commit.A",
         same_query,
-    ),
+    )
+    .opening_with("This is a new run, in which Ana runs one query twice."),
 ];
 
 const KIDS: Question =

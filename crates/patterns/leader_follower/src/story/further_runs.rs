@@ -27,6 +27,7 @@ pub(super) const FURTHER_RUNS: &[Further<LeaderFollower>] = &[
          350ms.crash.A~400ms.failover.M~750ms.reload.Ana.B",
         second_copy,
     )
+    .opening_with("This is a new run, in which the leader waits for a second copy.")
     .scripts(&[chapter_scripts::second_copy]),
     Further::new(
         CONSISTENT_OR_AVAILABLE,
@@ -36,6 +37,7 @@ pub(super) const FURTHER_RUNS: &[Further<LeaderFollower>] = &[
          250ms.reload.Ben.B",
         partition,
     )
+    .opening_with("This is a new run, in which the leader is cut off.")
     .scripts(&[chapter_scripts::partition]),
 ];
 

@@ -27,21 +27,24 @@ pub(super) const FURTHER_RUNS: &[Further<MessageQueue>] = &[
         "See the same pause with a dock that remembers",
         "skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1",
         idempotent,
-    ),
+    )
+    .opening_with("This is a new run, in which the dock remembers what it has shipped."),
     Further::new(
         AT_LEAST_ONCE,
         CHAPTER_END,
         "See a crash with the commit after the work",
         "off=dedup&skip=all&do=100ms.order.S.Ana~980ms.crash.P1~7s.restart.P1",
         |run, story| one_crash(run, story, AT_LEAST_ONCE),
-    ),
+    )
+    .opening_with("This is a new run, in which packers commit after their work."),
     Further::new(
         AT_MOST_ONCE,
         CHAPTER_END,
         "See the same crash with the commit before the work",
         "off=dedup&commit=before&skip=all&do=100ms.order.S.Ana~980ms.crash.P1~7s.restart.P1",
         |run, story| one_crash(run, story, AT_MOST_ONCE),
-    ),
+    )
+    .opening_with("This is a new run, in which packers commit before their work."),
 ];
 
 fn idempotent(run: &Run, story: &mut Telling) -> Option<()> {

@@ -25,6 +25,7 @@ pub(super) const FIRST_COLOR: Further<Paxos> = Further::new(
     concat!("protocol=first&", both!("~0.crash.B~0.drop.M-C.1")),
     keep_first,
 )
+.opening_with("This is a new run, in which acceptors keep their first color.")
 .scripts(&[|Paxos(settings)| (settings.n < 3).then(|| split_vote(settings).to_string())]);
 
 pub(super) const BACKOFF: Further<Paxos> = Further::new(
@@ -33,7 +34,8 @@ pub(super) const BACKOFF: Further<Paxos> = Further::new(
     "See the duel with backoff",
     "backoff=on&skip=all&do=100ms.propose.M.gold~130ms.propose.T.purple",
     with_backoff,
-);
+)
+.opening_with("This is a new run, in which the robots wait before they retry.");
 
 fn keep_first(run: &Run, story: &mut Telling) -> Option<()> {
     let Paxos(settings) = run.settings;

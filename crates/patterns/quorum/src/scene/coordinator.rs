@@ -7,11 +7,11 @@ use super::orders::stopped_clinic;
 use super::requests::{Request, State};
 use super::{SceneContext, color};
 use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Item, Rect, Room, Shape, things};
+use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, things};
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::{clinic, letter};
-use crate::sim::Status;
+use crate::sim::{NodeId, Status};
 
 const LOST: &str = "A crash lost the request";
 
@@ -19,22 +19,22 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
     let (frame, request) = (ctx.layout.coordinator(side), ctx.requests.latest(side));
     let node = ctx.requests.clinic(side).or_else(|| stopped_clinic(ctx.shot, side));
     let status = node.map_or(Status::Up, |node| ctx.shot.status(node));
-    let (item, body) = match ctx.layout.room {
+    let body = body(ctx, side);
+    let item = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
             let name = if ctx.kind(side) == OpKind::Write {
                 "Write coordinator"
             } else {
                 "Read coordinator"
             };
-            let item = things::server(key, frame, name, color(side), status);
-            (item, frame.part(0.0, 34.0, frame.width, 56.0))
+            things::server(key, frame, name, color(side), status)
         }
         Room::Narrow => {
             let outage = things::outage(status);
             let panel = Shape::rect(frame, 10.0);
             let panel =
                 outage.map_or(panel.clone(), |(_, it, _)| panel.tinted(it).dash(Dash::Dashed));
-            (Item::new(key, frame).shape(panel), frame)
+            Item::new(key, frame).shape(panel)
         }
     };
     let is_untaken = ctx.requests.untaken(side).is_some();
@@ -63,6 +63,38 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
         Some(node) => item.part_of(node),
         None => item,
     }
+}
+
+/// Returns the part of the coordinator's box below its name.
+fn body(ctx: &SceneContext<'_>, side: OpKind) -> Rect {
+    let frame = ctx.layout.coordinator(side);
+    if ctx.layout.is_wide() { frame.part(0.0, 34.0, frame.width, 56.0) } else { frame }
+}
+
+/// Returns the center of the circle with this index, among `needs` of them.
+fn slot(body: Rect, index: u16, needs: u16) -> Point {
+    let step = ((body.width - 8.0) / f64::from(needs.max(1))).min(30.0);
+    let offset = step * (f64::from(index) - f64::from(needs.saturating_sub(1)) / 2.0);
+    body.at(body.width / 2.0 + offset, 38.0)
+}
+
+/// Returns the center of the circle that was filled last, if the clinic `from` has filled it.
+pub(super) fn latest_slot(
+    ctx: &SceneContext<'_>,
+    side: OpKind,
+    request: &Request,
+    from: NodeId,
+) -> Option<Point> {
+    let is_read = request.reads_first() || ctx.kind(side) == OpKind::Read;
+    let write_back = request.write_back_acks(ctx.lesson).filter(|acks| !acks.is_empty());
+    let needs = match &write_back {
+        Some(_) => ctx.lesson.w,
+        None if is_read => ctx.lesson.replies_needed(),
+        None => ctx.lesson.acks_needed(),
+    };
+    let counted = write_back.as_deref().unwrap_or(&request.counted);
+    counted.last().filter(|(latest, _)| *latest == from)?;
+    Some(slot(body(ctx, side), counted.len() as u16 - 1, needs))
 }
 
 /// Returns the coordinator's reply counter: a line such as "Has 2 ACKs, needs 3", and below it one
@@ -98,10 +130,8 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
     };
     let ink = if request.is_some_and(Request::has_failed) { Color::Bad } else { Color::Ink };
     let tally = Shape::label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);
-    let step = ((body.width - 8.0) / f64::from(needs.max(1))).min(30.0);
     let pip = |index: u16| {
-        let offset = step * (f64::from(index) - f64::from(needs - 1) / 2.0);
-        let center = body.at(body.width / 2.0 + offset, 38.0);
+        let center = slot(body, index, needs);
         let ring = Shape::circle(center, 11.0);
         let (key, shapes) = match counted.get(usize::from(index)) {
             Some((from, _)) => {

@@ -7,8 +7,6 @@ pub(crate) const NO_QUORUMS: &str = "no-quorums";
 pub(crate) const NO_OVERLAP: &str = "no-overlap";
 /// Frame the two quorums, which have no clinic in common, and mark the copies that the read missed.
 pub(crate) const APART: &str = "apart";
-/// Draw the slow messages of a finished write as one, so that they do not cover the read.
-pub(crate) const SLOW_AS_ONE: &str = "slow-as-one";
 /// Show the panel that states the chapter's rules, such as how many ACKs a write needs.
 pub(crate) const SETUP: &str = "setup";
 /// Do not show read repair yet.

@@ -12,6 +12,13 @@ use crate::sim::NodeId;
 /// Maximum number of clinics in the presenting and narrow layouts.
 const SMALL_ROOM_MAX: u16 = 9;
 
+/// The direction of a track.
+#[derive(Copy, Clone)]
+pub(super) enum Toward {
+    Clinic,
+    Coordinator,
+}
+
 pub(super) struct Layout {
     pub(super) room: Room,
     /// The number of clinics, including fallback nodes.
@@ -100,25 +107,22 @@ impl Layout {
         let bend = (knee.y - start.y) * (0.85 - (end.x - start.x).abs() / 1_400.0);
         let curve =
             Track::from(start).curve_to(start.offset(0.0, bend), knee.offset(0.0, -bend), knee);
-        curve.line_to(end).resting_before_end(if self.room == Room::Wide { 34.0 } else { 28.0 })
+        curve.line_to(end).resting_before_end(self.resting_distance())
     }
 
-    /// Returns a track that starts at the writing doctor and runs above the other messages. It is
-    /// for a write during a read, so its message rests beside the doctor, away from the read.
-    pub(super) fn bypass(&self, node: NodeId) -> Track {
-        let (start, rest) = match self.room {
-            Room::Wide => (Point::new(88.0, 112.0), 76.0),
-            Room::Presenting => (Point::new(81.0, 101.0), 62.0),
-            Room::Narrow => (Point::new(1.0, 98.0), 28.0),
-        };
-        let end = self.roof(node);
-        let turn = Point::new((end.x - 20.0).max(start.x + 2.0 * rest), start.y);
-        let (corner, knee) = (turn.offset(20.0, 0.0), Point::new(end.x, start.y + 40.0));
-        let track =
-            Track::from(start).line_to(turn).curve_to(corner, knee.offset(0.0, -20.0), knee);
-        let track = track.line_to(end);
-        let length = track.length();
-        track.resting_before_end(length - rest)
+    /// Returns `track` with its messages one place further from the clinic, because a slow write
+    /// rests in the usual place.
+    pub(super) fn behind_slow_write(&self, track: Track, toward: Toward) -> Track {
+        let distance = self.resting_distance() + if self.room == Room::Wide { 42.0 } else { 34.0 };
+        match toward {
+            Toward::Clinic => track.resting_before_end(distance),
+            Toward::Coordinator => track.reversed().resting_before_end(distance).reversed(),
+        }
+    }
+
+    /// Returns the distance from a clinic at which its messages rest.
+    fn resting_distance(&self) -> f64 {
+        if self.room == Room::Wide { 34.0 } else { 28.0 }
     }
 
     /// Returns an arc from one clinic to another, or to itself.

@@ -1,17 +1,23 @@
-//! Draws the messages in flight, with their colors and labels, such as "ACK" or "late reply". The
-//! paths (tracks) from a coordinator to the clinics are drawn only for the most recent request.
+//! Draws the messages in flight, with their colors and labels, such as "ACK" or "Write v2". A message
+//! that has outlived its request is dimmed, and a reply that counts lands on its slot. The paths
+//! (tracks) from a coordinator to the clinics are drawn only for the most recent request.
 
 use super::clinic::is_current;
-use super::cue::{NO_QUORUMS, NO_REPAIR, SLOW_AS_ONE};
+use super::coordinator::latest_slot;
+use super::cue::{NO_QUORUMS, NO_REPAIR};
 use super::labels::{allergies, capitalized, contents, first_fitting, short_version, version};
+use super::layout::Toward;
 use super::{SceneContext, WRITE, color};
 use crate::Quorum;
-use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
+use crate::draw::{CapsuleContent, Color, Flight, Point, Progress, Scene, Track};
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::{Copy, letter};
 use crate::lesson::SentMessage;
 use crate::sim::{NodeId, OpId};
+
+/// The opacity of a message that has outlived its request.
+const DIMMED: f64 = 0.55;
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let side = ctx.requests.active();
@@ -30,25 +36,22 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let flights = ctx.shot.flights();
-    let is_slow = |delivery: Flight, message: &Message| {
-        let is_write = |op| ctx.requests.write.as_ref().is_some_and(|write| write.op == op);
-        matches!(message, Message::Write { op, .. } if is_write(*op))
-            && ctx.shot.has_cue(SLOW_AS_ONE)
-            && is_obsolete(ctx, delivery, message)
-    };
-    let slow = flights.iter().filter(|(delivery, sent)| is_slow(*delivery, sent.message)).count();
-    let mut slow_label = Some(CapsuleContent::new(format!("{slow} slow writes"), "slow"));
-    for (delivery, sent) in flights {
-        if slow > 1 && is_slow(delivery, sent.message) {
-            if let Some(label) = slow_label.take() {
-                scene.deliver(delivery, track(ctx, &sent), label.colored(WRITE));
-            }
-            continue;
+    let mut slow_to = Vec::new();
+    for (delivery, sent) in &flights {
+        if matches!(sent.message, Message::Write { .. })
+            && is_obsolete(ctx, *delivery, sent.message)
+        {
+            slow_to.push(sent.to);
         }
+    }
+    for (delivery, sent) in flights {
         if ctx.shot.has_cue(NO_REPAIR) && matches!(sent.message, Message::Repair { .. }) {
             continue;
         }
-        let (track, mut content) = (track(ctx, &sent), capsule_content(ctx, sent.message));
+        let (mut track, mut content) = (track(ctx, &sent), capsule_content(ctx, sent.message));
+        if let Some((_, toward)) = passed_clinic(&sent).filter(|(it, _)| slow_to.contains(it)) {
+            track = ctx.layout.behind_slow_write(track, toward);
+        }
         if ctx.layout.clinic(NodeId(0)).width < 100.0 || ctx.layout.has_two_lanes {
             // A full label would cover the neighboring tracks.
             content.label.clone_from(&content.short);
@@ -58,13 +61,53 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         }
         if delivery.progress == Progress::Arrived && content.color == Some(Color::Bad) {
             scene.send(delivery, track, content);
-        } else if is_obsolete(ctx, delivery, sent.message) {
-            let label = Some(obsolete_label(ctx, &sent)).filter(|_| !ctx.layout.has_two_lanes);
-            let label = label.unwrap_or_default();
-            scene.deliver(delivery, track, CapsuleContent { color: content.color, ..label });
-        } else {
-            scene.deliver(delivery, track, content);
+            continue;
         }
+        if let Some(slot) = slot_of(ctx, delivery, sent.message) {
+            track = track.line_to(slot);
+        }
+        let is_dimmed = is_obsolete(ctx, delivery, sent.message);
+        let is_forgotten = is_dimmed && (ctx.layout.has_two_lanes || !is_latest(ctx, sent.message));
+        if is_forgotten {
+            content = CapsuleContent { color: content.color, ..CapsuleContent::default() };
+        }
+        scene.deliver(delivery, track, content);
+        if let Some(capsule) = scene.capsules.last_mut().filter(|_| is_dimmed && !is_forgotten) {
+            capsule.opacity = DIMMED;
+        }
+    }
+}
+
+/// Returns the clinic on whose track a message of a read or of its repair travels.
+fn passed_clinic(sent: &SentMessage<'_, Quorum>) -> Option<(NodeId, Toward)> {
+    match sent.message {
+        Message::Read { .. } | Message::Repair { .. } => Some((sent.to, Toward::Clinic)),
+        Message::Has { .. } => Some((sent.from, Toward::Coordinator)),
+        _ => None,
+    }
+}
+
+/// Returns the coordinator's slot that `message` fills, if it is a reply that has just counted.
+fn slot_of(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> Option<Point> {
+    let (Message::Ack { op, .. } | Message::Has { op, .. }) = message else { return None };
+    let open = ctx.shot.before.history().entries.get(op).filter(|entry| entry.ended.is_none())?;
+    let side = side_of(ctx, *op, open.ask);
+    let is_drawn = ctx.layout.is_wide() || side == ctx.requests.active();
+    let has_arrived = delivery.progress == Progress::Arrived;
+    let request = ctx.requests.latest(side).filter(|it| it.op == *op && is_drawn && has_arrived)?;
+    latest_slot(ctx, side, request, ctx.shot.trace.letters[delivery.id as usize].name.from)
+}
+
+/// Whether `message` belongs to the latest write or the latest read. Others get no label.
+fn is_latest(ctx: &SceneContext<'_>, message: &Message) -> bool {
+    let is_of = |side: OpKind, op: &OpId| ctx.requests.latest(side).is_some_and(|it| it.op == *op);
+    match message {
+        Message::Write { op, .. } => is_of(OpKind::Write, op),
+        Message::Has { op, .. } => ctx.layout.is_wide() && is_of(OpKind::Read, op),
+        Message::Ack { op, .. } => {
+            is_of(OpKind::Read, op) || ctx.layout.is_wide() && is_of(OpKind::Write, op)
+        }
+        _ => false,
     }
 }
 
@@ -82,39 +125,6 @@ fn lane_content(
     };
     let label = first_fitting(&[entry, short.label], max_width);
     CapsuleContent { color: short.color, ..CapsuleContent::new(label.clone(), label) }
-}
-
-/// Returns the label of a message that has outlived its request. Only messages of the latest write
-/// and read get one. A late reply shows its version if that would have changed the read's answer.
-fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> CapsuleContent {
-    let latest = |side: OpKind, op: &OpId| ctx.requests.latest(side).filter(|it| it.op == *op);
-    match sent.message {
-        Message::Write { op, .. } if latest(OpKind::Write, op).is_some() => {
-            let to = if ctx.layout.is_wide() {
-                format!(" write to {}", letter(sent.to.0))
-            } else {
-                "".into()
-            };
-            CapsuleContent::new(format!("slow{to}"), "slow")
-        }
-        Message::Has { op, copy, .. } if ctx.layout.is_wide() => {
-            let answer = latest(OpKind::Read, op).and_then(|read| read.answer());
-            if answer.is_some_and(|it| !it.covers(copy.newest(), ctx.lesson.conflict)) {
-                CapsuleContent::new(format!("late reply: {}", short_version(copy)), "late")
-            } else if answer.is_some() {
-                CapsuleContent::new("late reply", "late")
-            } else {
-                CapsuleContent::default()
-            }
-        }
-        Message::Ack { op, .. } if ctx.layout.is_wide() && latest(OpKind::Write, op).is_some() => {
-            CapsuleContent::new("late ACK", "late")
-        }
-        Message::Ack { op, .. } if latest(OpKind::Read, op).is_some() => {
-            CapsuleContent::new(if ctx.layout.is_wide() { "late ACK" } else { "late" }, "late")
-        }
-        _ => CapsuleContent::default(),
-    }
 }
 
 /// Returns whether a message in flight no longer matters to its request. A reply is obsolete once
@@ -158,12 +168,11 @@ fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
         let entry = ctx.shot.world.history().entries.get(op);
         entry.map(|entry| side_of(ctx, *op, entry.ask)).filter(|it| is_coordinated_by(*it, op.at))
     };
-    let is_reading = ctx.kind(ctx.requests.active()) == OpKind::Read;
-    let write = ctx.requests.write.as_ref();
-    let write = write.filter(|it| !is_shown(OpKind::Write) || is_reading && !it.is_open());
+    let is_latest_write = |op: &OpId| ctx.requests.write.as_ref().is_some_and(|it| it.op == *op);
     let track = match sent.message {
-        Message::Write { op, .. } if write.is_some_and(|write| write.op == *op) => {
-            Some(ctx.layout.bypass(sent.to))
+        // A slow write stays on its track, even where the read has taken its coordinator's place.
+        Message::Write { op, .. } if is_latest_write(op) => {
+            Some(ctx.layout.to_clinic(OpKind::Write, sent.to))
         }
         Message::Write { op, .. } | Message::Hint { op, .. } | Message::Read { op, .. } => {
             shown_kind(op).map(|side| ctx.layout.to_clinic(side, sent.to))

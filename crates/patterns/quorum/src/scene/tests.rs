@@ -54,8 +54,11 @@ fn the_slow_write_has_a_label_in_every_room() {
     for id in ["another-clinic", "dangerous-answer", "asks-every-clinic", "quorums-overlap"] {
         for room in Room::ALL {
             let scene = part(id, room);
-            let slow = scene.capsules.iter().find(|capsule| capsule.content.short == "slow");
-            assert!(slow.is_some_and(|capsule| capsule.form != Form::Dot), "{id} in {room:?}");
+            let slow = scene.capsules.iter().find(|capsule| capsule.content.label == "Write v2");
+            assert!(
+                slow.is_some_and(|it| it.form != Form::Dot && it.opacity < 1.0),
+                "{id} in {room:?}"
+            );
         }
     }
 }

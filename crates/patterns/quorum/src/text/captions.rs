@@ -150,6 +150,17 @@ fn ack(now: &Now, op: OpId, from: NodeId) -> String {
     receipt(now, op, "an ACK", from) + &standing
 }
 
+/// Says why the clinic `from` gets a repair, and names the others that the read has found stale.
+fn stale_like(now: &Now, op: OpId, from: NodeId, newest: &Copy) -> String {
+    let heard = now.world.node(op.at).ops.get(&op.number).into_iter().flat_map(|it| &it.heard);
+    let stale = heard.filter(|(other, copy)| **other != from && *copy != newest);
+    match stale.map(|(other, _)| *other).collect::<Vec<_>>()[..] {
+        [] => ". That chart is stale".to_string(),
+        [other] => format!(". Like {}, that clinic needs a repair", clinic(other)),
+        ref others => format!(". Like {} others, that clinic needs a repair", others.len()),
+    }
+}
+
 fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> String {
     let version = copy_label(copy);
     let needs = now.protocol.replies_needed();
@@ -158,9 +169,7 @@ fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> String {
         Some((_, Note::Stale { .. })) if now.notes().count() > 1 => {
             return clinic(from) + "'s late reply brings " + &version;
         }
-        Some((_, Note::Stale { .. })) => {
-            ". Each stale chart it finds needs the newest version".to_string()
-        }
+        Some((_, Note::Stale { newest, .. })) => stale_like(now, op, from, newest),
         Some((_, Note::Answered { .. })) if now.notes().count() <= 2 => {
             let owner = coordinator(now.world, op);
             return format!(

@@ -16,7 +16,8 @@ pub(super) const FURTHER_RUNS: &[Further<Sharding>] = &[Further::new(
     "Play it with a cache",
     "nodes=4&traffic=24&hot=50%&latency=constant&cache=on",
     with_a_cache,
-)];
+)
+.opening_with("This is a new run, with the same traffic and a cache.")];
 
 /// Number of cache hits until the part is shown, by when the first queue is gone.
 const HITS_SHOWN: usize = 6;

@@ -168,7 +168,13 @@ fn effect_on_shard(now: &Now<'_>, shard: &Shard, message: &Message) -> String {
             ", but cannot report Done until its handoff has an ACK"
         }
         (Message::NewMap(_), _) => {
-            return format!(" and waits for {}", pluralize(shard.expected.len(), "handoff"));
+            return match shard.expected.len() {
+                1 => " and waits for 1 handoff".to_string(),
+                count => format!(
+                    " and waits for {count} handoffs. Each old owner sends one, even if it has no \
+                     cart to move"
+                ),
+            };
         }
         (Message::Handoff { .. }, _) => ". It stores nothing, and only sends an ACK",
         _ => "",

@@ -5,7 +5,9 @@
 use super::{SceneContext, log};
 use crate::checks::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, text, things};
+use crate::draw::{
+    Anchor, Color, Dash, Geometry, Item, Point, Rect, Room, Shape, Sign, text, things,
+};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::{Bank, Stage};
 use crate::engine::record::{Task, account, money, node, signed};
@@ -14,6 +16,9 @@ use crate::sim::{NodeId, Span, Status};
 
 /// Number of banknote icons that together stand for the initial total of all accounts.
 const BANKNOTES: i64 = 10;
+/// The angle of an open padlock's shackle, and the bearing of its hinge from the padlock's center.
+const OPEN: f64 = -50.0;
+const SHACKLE_BEARING: f64 = -68.2;
 
 /// Returns the color of a participant.
 pub(super) fn color(id: NodeId) -> Color {
@@ -157,10 +162,36 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let taken = chip.as_ref().map_or(0.0, |chip| chip.bounds.width + 4.0);
     item.shapes([title.fill(Color::Soft), balance.fill(balance_color(bank))])
         .children(change)
-        .children(bank.lock.map(|_| things::padlock("lock", hall.at(hall.width - 24.0, 28.0), 1.7)))
+        .children(lock(ctx, (id, bank), hall.at(hall.width - 24.0, 30.0), 1.7))
         .children(banknotes(ctx, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
         .children(log::tail(ctx, id, base.part(10.0, 0.0, base.width - 18.0 - taken, base.height)))
         .children(chip)
+}
+
+/// Returns the padlock of a locked account. At the event that unlocks it, the padlock is open.
+fn lock(
+    ctx: &SceneContext<'_>,
+    (id, bank): (NodeId, &Bank),
+    at: Point,
+    scale: f64,
+) -> Option<Item> {
+    let mut lock = things::padlock("lock", at, scale);
+    if bank.lock.is_some() {
+        return Some(lock);
+    }
+    let was_locked = bank_state(ctx.lesson, ctx.shot.before, id).lock.is_some();
+    if !was_locked || ctx.shot.status(id) != Status::Up || ctx.shot.has_cue(live::CUE) {
+        return None;
+    }
+    // The shackle swings around its left leg.
+    let hinge = Point::new(-5.0 * scale, -2.0 * scale);
+    let swung = Point::default().polar(hinge.distance(Point::default()), SHACKLE_BEARING + OPEN);
+    let shackle = lock.shapes.first_mut()?;
+    if let Geometry::Path { at, degrees, .. } = &mut shackle.geometry {
+        *at = at.offset(hinge.x - swung.x, hinge.y - swung.y);
+        *degrees = OPEN;
+    }
+    Some(Item { opacity: 0.6, ..lock })
 }
 
 fn balance_color(bank: &Bank) -> Color {
@@ -178,6 +209,8 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     let note = |index: i64| {
         let frame = row.part(step * index as f64, 0.0, step - 3.0, row.height);
         let paper = Shape::rect(frame, 3.0).fill(Color::BANKNOTE).stroke(Color::Ink, 1.2);
+        // A promised banknote is another item than the real one, which enters in its place.
+        let key = format!("note-{index}{}", if index >= current { "-promised" } else { "" });
         let (paper, face) = if index >= current {
             (paper.fill(Color::Panel).stroke(Color::Warn, 1.4).dash(Dash::Dashed), "")
         } else if index >= if_committed {
@@ -186,7 +219,7 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
             (paper, "$")
         };
         let face = Shape::label(frame.center(), face, MIN_SIZE);
-        Item::new(format!("note-{index}"), frame).shapes([paper, face])
+        Item::new(key, frame).shapes([paper, face])
     };
     (0..current.max(if_committed)).map(note).collect()
 }
@@ -216,7 +249,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let margin = if base.width < 100.0 { 0.5 } else { 4.0 };
     item.shapes([title, balance.fill(balance_color(bank))])
         .children(change)
-        .children(bank.lock.map(|_| things::padlock("lock", hall.at(max_width - 7.0, 10.0), 0.85)))
+        .children(lock(ctx, (id, bank), hall.at(max_width - 7.0, 10.0), 0.85))
         .children(log::tail(ctx, id, base.part(margin, 3.0, base.width - 2.0 * margin, 26.0)))
         .children(state)
 }

@@ -1,6 +1,10 @@
-//! The order in which the scene shows the causes of each chapter's key moment.
+//! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use crate::lesson::telling::KeyMoment;
+use crate::lesson::telling::{ChangeOrder, KeyMoment};
+
+/// The banknotes move before the balance changes, and the lock opens after it.
+pub(crate) const CHANGE_ORDER: ChangeOrder =
+    ChangeOrder { causes: "bank-*/note-*", effects: "bank-*/lock, bank-*/state" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // A is debited; the coordinator crashes; B gets nothing; the total drops.

@@ -10,7 +10,7 @@ use crate::TwoPhaseCommit;
 use crate::draw::Color;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::Story;
-use crate::scene::key_moments::KEY_MOMENTS;
+use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -21,6 +21,7 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
         .value_names(PROTOCOLS)
         .words(WORDS)
         .key_moments(KEY_MOMENTS)
+        .changing_in(CHANGE_ORDER)
         .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);
 
 pub(super) const PROTOCOLS: &[(&str, &str)] = &[

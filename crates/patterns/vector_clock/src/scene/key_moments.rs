@@ -1,6 +1,9 @@
-//! The order in which the scene shows the causes of each chapter's key moment.
+//! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use crate::lesson::telling::KeyMoment;
+use crate::lesson::telling::{ChangeOrder, KeyMoment};
+
+/// The heart reaches the server before its count rises.
+pub(crate) const CHANGE_ORDER: ChangeOrder = ChangeOrder { causes: "tap-*", effects: "" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // Server 1 takes the later count; B's like is overwritten; both phones show 1.

@@ -10,6 +10,8 @@ use crate::sim::NodeId;
 
 /// Size of the heart that travels from the phone to the server.
 const TAP_HEART_SIZE: f64 = 34.0;
+/// Distance from the end of its link at which that heart touches the server.
+const TAP_HEART_GAP: f64 = TAP_HEART_SIZE / 2.0 + 5.0;
 
 pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     let layout = ctx.layout.server_layout(id);
@@ -36,10 +38,8 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
             color(id),
             Dash::Solid,
         )));
-        items.extend(
-            latest_click
-                .map(|click| click.heart(key(number), layout.link.at(0.62), TAP_HEART_SIZE)),
-        );
+        let at_server = layout.link.at(1.0 - TAP_HEART_GAP / layout.link.length());
+        items.extend(latest_click.map(|click| click.heart(key(number), at_server, TAP_HEART_SIZE)));
     }
     items
 }

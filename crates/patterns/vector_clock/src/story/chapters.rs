@@ -11,7 +11,7 @@ use crate::engine::slot::likes;
 use crate::lesson::storyboard::Word;
 use crate::lesson::telling::{Further, Plot, Story, Telling};
 use crate::scene::cue::NO_CLOCKS;
-use crate::scene::key_moments::KEY_MOMENTS;
+use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
 
@@ -30,6 +30,7 @@ pub(crate) static STORY: Story<VectorClocks> =
         ])
         .words(WORDS)
         .key_moments(KEY_MOMENTS)
+        .changing_in(CHANGE_ORDER)
         .suggested(&["add", "split", "reply-waits"]);
 
 const PROBLEM: Plot<VectorClocks> = Plot::new(
@@ -63,6 +64,7 @@ const SAFE_MERGE: Further<VectorClocks> = Further::new(
      42ms.like.S2.C~60ms.sync.S1~80ms.sync.S2",
     |run, story| tell(run, story, chapter_3::safe_merge),
 )
+.opening_with("This is a new run, with the same likes and the safe merge.")
 .scripts(&[chapter_scripts::safe_merge]);
 
 const WORDS: &[Word] = &[

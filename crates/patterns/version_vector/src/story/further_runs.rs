@@ -16,7 +16,8 @@ pub(super) const FURTHER_RUNS: &[Further<VersionVectors>] = &[Further::new(
     "Send both orders to Warehouse A",
     "opening=1&sync=off&skip=all&do=10ms.ship.A.1~12ms.sync.A~30ms.ship.A.1",
     coordinate,
-)];
+)
+.opening_with("This is a new run, in which both orders go to Warehouse A.")];
 
 fn coordinate(run: &Run, story: &mut Telling) -> Option<()> {
     let first = Movement::first(run, A, -1)?;

@@ -57,16 +57,23 @@ impl Session {
     /// Whether the cursor has yet to reach the result that the exercise asks for. A broken
     /// guarantee shows at its event, and any other goal at the end of the run.
     pub fn is_before_result(&self) -> bool {
-        let is_past = |goal: &Goal| {
-            let Goal::Break(name) = goal else { return false };
-            self.trace.verdicts.iter().any(|it| {
-                (it.id == Some(name.as_str()) || it.name == name.as_str())
-                    && matches!(it.standing, PropertyStatus::Broken(event, _)
-                        if event <= self.cursor)
-            })
+        self.exercise.is_some() && self.cursor < self.result_event()
+    }
+
+    /// Returns the event at which that result shows.
+    pub(crate) fn result_event(&self) -> u32 {
+        let event = |goal: &Goal| {
+            let Goal::Break(name) = goal else { return None };
+            let named = self.trace.verdicts.iter();
+            let named = named.filter(|it| it.id == Some(name.as_str()) || it.name == name.as_str());
+            let broken = named.filter_map(|it| match it.standing {
+                PropertyStatus::Broken(event, _) => Some(event),
+                _ => None,
+            });
+            broken.min()
         };
-        self.cursor < self.trace.last()
-            && self.exercise.as_ref().is_some_and(|it| !it.goals.iter().all(is_past))
+        let goals = self.exercise.iter().flat_map(|exercise| &exercise.goals);
+        goals.map(|goal| event(goal).unwrap_or(self.trace.last())).max().unwrap_or(0)
     }
 
     /// Returns the link that a student hands in. It holds only the exercise and the student's

@@ -42,7 +42,7 @@ pub(super) fn board(fleet: &Fleet<'_>, row: &Row<'_>, canvas: Canvas) -> Option<
     let (view, area, frame) = (row.view.as_ref()?, canvas.area, frame(canvas));
     let chart = Chart { fleet, view, canvas, frame, step: step(fleet, &view.watch.gaps) };
     let has = |cue: &str| fleet.shot.has_cue(cue);
-    let (marks, headline, color) = if has(cue::LEARNING) {
+    let (marks, headline, color) = if has(cue::LEARNING) && !has(cue::SCALE) {
         chart.learning()
     } else if is_teaching(fleet, row) {
         chart.scale()

@@ -5,7 +5,7 @@ use crate::Model;
 use crate::draw::Color;
 use crate::engine::message::{self, GapHandling, Note, Site};
 use crate::lesson::telling::{Obstacle, Telling};
-use crate::scene::cue::{OUTAGE, TIMELINE, TRAFFIC};
+use crate::scene::cue::{CURVE, OUTAGE, TRAFFIC};
 use crate::scene::seconds;
 use crate::story::chapters::{MONITOR, THIRD};
 use crate::story::facts::{Alarm, Delay, Facts, Reaction, S3, Takeover};
@@ -14,7 +14,7 @@ use crate::story::phrases::{alert_settings, failover_settings, level};
 pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) -> Option<()> {
     let crash = facts.process_crash().filter(|crash| !facts.is_on_standby(S3, *crash))?;
     let part = story.part("real-crash", crash, "A real crash");
-    part.focus(THIRD).cues(&[TIMELINE, TRAFFIC]).lasting();
+    part.focus(THIRD).cues(&[CURVE, TRAFFIC]).lasting();
     let is_down = |service| facts.run.stoppage(service, crash) == Some(Obstacle::Down(service));
     if facts.settings.watched().any(is_down) {
         part.title = "Another crash";
@@ -51,7 +51,7 @@ pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) ->
 fn sure_enough(facts: &Facts, story: &mut Telling, alarm: &Alarm) {
     let silence = seconds(alarm.silence);
     let part = story.part("sure-enough", alarm.at, "Sure enough to act");
-    part.focus(MONITOR).cues(&[TRAFFIC]).lasting();
+    part.focus(MONITOR).cues(&[CURVE, TRAFFIC]).lasting();
     if facts.settings.model.is_graded() {
         let threshold = level(facts.settings.phi);
         part.say(format!(
@@ -79,7 +79,7 @@ fn standby_serves(facts: &Facts, story: &mut Telling, alarm: &Alarm, takeover: &
         "The orchestrator has yet to start"
     };
     let part = story.part("standby-serves", takeover.at, "The standby takes over");
-    part.focus(&["standby"]).cues(&[TIMELINE, TRAFFIC]).lasting().say(format!(
+    part.focus(&["standby"]).cues(&[TRAFFIC]).lasting().say(format!(
         "The gateway sends the clients of [[Service 3]] to the [[standby]]. They had no answers \
          for {}. {starts} a new instance (a fresh copy) of the service.",
         seconds(takeover.wait),

@@ -100,7 +100,8 @@ fn suspicion_number(facts: &Facts, story: &mut Telling, at: u32, gaps: &Gaps) {
     // A wide curve leaves no room on the axis for the labels of the scale.
     let has_room = settings.crossing(gaps, 2.0) < settings.heartbeat.times(2);
     let part = story.part("suspicion-number", at, "Suspicion is a number");
-    part.focus(MONITOR).cues(if has_room { &[SERVICE_2, SCALE] } else { &[SERVICE_2] }).lasting();
+    let cues: &[&str] = if has_room { &[SERVICE_2, LEARNING, SCALE] } else { &[SERVICE_2] };
+    part.focus(MONITOR).cues(cues).lasting();
     part.say(
         "The monitor rates the silence of [[Service 2]] with a suspicion level, [[φ]] (phi). A \
          silence as rare as 1 gap in 10 gets φ\u{a0}=\u{a0}1. One as rare as 1 in 100 gets \

@@ -13,7 +13,7 @@ use super::phrases::{all_clinics, counted, form, replies, spelled};
 use super::{Run, chapter_scripts, further_runs};
 use crate::engine::message::OpKind;
 use crate::lesson::telling::{Further, Plot, Telling, label};
-use crate::scene::cue::{NO_OVERLAP, SETUP, SLOW_AS_ONE};
+use crate::scene::cue::{NO_OVERLAP, SETUP};
 use crate::{Handoff, Quorum};
 
 pub(super) const CHOOSE_QUORUMS: &str = "choose-quorums";
@@ -27,12 +27,10 @@ pub(super) const PATTERN: Plot<Quorum> = Plot::new("The pattern", "", pattern)
         "r=1&w=5&skip=all&do=1ms.read.D~16ms.crash.E~20ms.write.A.penicillin",
         further_runs::choose_quorums,
     )
+    .opening_with("This is a new run, with R\u{a0}=\u{a0}1 and W\u{a0}=\u{a0}5.")
     .scripts(&[chapter_scripts::write_after_crash])]);
 
 fn pattern(run: &Run, story: &mut Telling) -> Option<()> {
-    if !run.settings.quorums_overlap() {
-        story.cues = &[SLOW_AS_ONE];
-    }
     if !waits_for_quorums(run.settings) {
         without_waiting(story, "three-of-five", run.settings);
         return None;

@@ -41,6 +41,7 @@ pub(super) const LIMIT: Plot<Quorum> =
             WRITE_BACK_QUERY,
             further_runs::write_back,
         )
+        .opening_with("This is a new run, in which reads write back what they find.")
         .scripts(&[chapter_scripts::write_back]),
         Further::new(
             TWO_WRITES,
@@ -49,6 +50,7 @@ pub(super) const LIMIT: Plot<Quorum> =
             TWO_WRITES_QUERY,
             further_runs::two_writes,
         )
+        .opening_with("This is a new run, in which both doctors write at once.")
         .scripts(&[chapter_scripts::two_writes]),
     ]);
 

@@ -1,0 +1,39 @@
+//! Tells which events are of one kind, and which are routine. It compares facts and ids, so
+//! rewording an event changes no step.
+
+use crate::run::Trace;
+use crate::run::trace::{Record, RecordKind};
+
+/// Whether two events have the same kind, pseudocode lines, facts and types of messages.
+pub(super) fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
+    let (first, second) = (trace.record(one), trace.record(other));
+    let types = |record: &Record| {
+        [record.message, record.sent.first().copied()].map(|id| Some(message_type(trace, id?)))
+    };
+    first.kind == second.kind
+        && first.lines == second.lines
+        && first.notes.iter().map(|note| note.fact).eq(second.notes.iter().map(|note| note.fact))
+        && types(first) == types(second)
+        && trace.fault_kind(one) == trace.fault_kind(other)
+}
+
+/// Returns the word with which the label of a message begins in exports.
+fn message_type(trace: &Trace, id: u32) -> &str {
+    let label = &trace.letters[id as usize].label;
+    label.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or(label)
+}
+
+/// Whether `event` only sends or receives routine traffic, such as a heartbeat.
+pub(super) fn is_routine(trace: &Trace, event: u32) -> bool {
+    let record = trace.record(event);
+    let mut messages = record.message.iter().chain(&record.sent).peekable();
+    let is_ordinary = matches!(record.kind, RecordKind::Timer | RecordKind::Deliver);
+    is_ordinary
+        && messages.peek().is_some()
+        && messages.all(|id| trace.letters[*id as usize].is_routine)
+}
+
+/// Whether `event` is a request or a fault, which no earlier picture announces.
+pub(super) fn is_intervention(trace: &Trace, event: u32) -> bool {
+    matches!(trace.record(event).kind, RecordKind::Command | RecordKind::Fault | RecordKind::Fate)
+}

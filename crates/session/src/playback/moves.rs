@@ -1,0 +1,129 @@
+//! Makes the clip of a single move: its pictures, its schedule and the time that it needs. A change
+//! of the layout gets a clip of its own, with words.
+
+use super::clip::{Clip, Kind, Pictures};
+use super::kinds::is_intervention;
+use super::plan::Goal;
+use super::sentences::reading_ms;
+use super::viewed::Viewed;
+use crate::draw::{Capsule, Form, Scene, Subject};
+use crate::run::trace::RecordKind;
+use std::rc::Rc;
+use view::stage::{Cast, Sequence, Transition, actors, add_landings, show_action, with_arrivals};
+
+/// The time of a move in a run without a scene, and the least time of a still picture.
+pub(super) const PLAIN_MOVE_MS: f64 = 700.0;
+/// A node that travels further than this has a new place in the layout.
+const REARRANGED: f64 = 24.0;
+
+/// Whether the reader has seen a move's kind already.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Novelty {
+    New,
+    Repeat,
+}
+
+impl Viewed<'_> {
+    /// Returns the move that shows `events` after the picture `before`. With a `goal`, it ends in
+    /// that goal's picture. Without events, it leads to another part at the event `to`.
+    pub(super) fn move_clip(
+        &self,
+        (events, to): (&[u32], u32),
+        before: Option<&Rc<Scene>>,
+        goal: Option<&Goal>,
+        novelty: Novelty,
+    ) -> Clip {
+        let from = events.first().map_or(to, |first| first - 1);
+        let mut clip = Clip { move_ms: PLAIN_MOVE_MS, ..Clip::new(Kind::Move, from, to) };
+        let rest = goal.and_then(|goal| goal.picture.clone());
+        let Some((before, drawn)) = before.zip(rest.clone().or_else(|| self.placed(to))) else {
+            return clip;
+        };
+        let effects = self.effects(events);
+        let mut lit = Scene::clone(&drawn);
+        if rest.is_none() {
+            keep_labels(before, &mut lit);
+        }
+        show_action(&mut lit, &effects);
+        add_landings(&mut lit, &effects);
+        let lit = Rc::new(with_arrivals(before, &lit, self.trace, to));
+        let mut pictures = Pictures::between(before.clone(), rest.unwrap_or_else(|| lit.clone()));
+        let actors = actors(&effects);
+        // The halo goes ahead to the node that is about to act.
+        let is_announced = events.first().is_some_and(|it| !is_intervention(self.trace, *it));
+        pictures.waiting =
+            (self.direction.clone(), if is_announced { actors.clone() } else { Vec::new() });
+        let moment = goal.and_then(|goal| goal.key_moment);
+        let arrived = || with_arrivals(before, &pictures.end, self.trace, to);
+        if let Some(sequence) = moment.and_then(|it| Sequence::new(it, before, &arrived())) {
+            clip.move_ms = sequence.ms();
+            clip.kind = Kind::KeyMoment(sequence);
+        } else {
+            let story = self.lesson.and_then(|lesson| lesson.story());
+            let kind = events.first().map(|first| self.trace.record(*first).kind);
+            let cast = Cast {
+                actors: &actors,
+                order: story.map(|story| story.change_order()).unwrap_or_default(),
+                is_request: kind == Some(RecordKind::Command),
+                is_repeat: novelty == Novelty::Repeat,
+            };
+            pictures.action = Some((Transition::new(before, &lit, cast), lit));
+            let least_ms = if self.viewing.reduces_motion { PLAIN_MOVE_MS } else { 0.0 };
+            clip.move_ms = pictures.action_ms().max(least_ms);
+        }
+        Clip { pictures: Some(Rc::new(pictures)), ..clip }
+    }
+
+    /// Returns the clip that leads from the picture `before` to this direction's layout at `event`,
+    /// if the two differ.
+    pub(super) fn layout_clip(&self, event: u32, before: &Rc<Scene>) -> Option<Clip> {
+        let after = self.placed(event)?;
+        let has_moved = after.items.iter().any(|item| {
+            let Some(Subject::Node(node)) = item.subject else { return false };
+            let old = before.node(node).map(|old| old.bounds.center());
+            old.is_some_and(|old| old.distance(item.bounds.center()) > REARRANGED)
+        });
+        if !has_moved {
+            return None;
+        }
+        let named = self.direction.named.first().and_then(|code| self.trace.node(code));
+        let words = match named {
+            Some(node) => format!("The picture changes. Watch {}.", self.trace.name(node)),
+            None => "The picture changes for the next part.".to_string(),
+        };
+        let pictures = Pictures::between(before.clone(), Rc::new(self.focused(event)?));
+        Some(told_layout(event, &words, Some(pictures)))
+    }
+}
+
+/// Returns a clip that rearranges the picture at `event` for as long as `words` are read.
+pub(super) fn told_layout(event: u32, words: &str, pictures: Option<Pictures>) -> Clip {
+    let (subtitle, pictures) = (Some(words.into()), pictures.map(Rc::new));
+    Clip { move_ms: reading_ms(words), subtitle, pictures, ..Clip::new(Kind::Layout, event, event) }
+}
+
+/// Gives each message of `scene` that is still in flight the label and the place that it has in
+/// `before`, unless it has moved on, or would then cover something.
+fn keep_labels(before: &Scene, scene: &mut Scene) {
+    for index in 0..scene.capsules.len() {
+        let new = &scene.capsules[index];
+        let is_same = |old: &&Capsule| old.flight.id == new.flight.id && old.track == new.track;
+        let Some(old) = before.visible_capsules().find(is_same) else { continue };
+        if old.form == Form::Dot || new.is_hidden() {
+            continue;
+        }
+        let (content, fraction) = (old.content.clone(), new.fraction.max(old.fraction));
+        let ahead = Capsule { content, form: old.form, fraction, ..new.clone() };
+        let in_place = Capsule { fraction: old.fraction, ..ahead.clone() };
+        let is_free = |kept: &Capsule| {
+            let others = scene.visible_capsules().filter(|it| it.flight.id != new.flight.id);
+            let solid = scene.items.iter().filter(|item| !item.is_backdrop);
+            let mut taken = others.map(Capsule::bounds).chain(solid.map(|item| item.bounds));
+            !taken.any(|it| it.overlaps(kept.body()))
+        };
+        let may_stay = new.flight.is_in_transit();
+        if let Some(kept) = [ahead].into_iter().chain(may_stay.then_some(in_place)).find(is_free) {
+            scene.capsules[index] = kept;
+        }
+    }
+}

@@ -1,0 +1,170 @@
+//! `Viewed`, a run as a player shows it: in one room, and under one direction. It draws the run's
+//! scenes, and classifies its events by what they change there. That takes several scenes per
+//! event, so the results are cached, and the page computes them while it is idle.
+
+use crate::Span;
+use crate::draw::{Capsule, Item, Room, Scene};
+use crate::lesson::{AnyLesson, Direction};
+use crate::run::Trace;
+use std::cell::RefCell;
+use std::rc::Rc;
+use view::stage::{Camera, Change, Effect, show_action};
+
+/// Screen time from which a wait with a single change would look frozen.
+const LONG_GAP_MS: u64 = 500;
+/// Number of placed scenes that are kept. It exceeds the moves of one way.
+const SCENES_MAX: usize = 48;
+/// The change of every event in a run without a scene.
+const WITHOUT_SCENE: Change =
+    Change { changes_items: true, moves_label: false, follows_time: false };
+
+/// The way in which the page shows a run.
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
+pub struct Viewing {
+    /// The room of the scene, if there is a scene.
+    pub room: Option<Room>,
+    /// Whether a view is open that shows every event, such as the diagram.
+    pub shows_events: bool,
+    /// Whether the reader prefers reduced motion.
+    pub reduces_motion: bool,
+}
+
+/// The known facts about the scenes of one run.
+#[derive(Default)]
+pub(crate) struct Cache {
+    views: Vec<Classified>,
+    /// The latest placed scenes, each with its index in `views` and its event.
+    scenes: Vec<((usize, u32), Rc<Scene>)>,
+}
+
+/// The classified events in one room and under one direction.
+struct Classified {
+    room: Room,
+    direction: Direction,
+    changes: Vec<Option<Change>>,
+    effects: Vec<Option<Rc<Effect>>>,
+    /// The event that was classified last, with its scene, which the next event needs too.
+    latest: Option<(u32, Scene)>,
+}
+
+/// A run as a player shows it. It needs no session.
+pub(crate) struct Viewed<'r> {
+    pub trace: &'r Trace,
+    /// The pattern. An imported log has none.
+    pub lesson: Option<&'static dyn AnyLesson>,
+    pub viewing: Viewing,
+    /// The scene's display options.
+    pub direction: Direction,
+    pub cache: &'r RefCell<Cache>,
+}
+
+impl Cache {
+    /// Returns the index of the view of `camera`, and adds it if it is new.
+    fn view(&mut self, Camera { trace, room, direction }: Camera) -> usize {
+        let found = self.views.iter().position(|it| it.room == room && it.direction == *direction);
+        found.unwrap_or_else(|| {
+            let (changes, effects) = (vec![None; trace.records.len()], Vec::new());
+            let direction = direction.clone();
+            self.views.push(Classified { room, direction, changes, effects, latest: None });
+            self.views.len() - 1
+        })
+    }
+
+    fn change(&mut self, camera: Camera, event: u32, long: Span) -> Option<Change> {
+        let view = self.view(camera);
+        let known = &mut self.views[view];
+        let change = known.changes.get_mut(event as usize)?;
+        if change.is_none() {
+            let previous = match known.latest.take() {
+                Some((at, scene)) if at + 1 == event => scene,
+                _ => camera.after(event.checked_sub(1)?)?,
+            };
+            let after = camera.after(event)?;
+            *change = Some(camera.change(event, [&previous, &after], long));
+            known.latest = Some((event, after));
+        }
+        *change
+    }
+
+    fn effect(&mut self, camera: Camera, event: u32) -> Option<Rc<Effect>> {
+        let view = self.view(camera);
+        let effects = &mut self.views[view].effects;
+        effects.resize(camera.trace.records.len(), None);
+        let effect = effects.get_mut(event as usize)?;
+        if effect.is_none() {
+            *effect = camera.effect(event).map(Rc::new);
+        }
+        effect.clone()
+    }
+
+    fn placed(&mut self, camera: Camera, event: u32) -> Option<Rc<Scene>> {
+        let key = (self.view(camera), event);
+        if let Some((_, scene)) = self.scenes.iter().find(|(own, _)| *own == key) {
+            return Some(scene.clone());
+        }
+        let scene = Rc::new(camera.placed(event)?);
+        if self.scenes.len() == SCENES_MAX {
+            self.scenes.remove(0);
+        }
+        self.scenes.push((key, scene.clone()));
+        Some(scene)
+    }
+}
+
+impl Viewed<'_> {
+    pub fn camera(&self) -> Option<Camera<'_>> {
+        Some(Camera { trace: self.trace, room: self.viewing.room?, direction: &self.direction })
+    }
+
+    pub fn change(&self, event: u32) -> Change {
+        let long = self.lesson.map_or(Span(0), |it| it.play_setup().screen_ms(LONG_GAP_MS));
+        let change = self.camera().and_then(|it| self.cache.borrow_mut().change(it, event, long));
+        change.unwrap_or(WITHOUT_SCENE)
+    }
+
+    /// Returns the places at which `events` act.
+    pub fn effects(&self, events: &[u32]) -> Vec<Rc<Effect>> {
+        let effect = |event: &u32| self.cache.borrow_mut().effect(self.camera()?, *event);
+        events.iter().filter_map(effect).collect()
+    }
+
+    /// Returns the scene after `event`, without any highlight.
+    pub fn placed(&self, event: u32) -> Option<Rc<Scene>> {
+        self.cache.borrow_mut().placed(self.camera()?, event)
+    }
+
+    /// Returns the scene after `event`, with the story's focus highlighted.
+    pub fn focused(&self, event: u32) -> Option<Scene> {
+        let mut scene = Scene::clone(&*self.placed(event)?);
+        self.camera()?.show_focus(&mut scene, event);
+        Some(scene)
+    }
+
+    /// Returns the scene after the last of `events`, with the action of all of them highlighted.
+    pub fn acted(&self, events: &[u32]) -> Option<Scene> {
+        let mut scene = Scene::clone(&*self.placed(*events.last()?)?);
+        show_action(&mut scene, &self.effects(events));
+        Some(scene)
+    }
+
+    /// Returns the picture of `event` in a fast-forward.
+    pub fn glimpse(&self, event: u32) -> Option<Rc<Scene>> {
+        self.camera()?.glimpse(event).map(Rc::new)
+    }
+
+    /// Returns the messages as the scene after `event` draws them.
+    pub fn messages(&self, event: u32) -> Option<Vec<Item>> {
+        Some(self.placed(event)?.visible_capsules().map(Capsule::item).collect())
+    }
+
+    /// Returns the screen time between `event` and the one before it, at the pace of free play. It
+    /// is zero unless something in the picture follows that time.
+    pub fn wait_ms(&self, event: u32) -> f64 {
+        let Some(lesson) = self.lesson else { return 0.0 };
+        if self.viewing.reduces_motion || !self.change(event).follows_time {
+            return 0.0;
+        }
+        let gap = self.trace.record(event).time.since(self.trace.record(event - 1).time);
+        gap.0 as f64 * lesson.play_setup().slowdown_tenths as f64 / 10_000.0
+    }
+}

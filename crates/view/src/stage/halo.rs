@@ -1,0 +1,72 @@
+//! Shows where the action is: a halo around each item that acts, and a line under each of its
+//! values that has changed. The halo swells once during a move, so that it also shows a node that
+//! acts twice in a row.
+
+use super::change::Effect;
+use crate::draw::{Color, Item, Rect, Scene, Shape};
+use std::rc::Rc;
+
+/// The starts of the keys of a halo and of a mark.
+const HALO: &str = "focus-";
+const MARK: &str = "changed-";
+/// The thickness of a mark, and its distance from the text.
+const MARK_THICKNESS: f64 = 2.5;
+const MARK_GAP: f64 = 0.5;
+/// The most that a halo's outline grows, as a multiple of its width.
+const SWELLING: f64 = 1.0;
+
+pub(super) fn is_halo(item: &Item) -> bool {
+    item.key.starts_with(HALO)
+}
+
+pub(super) fn is_mark(item: &Item) -> bool {
+    item.key.starts_with(MARK)
+}
+
+/// Returns the keys of the items that act in `effects`, each once.
+pub fn actors(effects: &[Rc<Effect>]) -> Vec<String> {
+    let mut all: Vec<String> = Vec::new();
+    for actor in effects.iter().filter_map(|effect| effect.actor.as_ref()) {
+        if !all.contains(actor) {
+            all.push(actor.clone());
+        }
+    }
+    all
+}
+
+/// Moves the halos of `scene` to the items that act in `effects`, and marks the changed values
+/// that it still shows. Without such an item, the halos stay.
+pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
+    let mut actors = actors(effects);
+    actors.retain(|key| scene.item(key).is_some());
+    if actors.is_empty() {
+        return;
+    }
+    scene.items.retain(|item| !is_halo(item) && !is_mark(item));
+    let mut values: Vec<Rect> = Vec::new();
+    for key in &actors {
+        scene.highlight(key);
+        let Some(latest) = effects.iter().rfind(|it| it.actor.as_ref() == Some(key)) else {
+            continue;
+        };
+        let texts = scene.item(key).map(Item::texts).unwrap_or_default();
+        values.extend(latest.values.iter().filter(|it| texts.iter().any(|t| t.bounds() == **it)));
+    }
+    scene.items.extend(values.into_iter().map(mark));
+}
+
+fn mark(text: Rect) -> Item {
+    let line = Rect::new(text.x, text.bottom() + MARK_GAP, text.width, MARK_THICKNESS);
+    let key = format!("{MARK}{}-{}", text.center().x as i32, text.y as i32);
+    Item::new(key, line).shape(Shape::rect(line, MARK_THICKNESS / 2.0).solid(Color::Request))
+}
+
+/// Widens the halos among `items` at this `share` of a move, most at its middle.
+pub(super) fn swell(items: &mut [Item], share: f64) {
+    let share = share.clamp(0.0, 1.0);
+    for halo in items.iter_mut().filter(|item| is_halo(item)) {
+        for ring in &mut halo.shapes {
+            ring.stroke_width *= 1.0 + SWELLING * 4.0 * share * (1.0 - share);
+        }
+    }
+}

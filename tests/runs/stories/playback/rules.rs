@@ -1,0 +1,90 @@
+//! The rules of motion that hold in every playback, checked on its frames alone: the speed and the
+//! direction of messages, the time for reading, and the longest stretch without words or movement.
+
+use patternscope::draw::{Capsule, Form, Room, Scene};
+
+/// The time between two sampled frames, at most.
+pub const FRAME_MS: f64 = 100.0;
+/// The top speed of a label, in pixels per second, if its scene fills a window of 1440 px. The
+/// narrow scene fills at most half of it.
+const SPEED_MAX: f64 = 1_000.0;
+const STILL_MAX_MS: f64 = 1_000.0;
+const SILENCE_MAX_MS: f64 = 3_500.0;
+
+/// A picture of a playback, which has been reached at `ms`.
+#[derive(Clone)]
+pub struct Frame {
+    pub ms: f64,
+    pub scene: Scene,
+    /// The words that were showing since the previous frame.
+    pub words: Option<String>,
+}
+
+/// Returns the rules that `frames` break.
+pub fn broken_rules(frames: &[Frame]) -> Vec<String> {
+    let mut faults: Vec<String> = frames.windows(2).flat_map(flight_faults).collect();
+    faults.extend(reading_faults(frames));
+    let (start_ms, still_ms) = longest_still(frames);
+    if still_ms > STILL_MAX_MS {
+        faults.push(format!("stands still for {still_ms:.0} ms after {start_ms:.0} ms"));
+    }
+    faults
+}
+
+/// Returns the labeled messages that are not fading.
+pub fn labels(scene: &Scene) -> impl Iterator<Item = &Capsule> {
+    scene.capsules.iter().filter(|it| it.form != Form::Dot && it.opacity >= 0.5)
+}
+
+fn flight_faults(pair: &[Frame]) -> Vec<String> {
+    let (before, now) = (&pair[0], &pair[1]);
+    let room = now.scene.room;
+    let scale = if room == Room::Narrow { 720.0 } else { 1_440.0 } / room.area().width;
+    let mut faults = Vec::new();
+    for new in labels(&now.scene) {
+        let Some(old) = labels(&before.scene).find(|old| old.flight.id == new.flight.id) else {
+            continue;
+        };
+        let name = format!("“{}” at {:.0} ms", new.content.label, now.ms);
+        let pixels = old.body().center().distance(new.body().center()) * scale;
+        if pixels > SPEED_MAX * (now.ms - before.ms) / 1_000.0 + 4.0 * scale {
+            faults.push(format!("{name} flies {pixels:.0} px in {:.0} ms", now.ms - before.ms));
+        }
+        if old.track == new.track && (old.fraction - new.fraction) * new.track.length() > 3.5 {
+            faults.push(format!("{name} flies backward"));
+        }
+        let is_flying = new.fraction > old.fraction && new.flight.is_in_transit();
+        if is_flying && old.opacity == new.opacity && old.content.label != new.content.label {
+            faults.push(format!("{name} was “{}” a moment earlier", old.content.label));
+        }
+    }
+    faults
+}
+
+fn reading_faults(frames: &[Frame]) -> Vec<String> {
+    let mut faults = Vec::new();
+    let mut start_ms = frames[0].ms;
+    for same in frames[1..].chunk_by(|one, next| one.words == next.words) {
+        let end_ms = same[same.len() - 1].ms;
+        let ms = end_ms - start_ms;
+        match &same[0].words {
+            Some(words) if ms + 1.0 < 1_000.0 + 150.0 * words.split_whitespace().count() as f64 => {
+                faults.push(format!("shows “{words}” for only {ms:.0} ms"));
+            }
+            None if ms > SILENCE_MAX_MS => {
+                faults.push(format!("has no words for {ms:.0} ms after {start_ms:.0} ms"));
+            }
+            _ => {}
+        }
+        start_ms = end_ms;
+    }
+    faults
+}
+
+/// Returns the start and the length of the longest time without a change.
+fn longest_still(frames: &[Frame]) -> (f64, f64) {
+    let pictures: Vec<_> = frames.iter().map(|it| (it.ms, it.scene.layers())).collect();
+    let stills = pictures.chunk_by(|one, next| one.1 == next.1);
+    let stills = stills.map(|same| (same[0].0, same[same.len() - 1].0 - same[0].0));
+    stills.max_by(|a, b| a.1.total_cmp(&b.1)).unwrap()
+}

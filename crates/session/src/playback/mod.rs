@@ -7,6 +7,7 @@
 //! `narrator.rs` picks the text.
 
 pub mod clip;
+mod fast_forward;
 mod footage;
 mod kinds;
 mod moves;

@@ -87,8 +87,11 @@ impl Viewed<'_> {
             return None;
         }
         let named = self.direction.named.first().and_then(|code| self.trace.node(code));
-        let words = match named {
-            Some(node) => format!("The picture changes. Watch {}.", self.trace.name(node)),
+        let words = match named.map(|node| self.trace.name(node)) {
+            Some(name) => {
+                let noun = self.lesson.and_then(|lesson| lesson.story()?.noun_of(name));
+                format!("The picture changes. Watch {}.", noun.unwrap_or(name))
+            }
             None => "The picture changes for the next part.".to_string(),
         };
         let pictures = Pictures::between(before.clone(), Rc::new(self.focused(event)?));

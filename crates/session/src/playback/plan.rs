@@ -2,11 +2,12 @@
 //! session, so that every playback can use it.
 //!
 //! Each move gets the time that its messages and changes need. A long way first loses the subtitles
-//! that it can spare, then its repeats merge, and then passages are fast-forwarded. Nothing ever
-//! flies faster. `passage.rs` groups the events, and `subtitles.rs` chooses the words.
+//! that it can spare, then its waits shrink and its repeats merge, and then passages are
+//! fast-forwarded. Nothing ever flies faster. `passage.rs` groups the events, `subtitles.rs` chooses
+//! the words, and `fast_forward.rs` what to skip.
 
 use super::clip::{Clip, Kind, Pictures};
-use super::kinds::{is_intervention, is_routine};
+use super::kinds::is_routine;
 use super::moves::Novelty;
 use super::passage::Passage;
 use super::sentences::reading_ms;
@@ -24,14 +25,11 @@ const MOVES_MAX: usize = 12;
 /// The least time of the move that a part is about, and of the only move of a way.
 const LAST_MOVE_MS: f64 = 1_500.0;
 const SINGLE_MOVE_MS: f64 = 2_000.0;
-/// The limit for all waits of a way together.
+/// The limit for all waits of a way together, and for those of a way that is short of time.
 const WAITS_MAX_MS: f64 = 3_000.0;
+const SHORT_WAITS_MAX_MS: f64 = 1_200.0;
 /// A long wait is cut into pieces of about this length, so that the cursor keeps up with it.
 const WAIT_PIECE_MS: f64 = 500.0;
-/// This many stale passages in a row are fast-forwarded, even if there is time for them.
-const STALE_MAX: usize = 4;
-/// Number of pictures in a fast-forward. More would flicker.
-const FAST_FORWARD_PICTURES: u32 = 7;
 /// A way with more events than this is not classified as a whole.
 pub(super) const CLASSIFIED_MAX: u32 = 300;
 /// Number of events that are classified at each end of such a way.
@@ -60,8 +58,6 @@ pub(crate) struct Goal {
     pub key_moment: Option<&'static KeyMoment>,
     /// The events before it that the story calls repeats.
     pub repetition: Option<&'static Repetition>,
-    /// Whether it is a part of a story.
-    pub is_part: bool,
 }
 
 impl<'r> Way<'r> {
@@ -77,12 +73,13 @@ impl<'r> Way<'r> {
         }
         let mut passages = self.outline();
         let budget_ms = WAY_MAX_MS - self.opening_ms;
-        let mut takes = self.takes(&passages);
-        while self.goal.is_some()
-            && total_ms(&takes) > budget_ms
-            && (self.merge_repeats(&mut passages) || self.skip_one(&mut passages))
-        {
-            takes = self.takes(&passages);
+        let is_too_long = |takes: &[Take]| self.goal.is_some() && total_ms(takes) > budget_ms;
+        let mut takes = self.takes(&passages, WAITS_MAX_MS);
+        if is_too_long(&takes) {
+            takes = self.takes(&passages, SHORT_WAITS_MAX_MS);
+        }
+        while is_too_long(&takes) && self.shorten(&mut passages) {
+            takes = self.takes(&passages, SHORT_WAITS_MAX_MS);
         }
         subtitles::add_spare(&mut takes, budget_ms);
         let mut clips: Vec<Clip> = takes.into_iter().flat_map(Take::into_clips).collect();
@@ -123,24 +120,17 @@ impl<'r> Way<'r> {
     /// Returns the passages, shortened as far as that is possible without drawing them.
     fn outline(&self) -> Vec<Passage> {
         let mut passages = self.passages();
-        let Some(goal) = &self.goal else { return passages };
-        if let Some((_, events, _)) = goal.repetition {
-            let is_inside = |(from, to)| events.start <= from && to <= events.end;
-            skip_runs(&mut passages, &|it| it.span().is_some_and(is_inside));
+        if self.goal.is_some() {
+            self.skip_repeats(&mut passages);
+            let moves = |all: &[Passage]| all.iter().map(|it| it.moves.len()).sum::<usize>();
+            while moves(&passages) > MOVES_MAX && self.shorten(&mut passages) {}
         }
-        skip_runs(&mut passages, &|it| self.is_stale(it));
-        let moves = |all: &[Passage]| all.iter().map(|it| it.moves.len()).sum::<usize>();
-        while moves(&passages) > MOVES_MAX
-            && (self.merge_repeats(&mut passages) || self.skip_one(&mut passages))
-        {}
         passages
     }
 
-    /// Whether the reader has seen its kind twice, or once if it is routine.
-    fn is_stale(&self, passage: &Passage) -> bool {
-        let Some(step) = passage.step() else { return false };
-        let enough = if is_routine(self.run.trace, step) { 1 } else { 2 };
-        passage.earlier >= enough && !is_intervention(self.run.trace, step)
+    /// Shortens the way by one degree. Returns whether it could.
+    fn shorten(&self, passages: &mut Vec<Passage>) -> bool {
+        self.merge_repeats(passages) || self.skip_one(passages)
     }
 
     /// Lets the first step of each kind play together with its repeats. Returns whether any did.
@@ -157,25 +147,10 @@ impl<'r> Way<'r> {
         has_merged
     }
 
-    /// Fast-forwards the passage that is missed least. Returns whether there was one.
-    fn skip_one(&self, passages: &mut Vec<Passage>) -> bool {
-        let last = passages.len() - 1;
-        let worth = |index: &usize| {
-            let passage = &passages[*index];
-            let is_request = passage.step().is_some_and(|it| is_intervention(self.run.trace, it));
-            let is_apart = [index - 1, index + 1].iter().all(|it| passages[*it].skipped.is_none());
-            (*index == 1, is_apart, is_request && passage.earlier == 0, passage.earlier == 0)
-        };
-        let played = (1..last).filter(|index| passages[*index].skipped.is_none());
-        let Some(index) = played.min_by_key(worth) else { return false };
-        skip(passages, index..index + 1);
-        true
-    }
-
     /// Returns the clips of each passage, with the subtitles that the way cannot do without.
-    fn takes(&self, passages: &[Passage]) -> Vec<Take> {
+    fn takes(&self, passages: &[Passage], waits_max_ms: f64) -> Vec<Take> {
         let waits_ms: f64 = passages.iter().flat_map(|it| &it.waits).map(Clip::ms).sum();
-        let wait_scale = WAITS_MAX_MS / waits_ms.max(WAITS_MAX_MS);
+        let wait_scale = waits_max_ms / waits_ms.max(waits_max_ms);
         let mut takes: Vec<Take> = Vec::new();
         let mut picture = self.before.clone().or_else(|| self.run.placed(self.start));
         if let Some(clip) = picture.as_ref().and_then(|it| self.run.layout_clip(self.start, it)) {
@@ -241,67 +216,6 @@ impl<'r> Way<'r> {
             clip.move_ms = clip.move_ms.max(if is_single { SINGLE_MOVE_MS } else { LAST_MOVE_MS });
         }
     }
-
-    fn fast_forward(&self, from: u32, to: u32, mut picture: Option<Rc<Scene>>) -> Take {
-        let is_still = self.run.viewing.reduces_motion;
-        let count = if is_still { 1 } else { FAST_FORWARD_PICTURES.min(to - from) };
-        let event = |index: u32| from + (to - from) * index / count;
-        let label: Rc<str> = self.fast_forward_label(from, to).into();
-        let mut clips = Vec::new();
-        for index in 0..count {
-            let end = self.run.glimpse(event(index + 1));
-            let pictures = picture.zip(end.clone()).map(|(old, new)| Pictures::between(old, new));
-            clips.push(Clip {
-                move_ms: reading_ms(&label) / f64::from(count),
-                subtitle: Some(label.clone()),
-                pictures: pictures.map(Rc::new),
-                ..Clip::new(Kind::FastForward, event(index), event(index + 1))
-            });
-            picture = end;
-        }
-        Take::told(clips)
-    }
-
-    /// Returns the story's clause about these events, if it is about nearly the same ones.
-    fn fast_forward_label(&self, from: u32, to: u32) -> String {
-        let goal = self.goal.as_ref();
-        if let Some((_, events, summary)) = goal.and_then(|goal| goal.repetition) {
-            let shared = to.min(events.end).saturating_sub(from.max(events.start));
-            let together = to.max(events.end) - from.min(events.start);
-            if 3 * shared >= 2 * together {
-                return format!("Fast forward: {summary}");
-            }
-        }
-        let is_part = goal.is_some_and(|goal| goal.is_part);
-        if is_part { "Fast forward to the next part" } else { "Fast forward past the repeats" }
-            .into()
-    }
-}
-
-/// Fast-forwards each long row of passages for which `is_dull` holds. The last passage stays.
-fn skip_runs(passages: &mut Vec<Passage>, is_dull: &dyn Fn(&Passage) -> bool) {
-    let mut start = 1;
-    while start < passages.len() {
-        let row = &passages[start..passages.len() - 1];
-        let length = row.iter().take_while(|it| is_dull(it) || it.skipped.is_some()).count();
-        if length >= STALE_MAX {
-            skip(passages, start..start + length);
-        }
-        start += 1;
-    }
-}
-
-/// Replaces the passages in `range`, and any fast-forward beside them, by one fast-forward.
-fn skip(passages: &mut Vec<Passage>, range: Range<usize>) {
-    let start = range.start - usize::from(passages[range.start - 1].skipped.is_some());
-    let end = range.end + usize::from(passages[range.end].skipped.is_some());
-    let Some(((from, _), (next, _))) = passages[start].span().zip(passages[end].span()) else {
-        return;
-    };
-    // The fast-forward covers the waits on both sides of it.
-    let waits = std::mem::take(&mut passages[start - 1].waits);
-    let from = waits.first().map_or(from, |wait| wait.from);
-    passages.splice(start..end, [Passage::fast_forward(from, next)]);
 }
 
 /// Returns `waits`, shortened by `scale` and joined into pieces, with the pictures before `next`.

@@ -135,10 +135,12 @@ impl Session {
             return "The run ends here.".to_string();
         }
         let events = steps.ending_at(self.cursor);
-        let earlier = steps.before(events[0]).filter(|event| !self.has_text_at(*event));
-        let is_repeated = earlier.is_some_and(|it| described(self.trace.record(it)) == sentence);
-        if is_repeated && events.len() == 1 {
-            return format!("{sentence} (Once more.)");
+        let earlier = std::iter::successors(steps.before(events[0]), |event| steps.before(*event));
+        let is_same =
+            |event: &u32| !self.has_text_at(*event) && described(self.trace.record(*event)) == sentence;
+        let repeats = earlier.take_while(is_same).count();
+        if repeats > 0 && events.len() == 1 {
+            return format!("{sentence} (That makes {} in a row.)", repeats + 1);
         }
         with_count(&sentence, events.len())
     }

@@ -72,7 +72,6 @@ impl Session {
             picture: self.resting_picture(),
             key_moment: self.key_moment(),
             repetition: self.repetition(),
-            is_part: self.follows(),
         }
     }
 

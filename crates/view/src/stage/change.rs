@@ -4,16 +4,15 @@
 //! Two consecutive scenes differ even if only time has passed. So the state before the event is
 //! drawn again at the event's time, and then compared with the state after it.
 
-use crate::draw::{Capsule, Form, Item, Progress, Rect, Room, Scene, Shape, Text};
+use crate::draw::{Capsule, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Text};
 use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
-use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{Span, Time};
 
 /// The size of the area around the end of a track in which its receiver is looked for.
 const REACH: f64 = 16.0;
-/// The most values of one item that are marked.
+/// The most values of one item that are marked. Of more that look alike, none stands out.
 const VALUES_MAX: usize = 2;
 /// An item with more new texts than this is redrawn as a whole, so no value stands out.
 const REDRAWN: usize = 5;
@@ -43,6 +42,8 @@ pub struct Effect {
     pub(super) actor: Option<String>,
     /// The bounds of that item's texts that have changed.
     pub(super) values: Vec<Rect>,
+    /// The message that is lost, held or delayed. If it has a label, it gets the halo instead.
+    pub(super) victim: Option<u32>,
     /// The message that has arrived, as the event's own scene draws it.
     pub(super) arrival: Option<Capsule>,
 }
@@ -85,7 +86,7 @@ impl Camera<'_> {
         let is_steady = || gap <= long || differs_at(1, previous) && differs_at(3, before);
         let has_dot = gap.0 > 0 && previous.capsules.iter().any(is_moving_dot);
         Change {
-            changes_items: !look_alike(&before.items, &after.items),
+            changes_items: !is_idle(record) && !look_alike(&before.items, &after.items),
             moves_label: moves_label(record, before, after),
             follows_time: has_dot || previous.items != before.items && is_steady(),
         }
@@ -101,20 +102,22 @@ impl Camera<'_> {
         Some(Effect {
             actor: actor.map(|item| item.key.clone()),
             values: values.unwrap_or_default(),
+            victim: record.message.filter(|_| record.kind != RecordKind::Deliver),
             arrival: arrival.cloned(),
         })
     }
 }
 
 /// Returns the item that gets the halo. That is the event's node if it changes. A scene may draw a
-/// node's role apart from the node, so the item that a message reaches comes next, and then any
-/// item that changes.
+/// node's role apart from the node, so the item that a message reaches or leaves comes next, and
+/// then any item that changes. A new item would get its halo before it appears.
 fn actor<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s Item> {
     let has_changed = |item: &&Item| {
-        can_act(item) && before.item(&item.key).is_none_or(|old| !looks_like(old, item))
+        can_act(item) && before.item(&item.key).is_some_and(|old| !looks_like(old, item))
     };
     let node = record.node.and_then(|node| after.node(node));
     let item = node.filter(has_changed).or_else(|| receiver(record, before, after));
+    let item = item.or_else(|| sender(record, after));
     item.or_else(|| after.items.iter().find(has_changed)).or(node)
 }
 
@@ -131,10 +134,18 @@ fn changed_values(old: Option<&Item>, new: &Item) -> Vec<Rect> {
         return Vec::new();
     }
     // A text that has only moved, such as an older record of a log, comes last.
-    let has_moved = |new: &Text| old.iter().any(|old| old.content == new.content);
-    sort_by_key(&mut texts, |text| (has_moved(text), -(text.size as i64)));
-    let count = texts.iter().filter(|text| !has_moved(text)).count().clamp(1, VALUES_MAX);
-    texts.iter().take(count).map(|text| text.bounds()).collect()
+    let rank = |new: &&Text| {
+        (old.iter().any(|old| old.content == new.content), -(new.size as i64), !new.bold)
+    };
+    let best = texts.iter().map(rank).min();
+    texts.retain(|text| Some(rank(text)) == best);
+    texts.iter().filter(|_| texts.len() <= VALUES_MAX).map(|text| text.bounds()).collect()
+}
+
+/// Whether `record` is a timer that has nothing to do. It may still reset an age in the picture.
+fn is_idle(record: &Record) -> bool {
+    let is_silent = record.notes.is_empty() && record.sent.is_empty() && record.chip.is_none();
+    record.kind == RecordKind::Timer && is_silent
 }
 
 /// Whether an item is more than a backdrop or a label.
@@ -147,8 +158,18 @@ fn can_act(item: &Item) -> bool {
 fn receiver<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s Item> {
     let id = record.message.filter(|_| record.kind == RecordKind::Deliver)?;
     let capsule = after.capsules.iter().chain(&before.capsules).find(|it| it.flight.id == id)?;
-    let end = Rect::around(capsule.track.at(1.0), REACH, REACH);
-    after.items.iter().find(|item| can_act(item) && item.bounds.overlaps(end))
+    item_at(after, capsule.track.at(1.0))
+}
+
+/// Returns the item at the start of the track on which the event's first message leaves.
+fn sender<'s>(record: &Record, after: &'s Scene) -> Option<&'s Item> {
+    let capsule = after.capsules.iter().find(|it| record.sent.contains(&it.flight.id))?;
+    item_at(after, capsule.track.at(0.0))
+}
+
+fn item_at(scene: &Scene, point: Point) -> Option<&Item> {
+    let spot = Rect::around(point, REACH, REACH);
+    scene.items.iter().find(|item| can_act(item) && item.bounds.overlaps(spot))
 }
 
 pub(super) fn is_moving_dot(capsule: &Capsule) -> bool {

@@ -1,9 +1,11 @@
-//! Shows where the action is: a halo around each item that acts, and a line under each of its
-//! values that has changed. The halo swells once during a move, so that it also shows a node that
+//! Shows where the action is: a halo around each item that acts or message that is stopped, and a
+//! line under each value that has changed.
+//!
+//! The halo swells once during a move, so that it also shows a node that
 //! acts twice in a row.
 
 use super::change::Effect;
-use crate::draw::{Color, Item, Rect, Scene, Shape};
+use crate::draw::{Capsule, Color, Form, Item, Progress, Rect, Scene, Shape};
 use std::rc::Rc;
 
 /// The starts of the keys of a halo and of a mark.
@@ -12,6 +14,8 @@ const MARK: &str = "changed-";
 /// The thickness of a mark, and its distance from the text.
 const MARK_THICKNESS: f64 = 2.5;
 const MARK_GAP: f64 = 0.5;
+/// The distance between a message and its halo.
+const RING_GAP: f64 = 4.0;
 /// The most that a halo's outline grows, as a multiple of its width.
 const SWELLING: f64 = 1.0;
 
@@ -37,12 +41,18 @@ pub fn actors(effects: &[Rc<Effect>]) -> Vec<String> {
 /// Moves the halos of `scene` to the items that act in `effects`, and marks the changed values
 /// that it still shows. Without such an item, the halos stay.
 pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
+    let victim = |effect: &Effect| {
+        let mut labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
+        labeled.find(|capsule| Some(capsule.flight.id) == effect.victim).map(ring)
+    };
+    let rings: Vec<Item> = effects.iter().filter_map(|effect| victim(effect)).collect();
     let mut actors = actors(effects);
-    actors.retain(|key| scene.item(key).is_some());
-    if actors.is_empty() {
+    actors.retain(|key| rings.is_empty() && scene.item(key).is_some());
+    if actors.is_empty() && rings.is_empty() {
         return;
     }
     scene.items.retain(|item| !is_halo(item) && !is_mark(item));
+    scene.items.splice(0..0, rings);
     let mut values: Vec<Rect> = Vec::new();
     for key in &actors {
         scene.highlight(key);
@@ -53,6 +63,15 @@ pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
         values.extend(latest.values.iter().filter(|it| texts.iter().any(|t| t.bounds() == **it)));
     }
     scene.items.extend(values.into_iter().map(mark));
+}
+
+/// Returns the halo of a message.
+fn ring(message: &Capsule) -> Item {
+    let bounds = message.body().grown(RING_GAP);
+    let is_lost = message.flight.progress == Progress::Lost;
+    let color = if is_lost { Color::Bad } else { Color::Warn };
+    let ring = Shape::rect(bounds, bounds.height / 2.0).tinted(color).stroke(color, 2.0);
+    Item::new(format!("{HALO}message-{}", message.flight.id), bounds).shape(ring).backdrop()
 }
 
 fn mark(text: Rect) -> Item {

@@ -2,6 +2,7 @@
 //! labeled messages rest where they can be read.
 
 use super::change::{Camera, Effect, is_moving_dot};
+use super::motion::counterpart;
 use super::{cuts, signs};
 use crate::draw::{Capsule, Form, Progress, Scene};
 use crate::run::Trace;
@@ -20,12 +21,19 @@ impl Camera<'_> {
                 let end = cuts::stopping_cross(&capsule, &scene.items, self.trace).unwrap_or(1.0);
                 let fraction = position(&capsule, old, end);
                 scene.capsules.push(Capsule { fraction, ..capsule });
-            } else if capsule.flight.progress != Progress::Arrived {
+            } else if capsule.flight.progress != Progress::Arrived || self.lingers(&capsule, event) {
                 scene.capsules.extend(old.filter(|old| old.track == capsule.track).cloned());
             }
         }
         signs::add(&mut scene, self.trace, event, self.direction);
         Some(scene)
+    }
+
+    /// Whether the scene keeps a message that has arrived by `event`, as a record of the past.
+    fn lingers(self, message: &Capsule, event: u32) -> bool {
+        let is_kept = |next: Scene| counterpart(&next, message).is_some();
+        self.trace.record(event).message != Some(message.flight.id)
+            || !message.is_hidden() && self.after(event + 1).is_some_and(is_kept)
     }
 }
 

@@ -93,6 +93,17 @@ fn an_exercise_is_never_fast_forwarded() {
 }
 
 #[test]
+fn the_result_of_an_exercise_shows_a_retry_twice_and_then_fast_forwards() {
+    let mut session = at("two-phase-commit?exercise=blocked");
+    for _ in 0..5 {
+        session = watch(&session, Action::Step(1)).1;
+    }
+    let (clips, end) = watch(&session, Action::Insert("crash.N2".to_string()));
+    assert!(clips[0].awaits_result() && !end.awaits_result());
+    assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 15_700.0);
+}
+
+#[test]
 fn a_story_opens_at_normal_speed_and_keeps_a_chosen_one() {
     let swim = Action::SetParam("detector", Some("swim".to_string()));
     assert_eq!(at("failure-detector?detector=swim").speed, 100);

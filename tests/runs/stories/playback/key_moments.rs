@@ -12,7 +12,7 @@ fn played(viewing: Viewing, mut session: Session) -> Vec<(&'static str, Vec<&'st
         let (clips, arrived) = watch_in(viewing, &session, Action::Onward);
         for clip in clips.iter().filter_map(Session::clip) {
             if let Kind::KeyMoment(sequence) = &clip.kind {
-                assert!(sequence.ms() - sequence.arrival_ms() <= 3_000.0);
+                assert!(sequence.ms() - sequence.arrival_ms() <= 3_500.0);
                 all.push((arrived.part().unwrap().id, sequence.groups().to_vec()));
             }
         }

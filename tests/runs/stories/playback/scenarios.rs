@@ -5,6 +5,7 @@ use super::ways::{frames, words};
 use super::*;
 use patternscope::session::clip::Kind;
 use patternscope::view::stage::line_in;
+use patternscope::view::stage::obstacles::{crosses, vertices};
 
 fn film(link: &str, viewing: Viewing) -> Vec<Frame> {
     let start = at(link);
@@ -69,8 +70,8 @@ fn the_bank_moves_its_banknotes_then_its_balance_then_its_lock_and_then_the_cust
 #[test]
 fn a_reply_lands_on_its_slot_before_the_coordinator_counts_it() {
     let frames = film("quorum?chapter=2&at=12", LAPTOP);
-    let counted = first(&frames, |scene| shows(scene, "read-coordinator", "Has 1 reply"));
-    let slot = child(&frames[0].scene, "read-coordinator", "replies-0").unwrap().bounds.center();
+    let counted = first(&frames, |scene| shows(scene, "reader-seat", "Has 1 reply"));
+    let slot = child(&frames[0].scene, "reader-seat", "replies-0").unwrap().bounds.center();
     let is_on_slot =
         |it: &Scene| it.visible_capsules().any(|it| it.body().center().distance(slot) < 2.0);
     assert!(first(&frames, is_on_slot) < counted);
@@ -149,6 +150,6 @@ fn a_message_that_a_cut_stops_is_lost_at_the_cut() {
     let scene = session.scene(Room::Wide).unwrap();
     let id = session.trace.record(182).message.unwrap();
     let lost = scene.capsules.iter().find(|it| it.flight.id == id).unwrap();
-    let cross = patternscope::draw::cross::cross_position(&lost.track, &scene.items).unwrap();
-    assert!((lost.fraction - cross).abs() * lost.track.length() < lost.bounds().width);
+    let line = vertices(&scene.item("crack").unwrap().shapes[0]).unwrap();
+    assert!(crosses(&line, lost.bounds().grown(12.0)), "{:?}", lost.bounds());
 }

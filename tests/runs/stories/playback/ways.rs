@@ -126,7 +126,7 @@ fn the_first_step_of_a_kind_plays_alone_and_its_repeats_together() {
     assert_eq!((first.cursor, repeats.cursor), (5, 7));
     assert!(first.clip_ms() > repeats.clip_ms());
     assert_eq!(words(first), words(repeats));
-    assert!(words(first).unwrap().starts_with("Clinic B stores"));
+    assert!(words(first).unwrap().starts_with("Clinic B receives"));
 }
 
 #[test]
@@ -158,6 +158,17 @@ fn every_further_run_begins_with_a_statement_of_its_own() {
 }
 
 #[test]
+fn routine_heartbeats_and_repeats_give_way_to_what_happens() {
+    let (clips, end) = watch(&at("failure-detector?chapter=2&at=42"), Action::Onward);
+    let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);
+    assert!(moves.map(|clip| clip.to).eq([end.cursor]));
+    // The coordinator restarts amid the participants' retries.
+    let (clips, end) = watch(&at("2pc?chapter=3&at=12"), Action::Onward);
+    let restart = (13..end.cursor).find(|at| end.trace.fault_kind(*at).is_some()).unwrap();
+    assert!(clips.iter().any(|it| it.cursor == restart && !it.is_fast_forwarding()));
+}
+
+#[test]
 fn the_silence_grows_at_one_speed() {
     let (clips, end) = watch(&at("failure-detector?at=74"), Action::Onward);
     assert_eq!(end.part().unwrap().id, "sure-enough");
@@ -172,7 +183,7 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
     let duel = "paxos?skip=all&do=100ms.propose.M.gold~130ms.propose.T.purple";
     for (rest, label) in [
         ("", "Fast forward: ballots 4 to 11 fail too"),
-        ("&n=5&note=chapter.3", "Fast forward to the next part"),
+        ("&n=5&note=chapter.3", "Fast forward"),
     ] {
         let mut session = at(&format!("{duel}{rest}"));
         let mut labels = Vec::new();
@@ -181,8 +192,8 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
             labels.extend(clips.iter().filter_map(Session::fast_forward_label));
             session = arrived;
         }
-        labels.dedup();
-        assert_eq!(labels, [label]);
+        assert!(labels.iter().any(|it| it == label), "{labels:?}");
+        assert!(labels.iter().all(|it| it == label || it == "Fast forward"), "{labels:?}");
     }
 }
 

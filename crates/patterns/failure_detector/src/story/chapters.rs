@@ -56,7 +56,7 @@ pub(crate) static STORY: Story<FailureDetector> =
         ])
         .fast_forwarding(&[
             ("learn-normal", 12..26, "the heartbeats keep coming"),
-            ("real-crash", 52..72, "the heartbeats keep coming"),
+            ("real-crash", 43..73, "the heartbeats keep coming"),
             ("crash-and-pause", 4..29, "the heartbeats keep coming"),
         ])
         .key_moments(KEY_MOMENTS)

@@ -11,6 +11,8 @@ use crate::sim::NodeId;
 
 /// Maximum number of clinics in the presenting and narrow layouts.
 const SMALL_ROOM_MAX: u16 = 9;
+/// The length of track that a resting message, its arrowhead and a gap take up.
+const SLOW_WRITE_ROOM: f64 = 52.0;
 
 /// The direction of a track.
 #[derive(Copy, Clone)]
@@ -113,7 +115,7 @@ impl Layout {
     /// Returns `track` with its messages one place further from the clinic, because a slow write
     /// rests in the usual place.
     pub(super) fn behind_slow_write(&self, track: Track, toward: Toward) -> Track {
-        let distance = self.resting_distance() + if self.room == Room::Wide { 42.0 } else { 34.0 };
+        let distance = self.resting_distance() + SLOW_WRITE_ROOM;
         match toward {
             Toward::Clinic => track.resting_before_end(distance),
             Toward::Coordinator => track.reversed().resting_before_end(distance).reversed(),

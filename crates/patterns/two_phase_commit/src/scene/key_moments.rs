@@ -4,7 +4,7 @@ use crate::lesson::telling::{ChangeOrder, KeyMoment};
 
 /// The banknotes move before the balance changes, and the lock opens after it.
 pub(crate) const CHANGE_ORDER: ChangeOrder =
-    ChangeOrder { causes: "bank-*/note-*", effects: "bank-*/lock, bank-*/state" };
+    ChangeOrder { causes: "bank-*/note-*", effects: "bank-*/lock" };
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // A is debited; the coordinator crashes; B gets nothing; the total drops.

@@ -216,8 +216,8 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
 fn reading_a_further_run_bookmarks_its_part_in_the_chapter() {
     for case in cases() {
         let mut progress = Progress::default();
-        (0..case.index).for_each(|index| progress.record_position(&case.own_run_at(index)));
-        progress.record_position(&open(case.link.clone()));
+        (0..case.index).for_each(|index| case.own_run_at(index).record_position(&mut progress));
+        open(case.link.clone()).record_position(&mut progress);
         let link = &progress.bookmark(&case.link.pattern).expect("a bookmark").link;
         let own = case.chapter.part_link(&case.link.pattern, case.index);
         assert_eq!(Link::parse(link).with_origin(None), own.with_origin(None));

@@ -24,6 +24,8 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("crates/sim/", &[&["std::thread", "static mut"]]),
     ("crates/view/", &[&["World<"]]),
     ("crates/session/", &[&["World<"]]),
+    ("crates/measure/", &[&["World<"]]),
+    ("crates/what_if/", &[&["World<"]]),
     ("", &[CODE_BLOAT]),
 ];
 
@@ -254,7 +256,7 @@ fn generic_code_names_no_pattern() {
         // The challenges link to their lessons. Saved progress is migrated before a pattern loads.
         let mut exempt = exempt
             .iter()
-            .chain(&["crates/challenges/", "crates/session/src/progress/added_parts.rs"]);
+            .chain(&["crates/challenges/", "crates/saved_work/src/progress/added_parts.rs"]);
         if !exempt.any(|folder| source.path.starts_with(folder)) {
             for (number, line) in source.code() {
                 if names.iter().any(|name| line.contains(name)) {

@@ -1,6 +1,6 @@
 //! The home page once the engine has loaded, with the reader's progress and cached pictures. Its
 //! markup is in `src/guide/home.rs`, and its top bar is in `guide_pages.rs`.
-//! `crates/session/src/progress/mod.rs` decides where a story resumes.
+//! `crates/saved_work/src/progress/mod.rs` decides where a story resumes.
 //!
 //! The home page contains pictures of real runs. A release build has them in a file. Otherwise they
 //! are drawn one at a time, provided that their pattern is loaded.

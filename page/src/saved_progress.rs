@@ -1,6 +1,5 @@
-//! Saves the reader's progress in stories and free play. `crates/session/src/progress/mod.rs`
-//! decides what is recorded, and `session::ownership` for whom. `app/mod.rs` turns off saving in an
-//! embedded run.
+//! Saves the reader's progress in stories and free play. The crate `saved_work` decides what is
+//! recorded, and for whom. `app/mod.rs` turns off saving in an embedded run.
 
 use crate::after_paint::use_after_scene;
 use crate::chunks::{LATER, is_loaded};
@@ -23,8 +22,11 @@ thread_local! {
 /// Saves the position of `session` while [`SaveProgress`] has not loaded. Progress advances one
 /// part at a time, so a single missed part would stop it for the rest of the chapter.
 pub fn keep_early_position(session: &Session) {
-    if !is_loaded(LATER) && !session.embedded() {
-        tab().save_position_as_text(session);
+    if !is_loaded(LATER)
+        && !session.embedded()
+        && let Some(position) = session.position()
+    {
+        tab().save_position_as_text(&position);
     }
 }
 
@@ -60,7 +62,7 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
         }
     });
     use_effect_with((position, session.follows(), session.playing), move |_| {
-        tab().change_progress(|it| it.record_position(&session))
+        tab().change_progress(|it| session.record_position(it))
     });
     Html::default()
 }

@@ -15,6 +15,8 @@ use serde::{Deserialize, Serialize};
 
 /// The pattern's name in links.
 pub const PATTERN: &str = "write";
+/// The name in links of the page that lists the challenges.
+pub const LIST_PAGE: &str = "challenges";
 
 const CHALLENGE: &str = "challenge";
 const CODE: &str = "code";

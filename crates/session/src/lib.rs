@@ -14,10 +14,7 @@ mod compat;
 mod inspection;
 mod measure;
 mod opening;
-#[doc(hidden)]
-pub mod ownership;
 mod playback;
-pub mod progress;
 mod reducer;
 mod settings;
 mod story;
@@ -50,9 +47,13 @@ pub use crate::sim::simulation::{End, Loss};
 pub use crate::sim::time::{LocalTime, NodeId, Span, Time, parse_us};
 pub use crate::sim::world::Status;
 
+pub use self::measure::{found_run, jobs};
+pub use ::measure::{alternatives, survey, time_left, variants};
 pub use inspection::{blame, columns, verdict};
-pub use measure::{alternatives, found_run, jobs, survey, time_left, variants};
 pub use opening::{page_names, target_text};
+#[doc(hidden)]
+pub use saved_work::ownership;
+pub use saved_work::progress;
 pub use settings::change;
 pub use story::{predictions, tour};
 #[doc(hidden)]
@@ -61,6 +62,7 @@ pub use teaching::{draft, notes};
 #[doc(hidden)]
 pub use {settings::rehearsal, settings::showing, teaching::code_grading};
 
+pub use ::what_if::first_difference;
 #[doc(hidden)]
 pub use acting::announcements::Announcements;
 #[doc(hidden)]
@@ -75,7 +77,6 @@ pub use opening::embed::Embed;
 pub use opening::open::Route;
 pub use playback::SPEEDS;
 pub use reducer::action::{Action, Guess, Kind};
-pub use reducer::rerun::first_difference;
 #[doc(hidden)]
 pub use story::{experiments::link_to as experiment_link, passages::Passage, stops, what_if};
 
@@ -184,7 +185,7 @@ pub struct Session {
     part_lines: &'static [(&'static str, &'static str)],
     /// The chapter or experiment that this run belongs to.
     place: StoryPlace,
-    baselines: story::changed::baselines::Baselines,
+    baselines: ::what_if::Baselines,
     /// The chapters that the reader has left from their last part, by index.
     left_chapters: SortedMap<usize, Rc<story::way_back::LeftChapter>>,
     /// The index of the written part at which the reader was until a change removed it, and the

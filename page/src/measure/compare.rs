@@ -3,7 +3,7 @@
 //! that are equal in all runs.
 //!
 //! Results that the user has not seen yet stay hidden while the story asks a question.
-//! `crates/session/src/measure/variants/values.rs` chooses the values to compare.
+//! `crates/measure/src/variants/values.rs` chooses the values to compare.
 
 use super::kept::with_kept;
 use super::place::EACH;

@@ -1,6 +1,6 @@
 //! The page "Practice for an interview". The reader answers a question, compares with the guide's
 //! answer, and ticks the points that they made. `src/guide/interview.rs` has the questions and the
-//! address, and `crates/session/src/progress/mod.rs` decides when a question comes up again.
+//! address, and `crates/saved_work/src/progress/mod.rs` decides when a question comes up again.
 
 mod answer;
 mod list;

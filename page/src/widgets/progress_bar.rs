@@ -1,5 +1,5 @@
 //! The progress bar of a long job, such as "Many runs" or grading. The remaining time appears
-//! beside the bar. `crates/session/src/measure/time_left.rs` estimates that time and formats it as
+//! beside the bar. `crates/measure/src/time_left.rs` estimates that time and formats it as
 //! text.
 
 use js_sys::Date;

@@ -134,7 +134,7 @@ fn a_bookmark_keeps_its_part_and_advances_with_the_next() {
                 let forward = if resumed.ends_chapter() { Action::Onward } else { Action::Beat(1) };
                 let next = resumed.update(&catalog(), forward);
                 for session in [resumed, next] {
-                    progress.record_position(&session);
+                    session.record_position(&mut progress);
                     let bookmark = progress.bookmark(pattern).unwrap();
                     let numbers = (bookmark.part as usize, bookmark.of as usize);
                     assert_eq!(Some(numbers), session.place_in_story(), "{id}");

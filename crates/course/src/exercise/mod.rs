@@ -44,6 +44,10 @@ pub use goal::{Goal, describe_goals};
 #[doc(hidden)]
 pub use crate::compat::renamed::exercise::*;
 
+/// The name in links of the page that lists the exercises.
+#[doc(hidden)]
+pub const LIST_PAGE: &str = "exercises";
+
 /// The par of an exercise: the fewest interventions known to solve it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Par {

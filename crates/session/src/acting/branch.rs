@@ -8,9 +8,9 @@ use crate::link::intervention::split_time;
 use crate::live::{self, FeedItem, MODE, Outcome, Style};
 use crate::run::trace::Source;
 use crate::sim::time::Time;
-use crate::story::changed::kept_requests::timed_line;
 use crate::{SPEEDS, Session};
 use std::rc::Rc;
+use what_if::timed_line;
 
 /// A branch plays so slowly that its whole story would take this long on the screen, in ms.
 const STORY_MS: u64 = 12_000;

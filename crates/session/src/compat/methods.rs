@@ -45,55 +45,6 @@ mod session_jobs {
     }
 }
 
-mod session_progress {
-    use crate::progress::Progress;
-
-    impl Progress {
-        #[doc(hidden)]
-        #[deprecated(note = "now called `record_part`")]
-        pub fn came(&mut self, pattern: &str, part_and_total: (u32, u32), done: bool) {
-            self.record_part(pattern, part_and_total, done);
-        }
-    }
-}
-
-mod session_survey {
-    use crate::measure::survey::{Batch, Survey, Tally};
-
-    impl Survey {
-        #[doc(hidden)]
-        #[deprecated(note = "now called `batches`")]
-        pub fn parcels(&self, workers: usize) -> Vec<Batch> {
-            self.batches(workers)
-        }
-
-        #[doc(hidden)]
-        #[deprecated(note = "now called `merge`")]
-        pub fn take(&mut self, at: usize, tally: Tally) {
-            self.merge(at, tally);
-        }
-    }
-}
-
-mod session_variants {
-    use crate::link::Link;
-    use crate::measure::variants::{Outcome, Variants};
-
-    impl Variants {
-        #[doc(hidden)]
-        #[deprecated(note = "now called `pending_runs`")]
-        pub fn open(&self) -> Vec<(usize, Link)> {
-            self.pending_runs()
-        }
-
-        #[doc(hidden)]
-        #[deprecated(note = "now called `set_outcome`")]
-        pub fn take(&mut self, at: usize, outcome: Outcome) {
-            self.set_outcome(at, outcome);
-        }
-    }
-}
-
 mod session_verdict {
     use crate::Session;
     use crate::inspection::verdict::GuaranteeStatus;

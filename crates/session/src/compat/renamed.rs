@@ -20,10 +20,6 @@ pub mod session_notes {
     pub use crate::teaching::notes::CHARS_MAX as LETTERS_MAX;
 }
 
-pub mod session_survey {
-    pub use crate::measure::survey::{Batch as Parcel, VariedParam as Over};
-}
-
 pub mod session_tour {
     pub use crate::story::tour::GradedAnswer as Judged;
 }

@@ -10,8 +10,8 @@ use crate::Session;
 use crate::lesson::algorithm::Line;
 use crate::lesson::{AnyLesson, Tone};
 use crate::link::Link;
-use crate::measure::variants::Outcome;
 use crate::run::trace::{PropertyStatus, Verdict};
+use measure::variants::Outcome;
 
 /// The role of a disabled rule in a broken guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

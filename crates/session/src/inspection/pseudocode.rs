@@ -6,9 +6,7 @@ use crate::Session;
 use crate::lesson::algorithm::{Highlights, Line, Part, Row};
 use crate::link::Link;
 use crate::sim::lines::Lines;
-
-/// Separator between rule names in `off=`.
-pub(crate) const SEPARATOR: char = '~';
+use what_if::RULE_SEPARATOR;
 
 impl Session {
     /// Returns the lines that have executed so far.
@@ -108,8 +106,8 @@ impl Session {
         let algorithm = &self.trace.algorithm;
         let Some(rule) = algorithm.line(id).and_then(|line| line.rule) else { return link };
         let typed = link.param("off").unwrap_or_default().to_string();
-        let is_named = typed.split(SEPARATOR).any(|name| name == id);
-        let typed = typed.split(SEPARATOR).filter(|name| !name.is_empty() && *name != "none");
+        let is_named = typed.split(RULE_SEPARATOR).any(|name| name == id);
+        let typed = typed.split(RULE_SEPARATOR).filter(|name| !name.is_empty() && *name != "none");
         let mut off: Vec<&str> = typed.filter(|name| *name != id).collect();
         // The ids of all optional lines that the same parameter enables, including this one.
         let same_param = || {
@@ -147,7 +145,7 @@ impl Session {
         // List the lines in pseudocode order, so that the same set of lines always gives the same
         // link.
         let listed = algorithm.lines().map(|line| line.id).filter(|id| off.contains(id));
-        let text = listed.collect::<Vec<&str>>().join(&SEPARATOR.to_string());
+        let text = listed.collect::<Vec<&str>>().join(&RULE_SEPARATOR.to_string());
         link.with_param("off", Some(text.as_str()).filter(|text| !text.is_empty()))
     }
 }

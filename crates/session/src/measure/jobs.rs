@@ -9,9 +9,6 @@
 //! last report is normally its result. `Request::Measure` instead reports a partial tally for each
 //! slice.
 
-use super::alternatives;
-use super::survey::Tally;
-use super::variants::Outcome;
 use crate::kit::trade_offs::Source;
 use crate::lesson::{AnyLesson, Checked, Checking};
 use crate::link::Link;
@@ -21,6 +18,9 @@ use course::catalog::Catalog;
 use course::exercise::proof;
 use course::exercise::solver::Solver;
 use fault_search::{Search, Searched};
+use measure::alternatives;
+use measure::survey::Tally;
+use measure::variants::Outcome;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
@@ -299,9 +299,9 @@ impl Scheduler {
 mod tests {
     use super::*;
     use crate::lesson::CheckResult;
-    use crate::measure::survey::Survey;
-    use crate::measure::variants::Variants;
     use crate::patterns::catalog;
+    use measure::survey::Survey;
+    use measure::variants::Variants;
 
     /// A fake model check. The fields are the number of states explored so far, and the number
     /// after which it reports that the guarantee holds.

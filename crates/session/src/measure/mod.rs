@@ -1,9 +1,5 @@
-//! Results that take more than one run, such as other seeds, other settings or a search for a
-//! failure. `jobs.rs` computes them in the background.
+//! Results that take more than one run. `jobs.rs` computes those of the crate `measure` and of the
+//! searches in the background, and `found_run.rs` presents a run that a search has found.
 
-pub mod alternatives;
 pub mod found_run;
 pub mod jobs;
-pub mod survey;
-pub mod time_left;
-pub mod variants;

@@ -5,9 +5,9 @@
 use super::short_link::{named_chapter, with_interventions};
 use crate::Session;
 use crate::link::{Link, TOO_LONG};
-use crate::story::changed::edits::Edits;
 use crate::story::narration::narration;
 use course::catalog::Catalog;
+use what_if::Edits;
 
 /// The index and the note of the chapter that tells a pattern's default run.
 const MAIN: usize = 1;

@@ -15,11 +15,8 @@ use crate::run::Trace;
 use crate::run::digest;
 use crate::settings::Choices;
 use crate::sim::sorted::SortedMap;
-use crate::story::changed;
-use crate::story::changed::baselines::Baselines;
-use crate::story::changed::edits::Edits;
 use crate::story::further_run::FurtherRun;
-use crate::story::narration::narration;
+use crate::story::narration::{can_narrate, narration};
 use crate::story::origin::Origin;
 use crate::story::place::{StoryPlace, ToldChapter};
 use crate::teaching::exercise::progress::Authorship;
@@ -27,6 +24,7 @@ use crate::teaching::notes;
 use crate::{Declarations, LiveClock, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
+use what_if::{Baselines, Edits};
 
 /// The route that a link resolves to.
 #[derive(Clone)]
@@ -237,7 +235,9 @@ fn tell_changed(
     trace: &mut Trace,
     edits: Option<&Edits>,
 ) -> Option<Placed> {
-    let Some(telling) = edits.and_then(|it| changed::tell(lesson, origin, trace, it)) else {
+    let writers = can_narrate(lesson).then(|| narration().part_writers);
+    let Some(telling) = edits.and_then(|it| what_if::tell(lesson, origin, trace, it, writers))
+    else {
         (narration().add_narrator)(trace);
         return (on_demand::later().place)(lesson, origin, link, trace);
     };

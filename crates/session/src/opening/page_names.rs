@@ -2,10 +2,10 @@
 
 pub const WHICH: &str = "which-pattern";
 pub const INTERVIEW: &str = "interview";
-pub const EXERCISES: &str = "exercises";
+pub const EXERCISES: &str = course::exercise::LIST_PAGE;
 pub const MARK: &str = "mark-hand-ins";
 pub const GLOSSARY: &str = "glossary";
-pub const CHALLENGES: &str = "challenges";
+pub const CHALLENGES: &str = course::challenge::LIST_PAGE;
 /// The section of the home page for teachers.
 #[doc(hidden)]
 pub const TEACHERS: &str = "for-teachers";

@@ -5,13 +5,13 @@ use crate::lesson::{AnyLesson, Params, setting_change};
 use crate::link::spelling::find_equivalent;
 use crate::link::{CHAPTER, Link};
 use crate::live::is_live;
-use crate::story::changed::baselines::Baselines;
-use crate::story::changed::kept_requests::Requests;
 use crate::story::origin::Origin;
-use crate::story::scripts::{scripted, without};
+use crate::story::scripts::without;
 use crate::teaching::notes::is_reserved;
 use crate::{Session, Time};
 use course::catalog::Catalog;
+use what_if::scripts::scripted;
+use what_if::{Baselines, Requests};
 
 type Pair = (String, String);
 
@@ -55,7 +55,7 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let mut run = with_settings(lesson, index, &typed)?;
     if !short.acts.is_empty() || !short.skips.is_empty() {
         run = with_interventions(run, short);
-        run = Requests::of(lesson, Some(origin), &run, &Baselines::default()).keep(
+        run = Requests::of(lesson, origin.place(), &run, &Baselines::default()).keep(
             lesson,
             run,
             Time(0),

@@ -16,11 +16,11 @@ use crate::run::Trace;
 use crate::split::Chunk;
 use crate::story::narration::can_narrate;
 use crate::story::origin::Origin;
-use crate::story::scripts::Place;
 use crate::teaching::notes::is_reserved;
 use crate::{Action, Session, Time};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
+use what_if::scripts::Place;
 
 impl Session {
     /// Returns the names of the chunks that computing the run of `link` needs. An alias must be

@@ -6,11 +6,11 @@ use super::on_demand;
 use crate::link::Link;
 use crate::live;
 use crate::opening::target_text;
-use crate::run::Trace;
 use crate::settings::chosen;
 use crate::{Action, Authorship, Session};
 use course::catalog::Catalog;
 use std::rc::Rc;
+use what_if::first_difference;
 
 impl Session {
     /// Returns the link that `action` would run, or `None` if the action needs no new run.
@@ -175,12 +175,4 @@ impl Session {
             },
         )
     }
-}
-
-/// Returns the first event at which two runs differ, or `None` if they are identical.
-pub fn first_difference(a: &Trace, b: &Trace) -> Option<u32> {
-    let pairs = a.records.iter().zip(&b.records);
-    let same = pairs.take_while(|(a, b)| a.chain == b.chain).count();
-    let all = same == a.records.len() && same == b.records.len();
-    (!all).then_some(same as u32)
 }

@@ -13,9 +13,10 @@ use crate::lesson::setting_change::{self, Applied};
 use crate::link::Link;
 use crate::live::is_live;
 use crate::sim::time::Time;
-use crate::story::changed::kept_requests::Requests;
+use crate::story::origin::Origin;
 use course::catalog::Catalog;
 use std::rc::Rc;
+use what_if::Requests;
 
 /// The learner's choices of settings.
 #[derive(Clone, Default)]
@@ -158,7 +159,8 @@ impl Session {
         let params = self.declared.params.canonicalize(&self.link.params);
         let with = self.link.with.clone().filter(|_| self.showing().is_none());
         let (lesson, origin) = (self.lesson?, self.place.origin().filter(|_| self.keeps_faults()));
-        let old = Requests::of(lesson, origin, &self.link, &self.baselines)
+        let place = origin.and_then(Origin::place);
+        let old = Requests::of(lesson, place, &self.link, &self.baselines)
             .release(self.link.clone(), Time(0));
         let link = Link { params, with, ..old.clone() };
         let wanted = self.latest_change().map_or(&link, |it| &it.wanted);
@@ -176,7 +178,7 @@ impl Session {
             }
         } else if self.live.is_none() {
             self.adapt_chapter_script(&old, changes, &mut applied);
-            let requests = Requests::of(lesson, origin, &applied.link, &self.baselines);
+            let requests = Requests::of(lesson, place, &applied.link, &self.baselines);
             applied.link = requests.keep(lesson, applied.link.clone(), Time(0));
         }
         Some(applied)

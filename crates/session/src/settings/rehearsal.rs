@@ -6,10 +6,10 @@
 
 use crate::lesson::{Kind, Param, Value, Values};
 use crate::link::Link;
-use crate::measure::variants::values;
 use crate::run::IncrementalRun;
 use crate::{Action, Credit, Session, Undo};
 use course::catalog::Catalog;
+use measure::variants::values;
 use std::hint::black_box;
 use std::rc::Rc;
 

@@ -1,11 +1,10 @@
 //! Leads the reader through a chapter or an experiment: its parts, its questions and its stops.
 //!
-//! `origin.rs` finds the chapter that a run belongs to, and `place.rs` holds the result. `changed/`
-//! tells the chapter in a changed run, and `what_if/` compares that run with the usual one.
+//! `origin.rs` finds the chapter that a run belongs to, and `place.rs` holds the result. The crate
+//! `what_if` tells the chapter in a changed run, and `what_if/` makes the card about that run.
 //! `chapters.rs` and `tour.rs` move through the parts, and `panel.rs` collects what is shown.
 
 pub(crate) mod answers;
-pub(crate) mod changed;
 pub(crate) mod chapters;
 pub(crate) mod coming_part;
 mod detour;
@@ -18,6 +17,7 @@ pub(crate) mod panel;
 pub(crate) mod parts;
 pub(crate) mod passages;
 pub(crate) mod place;
+mod position;
 pub mod predictions;
 mod printed;
 pub(crate) mod scripts;

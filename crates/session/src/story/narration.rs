@@ -2,12 +2,9 @@
 //! faults. All of that needs a pattern's adaptive story, so a release page keeps this code in the
 //! chunk `narration`, which loads with every chunk but a pattern's first.
 
-use super::changed::Teller;
 use super::experiments;
 use super::origin::Origin;
 use super::place::StoryPlace;
-use crate::lesson::storyboard::Part;
-use crate::lesson::telling::Telling;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
 use crate::run::Trace;
@@ -15,13 +12,13 @@ use crate::split::Chunk;
 use crate::{Session, chunk};
 use course::catalog::Catalog;
 use export::narrator;
+use what_if::PartWriters;
 
 /// The session's functions in the chunk `narration`.
 pub(crate) struct Narration {
     pub add_narrator: fn(&mut Trace),
     pub experiment: fn(&dyn AnyLesson, &'static Preset, &Link, &mut Trace) -> StoryPlace,
-    pub tell_edits: fn(&Teller<'_>, &mut Telling),
-    pub end_further_run: fn(&Teller<'_>, &mut Telling, &Part),
+    pub part_writers: PartWriters,
     pub as_main_chapter: fn(&Session, &Catalog, &Link) -> Option<Session>,
 }
 
@@ -31,8 +28,7 @@ const NARRATION: Chunk<Narration> = chunk!(
     Narration {
         add_narrator,
         experiment,
-        tell_edits: |teller, telling| teller.tell_edits(telling),
-        end_further_run: |teller, telling, part| teller.end_further_run(telling, part),
+        part_writers: PartWriters::ALL,
         as_main_chapter: Session::as_main_chapter,
     }
 );

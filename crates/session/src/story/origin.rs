@@ -13,6 +13,7 @@ use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
 use crate::live::is_live;
 use crate::teaching::notes;
+use what_if::scripts::{Place, own_link};
 
 #[derive(Copy, Clone)]
 pub(crate) enum Origin {
@@ -61,15 +62,18 @@ impl Origin {
 
     /// Returns the link of the origin's own run.
     pub fn link(self, lesson: &dyn AnyLesson) -> Option<Link> {
-        let pattern = lesson.about().name;
-        let chapter = |index: usize| lesson.storyboard()?.chapters.get(index);
-        Some(match self {
-            Origin::Chapter(index, None) => chapter(index)?.link(pattern),
-            Origin::Chapter(index, Some(part)) => {
-                chapter(index)?.parts.get(part)?.further_run(pattern)?.0
-            }
-            Origin::Experiment(preset) => preset.opening(pattern),
-        })
+        match self {
+            Origin::Chapter(index, part) => own_link(lesson, (index, part)),
+            Origin::Experiment(preset) => Some(preset.opening(lesson.about().name)),
+        }
+    }
+
+    /// Returns the chapter and its further run, unless this is an experiment.
+    pub fn place(self) -> Option<Place> {
+        match self {
+            Origin::Chapter(index, part) => Some((index, part)),
+            Origin::Experiment(_) => None,
+        }
     }
 
     /// Whether `link` has another run than the origin's own.

@@ -1,13 +1,13 @@
 //! The place of a session's run in the pattern's story: a chapter, a further run, an experiment or
 //! none of them, each as prepared or as the reader has changed it.
 
-use super::changed::edits::Edits;
 use super::further_run::FurtherRun;
 use super::origin::Origin;
 use crate::lesson::Preset;
 use crate::lesson::telling::Telling;
 use crate::link::Link;
 use std::rc::Rc;
+use what_if::Edits;
 
 #[derive(Clone)]
 pub(crate) enum StoryPlace {

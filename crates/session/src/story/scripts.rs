@@ -3,72 +3,10 @@
 
 use super::origin::Origin;
 use crate::Session;
+use crate::lesson::AnyLesson;
 use crate::lesson::setting_change::{self, Applied};
-use crate::lesson::{AnyLesson, Values};
 use crate::link::Link;
-
-/// The index of a chapter, and that of a part if its further run is meant.
-pub(crate) type Place = (usize, Option<usize>);
-
-/// Returns the link of `place` with each script that counts as its own under `values`. The first
-/// is the one that a change of a setting writes.
-pub(crate) fn scripted(lesson: &dyn AnyLesson, place: Place, values: &Values) -> Vec<Link> {
-    let mut links = as_written(lesson, place, values);
-    if let Some(scope) = lesson.scope(values) {
-        for link in &mut links {
-            scope.retain_valid(link);
-            scope.canonicalize(link);
-        }
-    }
-    links
-}
-
-/// Like [`scripted`], but keeps the interventions that do not apply under `values`.
-fn as_written(lesson: &dyn AnyLesson, (index, part): Place, values: &Values) -> Vec<Link> {
-    let Some(own) = Origin::Chapter(index, part).link(lesson) else { return Vec::new() };
-    let scripts = match (lesson.story(), part) {
-        (Some(story), _) => {
-            let further = part.map(|part| story.chapters()[index].parts[part].id);
-            [story.scripts((index, further), values), vec![None]].concat()
-        }
-        (None, Some(_)) => vec![None],
-        (None, None) => vec![lesson.chapter_script(index, values)],
-    };
-    let with_script = |script: Option<String>| {
-        let Some(script) = script else { return own.clone() };
-        let Link { acts, skips, .. } = Link::parse(&format!("{}?{script}", own.pattern));
-        Link { acts, skips, ..own.clone() }
-    };
-    scripts.into_iter().map(with_script).collect()
-}
-
-/// Returns the longest of the [`scripted`] links whose interventions `link` has all of.
-pub(crate) fn script_in(lesson: &dyn AnyLesson, place: Place, link: &Link) -> Option<Link> {
-    let values = lesson.params().resolve(&link.params).0;
-    let all = scripted(lesson, place, &values).into_iter();
-    let contained = all.filter(|script| script.acts.iter().all(|act| link.acts.contains(act)));
-    contained.max_by_key(|script| (script.skips == link.skips, script.acts.len()))
-}
-
-/// Returns `scripted` with the settings `names` as `link` has them, and those that moved with them.
-pub(crate) fn with_settings_of(
-    lesson: &dyn AnyLesson,
-    names: &[&str],
-    scripted: Link,
-    link: &Link,
-) -> Link {
-    let names = names.iter().copied().filter(|name| link.param(name) != scripted.param(name));
-    let changes: Vec<(&str, Option<&str>)> = names.map(|name| (name, link.param(name))).collect();
-    let fitted = setting_change::apply(lesson, (&scripted, &scripted), &changes);
-    let fitted = fitted.map(|applied| applied.link.params).unwrap_or_default();
-    let moved = fitted.iter().filter(|(name, text)| link.param(name) == Some(text));
-    let moved = moved.map(|(name, text)| (name.as_str(), Some(text.as_str())));
-    changes
-        .iter()
-        .copied()
-        .chain(moved)
-        .fold(scripted, |it, (name, text)| it.with_param(name, text))
-}
+use what_if::scripts::{Place, as_written, script_in, scripted};
 
 /// Returns `acts` without one occurrence of each of `others`.
 pub(crate) fn without(acts: &[String], others: &[String]) -> Vec<String> {

@@ -8,6 +8,7 @@ mod exercises;
 mod free_play;
 mod interaction;
 mod part_keys;
+mod saved_work;
 mod showing;
 mod simulations;
 mod stale_ids;

@@ -5,8 +5,8 @@ use super::*;
 use crate::inspection::blame::Blame;
 use crate::inspection::verdict::Violation;
 use crate::lesson::text::{capitalize, split_vectors};
-use crate::measure::survey::Survey;
-use crate::measure::variants::{Outcome, Variants};
+use ::measure::survey::Survey;
+use ::measure::variants::{Outcome, Variants};
 
 const STALE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &do=1ms.split.A.B,C~5ms.write.A.penicillin~40ms.read.B";

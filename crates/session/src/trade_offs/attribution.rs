@@ -8,10 +8,10 @@ use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Bar, PlannedIntervention, RecordKind, Source};
 use crate::settings::change::Before;
-use crate::story::changed::additions::Addition;
 use crate::story::origin::Origin;
-use crate::story::scripts::script_in;
 use crate::{NodeId, Session, Time};
+use what_if::Addition;
+use what_if::scripts::script_in;
 
 impl Session {
     /// Whether the settings alone explain how this run differs from `compared`, which stands for

@@ -5,8 +5,8 @@ use super::{Column, Source, Statistic, Unit};
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::measure::jobs::Request;
-use crate::measure::survey::{SurveyRow, Tally};
 use crate::sim::sorted::sort_by_key;
+use measure::survey::{SurveyRow, Tally};
 
 /// Number of links beyond which results that nothing shows are dropped.
 const LINKS_MAX: usize = 1_000;

@@ -7,9 +7,9 @@ use super::{
 use crate::kit::words::listed;
 use crate::lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_change};
 use crate::link::Link;
-use crate::measure::survey::values_to_try;
 use crate::settings::change::value_name;
 use crate::sim::sorted::sort_by_key;
+use measure::survey::values_to_try;
 use std::rc::Rc;
 
 /// The [assumptions](super::Assumption) that the learner has changed, as (name, value) pairs.

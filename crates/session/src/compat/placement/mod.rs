@@ -18,10 +18,10 @@ use crate::lesson::{About, AnyLesson, Group, Kind};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, Question};
-use crate::story::scripts::{scripted, with_settings_of};
 use anchors::Runs;
 use std::cell::RefCell;
 use std::rc::Rc;
+use what_if::scripts::{scripted, with_settings_of};
 
 /// A chapter as a changed run tells it.
 pub(crate) struct Placed {

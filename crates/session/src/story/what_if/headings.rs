@@ -5,9 +5,7 @@ use crate::link::intervention::Act;
 use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
 use crate::sim::fault::MessageFault;
-use crate::story::changed::additions::Addition;
-use crate::story::changed::edits::Edits;
-use crate::story::changed::fault_texts::FaultTexts;
+use what_if::{Addition, Edits, FaultTexts};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heading {

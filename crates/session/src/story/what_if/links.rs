@@ -7,12 +7,10 @@ use crate::link::Link;
 use crate::link::intervention::{Act, split_time};
 use crate::run::trace::RecordKind;
 use crate::sim::time::Time;
-use crate::story::changed::additions::Addition;
-use crate::story::changed::edits::is_request;
-use crate::story::changed::kept_requests::Requests;
-use crate::story::changed::numbered;
+use crate::story::origin::Origin;
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use what_if::{Addition, Requests, is_request, numbered};
 
 /// The time from a moved fault to the request that it precedes, in µs.
 const LEAD_US: u64 = 1_000;
@@ -61,11 +59,11 @@ impl Session {
 
     /// Returns `edited` with the requests that it must keep from `since` on, and without a moment.
     fn keeping_requests(&self, edited: Link, since: Time) -> Option<Link> {
-        let (lesson, origin) = (self.lesson?, self.place.origin());
+        let (lesson, place) = (self.lesson?, self.place.origin().and_then(Origin::place));
         let released =
-            Requests::of(lesson, origin, &self.link, &self.baselines).release(edited, since);
+            Requests::of(lesson, place, &self.link, &self.baselines).release(edited, since);
         let kept =
-            Requests::of(lesson, origin, &released, &self.baselines).keep(lesson, released, since);
+            Requests::of(lesson, place, &released, &self.baselines).keep(lesson, released, since);
         let Link { embed, clocks, notes, .. } = self.link.clone();
         Some(self.with_own_origin(Link { embed, clocks, notes, ..kept.experiment() }))
     }

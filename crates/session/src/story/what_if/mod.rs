@@ -1,5 +1,5 @@
 //! The **What if** card, which compares what the people get with and without the reader's faults,
-//! requests or switched-off rules. It is derived from the link alone.
+//! requests or switched-off rules. It is derived from the link alone, with the crate `what_if`.
 //!
 //! `headings.rs` lists the changes, `rows.rs` builds the table, and `links.rs` has the links behind
 //! a new fault and the card's buttons.
@@ -8,27 +8,22 @@ mod earlier;
 mod headings;
 mod labels;
 mod links;
-mod no_change;
 mod printed;
 mod remarks;
 mod rows;
-mod substitutes;
 mod update;
 
 pub use headings::{Heading, Mark, Repaired};
 pub use remarks::Remark;
 pub use rows::{Row, Trend};
 
-use super::changed::comparison::{Comparison, broken, newly_broken};
-use super::changed::edits::Edits;
-use super::changed::fault_texts::FaultTexts;
-use super::changed::first_use;
 use crate::Session;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::PropertyStatus;
 use std::rc::Rc;
+use what_if::{Comparison, Edits, FaultTexts, broken, first_use, newly_broken};
 
 /// The card of one run. The session says how much of it is [revealed](Session::reveals).
 pub struct WhatIf {

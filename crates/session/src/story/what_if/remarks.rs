@@ -1,12 +1,9 @@
 //! The remarks above the card's rows, which say what became of the reader's faults.
 
 use super::WhatIf;
-use super::no_change::NoChange;
 use crate::Session;
 use crate::lesson::telling::Telling;
-use crate::story::changed::fault_texts::FaultTexts;
-use crate::story::changed::limit;
-use crate::story::changed::script_clashes::Clashes;
+use what_if::{Clashes, FaultTexts, NoChange, limit_notice};
 
 const SIDE_EFFECT: &str = "Side effect:";
 
@@ -28,7 +25,7 @@ impl WhatIf {
     }
 
     pub(super) fn find_remarks(&self, texts: FaultTexts, telling: &Telling) -> Vec<Remark> {
-        if let Some(text) = limit::notice(texts.trace, &self.edits) {
+        if let Some(text) = limit_notice(texts.trace, &self.edits) {
             return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
         }
         let mut all = Vec::from_iter(self.why_no_change(texts));

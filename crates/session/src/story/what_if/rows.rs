@@ -4,12 +4,9 @@ use super::WhatIf;
 use crate::lesson::telling::{Harm, Outcome, Telling};
 use crate::run::trace::Source;
 use crate::sim::sorted::sort_by_key;
-use crate::story::changed::comparison::{Comparison, is_lasting, row_in};
-use crate::story::changed::edits::Edits;
-use crate::story::changed::fault_texts::FaultTexts;
-use crate::story::changed::impact::sent_just_before;
 use crate::{Action, Session};
 use std::cmp::Ordering;
+use what_if::{Comparison, Edits, FaultTexts, is_lasting, row_in, sent_just_before};
 
 const ROWS_MAX: usize = 4;
 const PRESENTED_ROWS_MAX: usize = 2;

@@ -4,7 +4,7 @@ use crate::Session;
 use crate::lesson::telling::Outcome;
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
-use crate::story::changed::comparison::is_lasting;
+use what_if::is_lasting;
 
 /// Maximum number of outcomes that are told.
 const TOLD_MAX: usize = 3;

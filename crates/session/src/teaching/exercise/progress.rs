@@ -2,8 +2,8 @@
 //! learner's own work, so opening a link to a solution does not count.
 
 use crate::Session;
-use crate::progress::Progress;
 use course::exercise::{Attempt, assignment};
+use saved_work::progress::Progress;
 
 /// The origin of the interventions and settings in an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -1,0 +1,310 @@
+//! The **Compare settings** table, which repeats the current run with other values of one setting.
+//! This module picks the offered and preselected settings, and orders the rows. It also writes the
+//! findings ("With every value, …") and the remarks on each value's side effects.
+//!
+//! Each column is one run, with the same seed, script and interventions. This example compares the
+//! values `off`, `hints` and `sloppy`:
+//!
+//! ```text
+//!                       off    hints   sloppy
+//! messages sent          50       54       58
+//! Clinic E at the end    v1       v2       v2
+//! forced writes          11       11       11
+//! ```
+//!
+//! Rows whose values differ come first, and rows with identical values come last.
+//!
+//! This module knows no pattern: the rows and cells come from the finished runs.
+
+mod outcome;
+mod table;
+#[doc(hidden)]
+pub mod values;
+
+use crate::lesson::statement::violation_by_title;
+use crate::lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values};
+use crate::link::Link;
+use crate::run::trace::Source;
+use crate::sim::sorted::sort_by_key;
+use serde::{Deserialize, Serialize};
+
+pub use outcome::Outcome;
+
+/// The runs of one link under several values of a parameter.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Variants {
+    /// The link of the current run, without its view state.
+    pub link: Link,
+    /// The parameter's name in links.
+    pub name: &'static str,
+    /// The parameter's label in the settings form.
+    pub label: &'static str,
+    /// One variant per value, in declared or ascending order.
+    pub all: Vec<Variant>,
+}
+
+/// One value of the parameter, and the outcome of its run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Variant {
+    /// The value, as text.
+    pub value: String,
+    /// The description of this value if the parameter is a choice. Otherwise empty.
+    pub about: &'static str,
+    /// Whether the current run has this value.
+    pub here: bool,
+    /// The link of the run with this value.
+    pub link: Link,
+    amount: Value,
+    /// Descriptions of the other parameters whose effective values change because of this value.
+    dependent_changes: Vec<String>,
+    outcome: Option<Outcome>,
+}
+
+/// The category of a line (a row of the comparison table), in display order.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+pub enum Topic {
+    /// A guarantee's final verdict.
+    Guarantee,
+    /// A metric that the pattern measures.
+    Figure,
+    /// A cost, such as the number of messages sent.
+    Cost,
+    /// A node's state at the end.
+    Node,
+    /// The end of the run: its number of events, its duration and the reason why it ended.
+    End,
+}
+
+/// One run's entry in a line of the comparison.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+pub struct Cell {
+    /// A few words or a number.
+    pub text: String,
+    /// The tone, such as good or bad.
+    pub tone: Tone,
+    /// The event at which a guarantee was broken or reached, if the cell reports that.
+    pub event: Option<u32>,
+}
+
+/// One line of the comparison.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Line {
+    /// The line's category.
+    pub topic: Topic,
+    /// The line's label.
+    pub label: String,
+    /// One cell per variant. `None` if its run is pending, or has no value for this line.
+    pub cells: Vec<Option<Cell>>,
+    /// Whether the finished runs differ in this line.
+    pub differs: bool,
+}
+
+impl Variants {
+    /// Plans a run for each value of `name`, with the seed of `link`. Returns `None` if there is no
+    /// such parameter, or it has only one value.
+    pub fn new(lesson: &dyn AnyLesson, link: &Link, name: &str) -> Option<Variants> {
+        let params = lesson.params();
+        let param = params.get(name)?;
+        let values = values::of(param, &params.resolve(&link.params).0);
+        (values.len() > 1).then(|| Variants::with_values(&params, link, param, values))
+    }
+
+    /// Returns the comparison of the same parameter for a new current run, `link`. Keeps the
+    /// columns if the value in `link` is one of them, and reuses finished runs.
+    pub fn again(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<Variants> {
+        let params = lesson.params();
+        let param = params.get(self.name)?;
+        let values: Vec<Value> = self.all.iter().map(|variant| variant.amount).collect();
+        let present = params.resolve(&link.params).0.get(self.name);
+        let mut next = if values.contains(&present) {
+            Variants::with_values(&params, link, param, values)
+        } else {
+            Variants::new(lesson, link, self.name)?
+        };
+        for variant in &mut next.all {
+            let known = self.all.iter().find(|old| old.link.same_experiment(&variant.link));
+            variant.outcome = known.and_then(|old| old.outcome.clone());
+        }
+        Some(next)
+    }
+
+    fn with_values(params: &Params, link: &Link, param: &Param, values: Vec<Value>) -> Variants {
+        let (link, name) = (link.experiment(), param.name);
+        let (present, complaints) = params.resolve(&link.params);
+        let default = params.resolve(&link.clone().with_param(name, None).params).0.get(name);
+        let variant = |amount: Value| {
+            let here = amount == present.get(name);
+            let value = param.text(amount);
+            let typed = (amount != default).then_some(value.as_str());
+            let link = if here { link.clone() } else { link.clone().with_param(name, typed) };
+            let (values, new) = params.resolve(&link.params);
+            let others = params.iter().filter(|other| other.name != name);
+            let changed = others.filter(|other| values.get(other.name) != present.get(other.name));
+            let dependent_changes = changed.map(|other| {
+                let part = format!("{}=", other.name);
+                let why = new.iter().find(|why| why.part.starts_with(&part));
+                let now = || format!("{} is {}", other.label, other.text(values.get(other.name)));
+                let why = why.filter(|why| !complaints.contains(why));
+                why.map_or_else(now, ToString::to_string)
+            });
+            let dependent_changes = dependent_changes.collect();
+            let about = choice_description(param, &value);
+            Variant { value, about, here, link, amount, dependent_changes, outcome: None }
+        };
+        let all = values.into_iter().map(variant).collect();
+        Variants { link, name, label: param.label, all }
+    }
+
+    /// Simulates one more variant, starting with the current value. Returns false if none is left.
+    pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
+        let pending = self.all.iter_mut().filter(|variant| variant.outcome.is_none());
+        let Some(next) = pending.min_by_key(|variant| !variant.here) else { return false };
+        next.outcome = Some(Outcome::of(&next.link, &lesson.run(&next.link)));
+        true
+    }
+
+    /// Returns the index and link of each variant that has not been run yet, starting with the
+    /// current value.
+    pub fn pending_runs(&self) -> Vec<(usize, Link)> {
+        let open = self.all.iter().enumerate().filter(|(_, variant)| !variant.done());
+        let mut open: Vec<_> = open.map(|(at, it)| (at, it.link.clone())).collect();
+        sort_by_key(&mut open, |(at, _)| !self.all[*at].here);
+        open
+    }
+
+    /// Stores the outcome of the run with this index.
+    pub fn set_outcome(&mut self, at: usize, outcome: Outcome) {
+        if let Some(variant) = self.all.get_mut(at) {
+            variant.outcome = Some(outcome);
+        }
+    }
+
+    /// Returns the number of finished runs.
+    pub fn done(&self) -> usize {
+        self.all.iter().filter(|variant| variant.done()).count()
+    }
+
+    /// Returns the parameters that can be compared, given `values`. The seed is excluded, because
+    /// it is held constant.
+    pub fn choices(params: &Params, values: &Values) -> Vec<&'static str> {
+        // A multi-select parameter is compared with the empty selection, so there is nothing to
+        // compare unless something is selected.
+        let chosen = |param: &&Param| values.get(param.name) != Value::Several(0);
+        let names = params.applying(values).filter(chosen).map(|param| param.name);
+        names.filter(|name| *name != "seed").collect()
+    }
+
+    /// Returns the parameter to compare by default. Among those that apply under `values`, it
+    /// prefers `declared`, the pattern's suggestion. Next comes the first choice parameter of
+    /// `Group::Pattern`, and then any parameter of that group.
+    pub fn first(
+        params: &Params,
+        values: &Values,
+        declared: Option<&'static str>,
+    ) -> Option<&'static str> {
+        let own = || params.applying(values).filter(|param| param.group == Group::Pattern);
+        let declared = declared.filter(|name| params.applying(values).any(|p| p.name == *name));
+        let choice = own().find(|param| matches!(param.kind, Kind::Choice(_)));
+        declared.or(choice.or(own().next()).map(|param| param.name))
+    }
+
+    /// Returns the comparison of the finished runs, with the lines that differ first.
+    pub fn lines(&self) -> Vec<Line> {
+        let mut keys: Vec<&(Topic, String)> = Vec::new();
+        let facts = self.all.iter().filter_map(|variant| variant.outcome.as_ref());
+        for fact in facts.flat_map(|outcome| &outcome.facts) {
+            if !keys.contains(&&fact.about) {
+                keys.push(&fact.about);
+            }
+        }
+        sort_by_key(&mut keys, |(topic, _)| *topic);
+        let mut lines: Vec<Line> = keys.into_iter().map(|key| self.line(key)).collect();
+        sort_by_key(&mut lines, |line| !line.differs);
+        lines
+    }
+
+    /// Returns a sentence for each guarantee that is broken with at least one value. Guarantees
+    /// that are broken with every value come last. Empty until every run is finished.
+    pub fn findings(&self, lesson: &dyn AnyLesson) -> Vec<String> {
+        if self.done() < self.all.len() {
+            return Vec::new();
+        }
+        let (mut some, mut every) = (Vec::new(), Vec::new());
+        for line in self.lines().iter().filter(|line| line.topic == Topic::Guarantee) {
+            let cells = self.all.iter().zip(&line.cells);
+            let broken =
+                cells.filter(|(_, cell)| cell.as_ref().is_some_and(|it| it.tone == Tone::Bad));
+            let values: Vec<&str> = broken.map(|(variant, _)| variant.value.as_str()).collect();
+            let (label, statement) = (self.label, violation_by_title(lesson, &line.label));
+            match values.as_slice() {
+                [] => {}
+                all if all.len() == self.all.len() => {
+                    every.push(format!("With every value, {statement}."));
+                }
+                [one] => some.push(format!("With {label} set to {one}, {statement}.")),
+                [first @ .., last] => {
+                    let first = first.join(", ");
+                    some.push(format!("With {label} set to {first} or {last}, {statement}."));
+                }
+            }
+        }
+        some.extend(every);
+        some
+    }
+
+    fn line(&self, key: &(Topic, String)) -> Line {
+        let cells: Vec<Option<Cell>> = self.all.iter().map(|one| one.cell(key)).collect();
+        let texts = self.all.iter().zip(&cells).filter(|(variant, _)| variant.done());
+        let mut texts = texts.map(|(_, cell)| cell.as_ref().map(|cell| &cell.text));
+        let first = texts.next();
+        let differs = texts.any(|text| Some(text) != first);
+        let (topic, label) = (key.0, key.1.clone());
+        Line { topic, label, cells, differs }
+    }
+
+    /// Returns the index of the variant that has the current value.
+    pub fn here(&self) -> Option<usize> {
+        self.all.iter().position(|variant| variant.here)
+    }
+
+    /// Returns the remarks on a variant: dependent parameters that changed, and interventions that
+    /// had no effect.
+    pub fn remarks(&self, variant: &Variant) -> Vec<String> {
+        let own = self.here().and_then(|at| self.all[at].outcome.as_ref());
+        let own: &[_] = own.map_or(&[], |outcome| &outcome.unused);
+        let unused = variant.outcome.iter().flat_map(|outcome| &outcome.unused);
+        // Always report the link's own interventions that had no effect. Leave out a scripted one
+        // if it has no effect in the current run either.
+        let reported = unused.filter(|one| matches!(one.0, Source::Link(_)) || !own.contains(one));
+        variant
+            .dependent_changes
+            .iter()
+            .cloned()
+            .chain(reported.map(|(_, why)| why.clone()))
+            .collect()
+    }
+}
+
+impl Variant {
+    /// Whether its run is finished.
+    pub fn done(&self) -> bool {
+        self.outcome.is_some()
+    }
+
+    fn cell(&self, key: &(Topic, String)) -> Option<Cell> {
+        let facts = &self.outcome.as_ref()?.facts;
+        facts.iter().find(|fact| fact.about == *key).map(|fact| fact.cell.clone())
+    }
+}
+
+/// Returns the description of a choice, or an empty string for a number.
+fn choice_description(param: &Param, text: &str) -> &'static str {
+    let words = match param.kind {
+        Kind::Choice(words) => words,
+        _ => &[],
+    };
+    words.iter().find(|(word, _)| *word == text).map_or("", |(_, about)| about)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,130 @@
+//! Summarizes a finished run as one column of the "Compare settings" table: guarantees ("holds",
+//! "not judged"), metrics, costs, each node's state "at the end", and how the run ends. Also
+//! explains why an intervention had no effect.
+
+use super::{Cell, Topic};
+use crate::lesson::{Tone, format_number};
+use crate::link::Link;
+use crate::link::intervention::{self, Act};
+use crate::run::trace::{PlannedIntervention, PropertyStatus, Source, Trace, Verdict};
+use crate::sim::time::NodeId;
+use crate::sim::world::Status;
+use export::json::end_word;
+use serde::{Deserialize, Serialize};
+
+/// The facts extracted from a finished run.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+pub struct Outcome {
+    pub(super) facts: Vec<Fact>,
+    /// The interventions from the script or the link that had no effect, each with its source and
+    /// an explanation.
+    pub(super) unused: Vec<(Source, String)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+pub(super) struct Fact {
+    pub(super) about: (Topic, String),
+    pub(super) cell: Cell,
+}
+
+impl Outcome {
+    /// Extracts the outcome from `trace`, the run of `link`.
+    pub fn of(link: &Link, trace: &Trace) -> Outcome {
+        let plain = |text: String| Cell { text, tone: Tone::Plain, event: None };
+        let fact = |topic, label: &str, cell| Fact { about: (topic, label.to_string()), cell };
+        let verdicts = trace.verdicts.iter();
+        let mut facts: Vec<Fact> =
+            verdicts.map(|it| fact(Topic::Guarantee, it.title, verdict_cell(it))).collect();
+        let metrics = trace.metrics.iter();
+        facts.extend(
+            metrics.map(|it| fact(Topic::Figure, it.label, plain(format_number(it.value)))),
+        );
+        let costs = trace.costs.figures().into_iter();
+        facts.extend(costs.map(|(label, it)| fact(Topic::Cost, label, plain(format_number(it)))));
+        let nodes = (0..).map(NodeId).zip(&trace.cast);
+        facts.extend(nodes.filter_map(|(node, actor)| {
+            let label = format!("{} at the end", actor.name);
+            Some(fact(Topic::Node, &label, final_state(trace, node)?))
+        }));
+        let lasts_ms = trace.record(trace.last()).time.0 as f64 / 1_000.0;
+        facts.push(fact(Topic::End, "events", plain(trace.last().to_string())));
+        facts.push(fact(Topic::End, "lasts, ms", plain(format_number(Some(lasts_ms)))));
+        facts.push(fact(Topic::End, "ends", plain(end_word(trace.end).to_string())));
+        let unused = trace.acts.iter().filter_map(|intervention| {
+            Some((intervention.source, unused(link, trace, intervention)?))
+        });
+        Outcome { facts, unused: unused.collect() }
+    }
+
+    /// Returns the result for the guarantee of `verdict`, if this run has that guarantee.
+    #[doc(hidden)]
+    pub fn guarantee(&self, verdict: &Verdict) -> Option<&Cell> {
+        let is_match =
+            |fact: &&Fact| fact.about.0 == Topic::Guarantee && fact.about.1 == verdict.title;
+        self.facts.iter().find(is_match).map(|fact| &fact.cell)
+    }
+}
+
+/// Returns the cell for a guarantee's final verdict. Adds "not guaranteed" if the pattern does not
+/// promise that guarantee for this run.
+fn verdict_cell(verdict: &Verdict) -> Cell {
+    let (word, tone, event) = match &verdict.standing {
+        PropertyStatus::Held => ("holds", Tone::Good, None),
+        PropertyStatus::Broken(event, _) => ("broken", Tone::Bad, Some(*event)),
+        PropertyStatus::Reached(event) => ("reached", Tone::Good, Some(*event)),
+        PropertyStatus::NeverReached => ("not reached", Tone::Plain, None),
+        PropertyStatus::Unjudged(_) => ("not judged", Tone::Plain, None),
+    };
+    let promised = if verdict.promised.is_ok() { "" } else { ", not guaranteed" };
+    Cell { text: format!("{word}{promised}"), tone, event }
+}
+
+/// Returns the cell for a node's final state, or `None` if there is nothing to show. The cell shows
+/// the badge of the node's card, or the card's summary line if there is no badge. If the state is
+/// bad, it shows both. It also says if the node is down or paused.
+fn final_state(trace: &Trace, node: NodeId) -> Option<Cell> {
+    let stage = trace.stage();
+    let card = &stage.card(trace.last(), node);
+    let word = if card.badge.is_empty() { &card.line } else { &card.badge };
+    let status = match stage.statuses(trace.last())[node.index()] {
+        Status::Up => "",
+        Status::Down => "down",
+        Status::Paused => "paused",
+    };
+    let more = if card.tone == Tone::Bad && *word != card.line { card.line.as_str() } else { "" };
+    let words: Vec<&str> =
+        [word.as_str(), more, status].into_iter().filter(|it| !it.is_empty()).collect();
+    let tone = if status.is_empty() { card.badge_tone } else { Tone::Warn };
+    (!words.is_empty()).then(|| Cell { text: words.join(", "), tone, event: None })
+}
+
+/// Explains why an intervention had no effect. Returns `None` if it had one, or was skipped on
+/// purpose.
+fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<String> {
+    if planned.skipped {
+        return None;
+    }
+    let typed = match planned.source {
+        Source::Link(index) => link.acts.get(index as usize).map(String::as_str),
+        Source::Given(index) => link.given.get(index as usize).map(String::as_str),
+        Source::Script(_) => None,
+    };
+    // A fault on a message that does not exist yet is not rejected: it waits for that message to be
+    // sent. So check separately whether the message was ever sent.
+    let unsent =
+        typed.is_some_and(|text| intervention::message(text).is_some() && !is_sent(trace, text));
+    let why = match (&planned.unread, planned.void, planned.event) {
+        (Some(why), ..) => why.as_str(),
+        (None, Some(why), _) => why,
+        (None, None, None) => "its trigger never occurs",
+        _ if unsent => "no such message is sent",
+        _ => return None,
+    };
+    Some(format!("{}: {why}", planned.text))
+}
+
+/// Whether the run has the message that the message fault `text` targets.
+fn is_sent(trace: &Trace, text: &str) -> bool {
+    let Ok((_, Act::Message(name, _))) = Act::parse(&[], &trace.cast, text) else { return false };
+    trace.letters.iter().any(|message| message.name == name)
+}

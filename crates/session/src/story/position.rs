@@ -1,0 +1,83 @@
+//! The reader's position in the story, as saved progress records it.
+
+use super::origin::Origin;
+use crate::Session;
+use crate::link::Link;
+use saved_work::progress::{Position, PositionKind, Progress};
+
+impl Session {
+    /// Returns the reader's position, if this run is a chapter or a pattern's default run.
+    #[doc(hidden)]
+    pub fn position(&self) -> Option<Position<'static>> {
+        if self.entered_at == Some(self.cursor) {
+            return None;
+        }
+        self.position_in_chapter().or_else(|| self.position_in_default_run())
+    }
+
+    /// Records the [position](Self::position) in `progress`, if there is one.
+    #[doc(hidden)]
+    pub fn record_position(&self, progress: &mut Progress) {
+        if let Some(position) = self.position() {
+            progress.reach(&position);
+        }
+    }
+
+    fn position_in_chapter(&self) -> Option<Position<'static>> {
+        let (part, of) = self.place_in_story().filter(|_| !self.is_closed())?;
+        // A changed chapter may end before its last written part.
+        let ends_story = self.ends_chapter() && self.next_chapter().is_none();
+        let part = if ends_story { of } else { part };
+        let kind = if self.place.has_changed_parts() {
+            PositionKind::Changed
+        } else if self.parts_shown() == 1 {
+            PositionKind::First
+        } else {
+            PositionKind::Inside
+        };
+        let is_own = !self.is_further_run() && !self.place.has_changed_parts();
+        let link = match self.bookmarked_link().filter(|_| !is_own) {
+            Some(link) => link,
+            None => Link { at: self.link.at.clone(), ..self.link.experiment() },
+        };
+        Some(Position {
+            pattern: self.declared.about.name,
+            part: part as u32,
+            of: of as u32,
+            kind,
+            ends: self.place.chapter_index().filter(|_| self.ends_chapter()),
+            link: link.to_string(),
+        })
+    }
+
+    fn position_in_default_run(&self) -> Option<Position<'static>> {
+        // While a part plays, the page already shows it. Only a chapter also knows the last part
+        // that was reached.
+        if self.coming_stop().is_some() && self.chapter().is_none() {
+            return None;
+        }
+        let pattern = self.declared.about.name;
+        let page = self.page();
+        let is_default = self.follows() && Link::of(pattern).same_experiment(&self.link);
+        (is_default && page.number > 0).then(|| Position {
+            pattern,
+            part: page.number as u32,
+            of: page.of as u32,
+            kind: if self.is_closed() { PositionKind::End } else { PositionKind::Story },
+            ends: None,
+            link: String::new(),
+        })
+    }
+
+    /// Returns the link to the reader's part in the unchanged chapter. The home page knows a
+    /// chapter only by its own run, or by a note.
+    fn bookmarked_link(&self) -> Option<Link> {
+        let lesson = self.lesson?;
+        let link = self.written_part_link()?;
+        if self.written_chapter()?.parts[self.written_part()].has_place() {
+            return Some(link);
+        }
+        let note = Origin::of(lesson, &link)?.note(lesson);
+        Some(link.with_origin(note))
+    }
+}

@@ -1,0 +1,110 @@
+//! Pairs the outcomes of a changed run with those of the run without the change, by their keys.
+//! Also compares their events and their verdicts.
+
+mod figures;
+pub(crate) mod limit;
+mod run_end;
+
+use crate::lesson::telling::{AnyStory, Harm, Outcome, Row};
+use crate::run::Trace;
+use crate::run::trace::{PropertyStatus, Verdict};
+use run_end::{end_of_requests, is_open, postpone_final_state};
+
+pub struct Comparison {
+    /// The outcomes of the changed run, in the pattern's order.
+    pub now: Vec<Outcome>,
+    /// The outcomes without the change.
+    pub usual: Vec<Outcome>,
+    /// The event by which every request has ended, if the run has requests and they all end.
+    requests_end: Option<u32>,
+}
+
+impl Comparison {
+    pub fn new(story: &dyn AnyStory, trace: &Trace, baseline: Option<&Trace>) -> Comparison {
+        let mut now = story.outcomes(trace);
+        let mut usual = baseline.map_or_else(|| now.clone(), |it| story.outcomes(it));
+        let baseline = baseline.unwrap_or(trace);
+        drop_open(trace, &mut now, &mut usual);
+        drop_open(baseline, &mut usual, &mut now);
+        postpone_final_state(trace, &mut now);
+        for outcome in &mut now {
+            let key = key_of(outcome);
+            if let Some(other) = usual.iter_mut().find(|it| key_of(it) == key) {
+                figures::compare(other, outcome);
+            }
+        }
+        let decided = requests(&now).map(|request| request.event).max();
+        let decided = decided.filter(|_| trace.end.is_final());
+        let requests_end = decided.and_then(|event| end_of_requests(trace, baseline, event));
+        Comparison { now, usual, requests_end }
+    }
+
+    /// Returns the usual outcome with the row of `outcome`.
+    pub fn usual_of(&self, outcome: &Outcome) -> Option<&Outcome> {
+        let key = key_of(outcome)?;
+        self.usual.iter().find(|usual| key_of(usual) == Some(key))
+    }
+
+    /// Whether `outcome` differs from the usual one. One without a row cannot be compared.
+    pub fn is_changed(&self, outcome: &Outcome) -> bool {
+        let Some(row) = &outcome.row else { return false };
+        row_in(&self.usual, &row.key).is_none_or(|usual| row.differs_from(usual))
+    }
+
+    /// Returns the harm of the usual outcome with this row.
+    pub fn usual_harm(&self, key: &str) -> Option<Harm> {
+        let has_key = |it: &&Outcome| it.row.as_ref().is_some_and(|row| row.key == key);
+        Some(self.usual.iter().find(has_key)?.harm)
+    }
+
+    /// Whether the run has requests, and all of them end as usual before `onset`.
+    pub fn is_late(&self, onset: u32) -> bool {
+        let now = requests(&self.now);
+        self.requests_end.is_some_and(|end| end < onset)
+            && now.clone().all(|request| !self.is_changed(request))
+            && now.count() == requests(&self.usual).count()
+    }
+}
+
+/// Drops the outcomes that a run has left open at its limit, and their rows in the `other` run.
+fn drop_open(trace: &Trace, own: &mut Vec<Outcome>, other: &mut Vec<Outcome>) {
+    if !trace.end.is_final() {
+        own.retain(|outcome| !is_open(trace, outcome));
+        other.retain(|outcome| key_of(outcome).is_none_or(|key| row_in(own, key).is_some()));
+    }
+}
+
+fn key_of(outcome: &Outcome) -> Option<&str> {
+    Some(&outcome.row.as_ref()?.key)
+}
+
+fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {
+    outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_lasting))
+}
+
+pub fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {
+    outcomes.iter().filter_map(|outcome| outcome.row.as_ref()).find(|row| row.key == key)
+}
+
+/// Whether `outcome` is about the state in which the run ends.
+pub fn is_lasting(outcome: &Outcome) -> bool {
+    outcome.row.as_ref().is_some_and(|row| row.is_lasting)
+}
+
+/// Returns the most important guarantee that `trace` breaks, and `baseline` does not.
+pub fn newly_broken<'t>(trace: &'t Trace, baseline: &Trace) -> Option<&'t Verdict> {
+    let is_new = |verdict: &&Verdict| broken(baseline).all(|other| other.name != verdict.name);
+    trace.statements().most_important(broken(trace).filter(is_new))
+}
+
+pub fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
+    trace.verdicts.iter().filter(|verdict| matches!(verdict.standing, PropertyStatus::Broken(..)))
+}
+
+/// Returns the first event at which two runs differ, or `None` if they are identical.
+pub fn first_difference(a: &Trace, b: &Trace) -> Option<u32> {
+    let pairs = a.records.iter().zip(&b.records);
+    let same = pairs.take_while(|(a, b)| a.chain == b.chain).count();
+    let all = same == a.records.len() && same == b.records.len();
+    (!all).then_some(same as u32)
+}

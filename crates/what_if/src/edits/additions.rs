@@ -1,0 +1,137 @@
+//! A fault, a repair or a request that the reader has added to a chapter, and its place in the run.
+
+use crate::link::intervention::{Act, Target};
+use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
+use crate::run::trace::{Ending, Message, PlannedIntervention, Source, Stretch, StretchKind};
+use crate::sim::fault::MessageFault;
+use crate::sim::time::{NodeId, TRUE_RATE_PPM};
+
+pub struct Addition {
+    /// The index in the link's interventions.
+    pub index: usize,
+    pub act: Act,
+    /// Its entry in the list of interventions.
+    pub description: String,
+    /// The event that injects it.
+    pub injected: u32,
+    /// The event at which it takes effect. A message fault may wait for its message.
+    pub event: u32,
+}
+
+impl Addition {
+    pub fn new(trace: &Trace, index: usize, act: Act, planned: &PlannedIntervention) -> Addition {
+        // A request to a node that stays paused never gets an event.
+        let due = trace.event_at(planned.time.unwrap_or_default());
+        let injected = planned.event.unwrap_or(due);
+        let description = planned.text.clone();
+        let addition = Addition { index, act, description, injected, event: injected };
+        Addition { event: addition.effect(trace).unwrap_or(injected), ..addition }
+    }
+
+    fn effect(&self, trace: &Trace) -> Option<u32> {
+        let Act::Message(_, fault) = self.act else { return Some(self.stretch(trace)?.from) };
+        let message = self.message(trace)?;
+        match (fault, message.ending) {
+            (MessageFault::Drop, Ending::Lost(event, _)) => Some(event),
+            _ => Some(self.injected.max(message.sent_by)),
+        }
+    }
+
+    /// Returns the message that it hits, if that is ever sent.
+    pub fn message<'t>(&self, trace: &'t Trace) -> Option<&'t Message> {
+        let Act::Message(name, _) = self.act else { return None };
+        trace.letters.iter().find(|message| message.name == name)
+    }
+
+    /// Returns the interval of the fault that it begins.
+    pub fn stretch<'t>(&self, trace: &'t Trace) -> Option<&'t Stretch> {
+        trace.stretches.iter().find(|stretch| match &self.act {
+            Act::CrashAfter(Target::Node(node), _) => {
+                stretch.from >= self.injected && stretch.kind == StretchKind::Down(*node)
+            }
+            Act::Command(..) | Act::Message(..) => false,
+            _ => stretch.from == self.injected,
+        })
+    }
+
+    /// Returns the event that ends a lasting fault.
+    pub fn end(&self, trace: &Trace) -> Option<u32> {
+        let first_after = |is_wanted: &dyn Fn(u32) -> bool| {
+            (self.injected..=trace.last()).find(|it| is_wanted(*it))
+        };
+        if let Act::Message(name, MessageFault::Hold) = self.act {
+            let is_hit = |id: u32| trace.letters[id as usize].name == name;
+            let (Ending::Arrived(end) | Ending::Lost(end, _)) = self.message(trace)?.ending else {
+                return None;
+            };
+            let delivery = first_after(&|event| {
+                trace.fault_kind(event) == Some(FaultKind::Delivery)
+                    && trace.record(event).message.is_some_and(is_hit)
+            });
+            return delivery.filter(|event| *event <= end);
+        }
+        let stretch = self.stretch(trace)?;
+        if !matches!(stretch.kind, StretchKind::Cut(_)) {
+            return stretch.to;
+        }
+        // A further cut adds to this one, and only healing the network ends them.
+        first_after(&|event| {
+            trace.fault_kind(event) == Some(FaultKind::Repair) && trace.record(event).node.is_none()
+        })
+    }
+
+    /// Returns the intervention that would end it, if it is a lasting fault.
+    pub fn repair(&self, trace: &Trace) -> Option<Act> {
+        Some(match &self.act {
+            Act::Message(name, MessageFault::Hold) => Act::Message(*name, MessageFault::Deliver),
+            _ if self.is_repair() || self.stretch(trace).is_none() => return None,
+            Act::Crash(node) | Act::CrashAfter(node, _) => Act::Restart(node.clone()),
+            Act::Pause(node) => Act::Resume(node.clone()),
+            Act::Clock(node, ..) => Act::Clock(node.clone(), 0, TRUE_RATE_PPM),
+            Act::Disk(node, _) => Act::Disk(node.clone(), None),
+            _ => Act::Heal,
+        })
+    }
+
+    /// Returns its entry in the run's interventions.
+    pub fn planned<'t>(&self, trace: &'t Trace) -> Option<&'t PlannedIntervention> {
+        trace.acts.iter().find(|act| act.source == Source::Link(self.index as u32))
+    }
+
+    /// Completes "your …".
+    pub fn noun(&self) -> &'static str {
+        match self.act {
+            Act::Crash(_) | Act::CrashAfter(..) => "crash",
+            Act::Pause(_) => "pause",
+            Act::Split(_) | Act::Cut(..) => "cut",
+            _ if self.is_repair() => "repair",
+            _ => "fault",
+        }
+    }
+
+    pub fn is_repair(&self) -> bool {
+        matches!(
+            self.act,
+            Act::Restart(_)
+                | Act::Resume(_)
+                | Act::Heal
+                | Act::Disk(_, None)
+                | Act::Clock(_, 0, TRUE_RATE_PPM)
+        )
+    }
+
+    /// Returns the smaller side of a split in two.
+    pub fn smaller_side(&self, trace: &Trace) -> Option<Vec<NodeId>> {
+        let Act::Split(groups) = &self.act else { return None };
+        let all = (0..).map(NodeId).take(trace.cast.len());
+        let (first, rest): (Vec<NodeId>, Vec<NodeId>) =
+            all.partition(|node| groups[0].contains(&Target::Node(*node)));
+        match &groups[1..] {
+            [] => {}
+            [second] if second.len() == rest.len() => {}
+            _ => return None,
+        }
+        Some(if first.len() <= rest.len() { first } else { rest })
+    }
+}

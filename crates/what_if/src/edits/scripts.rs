@@ -1,0 +1,78 @@
+//! The scripts that count as a chapter's own under some settings. Whatever else a link has is the
+//! reader's.
+
+use crate::lesson::{AnyLesson, Values, setting_change};
+use crate::link::Link;
+
+/// The index of a chapter, and that of a part if its further run is meant.
+pub type Place = (usize, Option<usize>);
+
+/// Returns the link of the unchanged run of `place`.
+pub fn own_link(lesson: &dyn AnyLesson, (index, part): Place) -> Option<Link> {
+    let pattern = lesson.about().name;
+    let chapter = lesson.storyboard()?.chapters.get(index)?;
+    match part {
+        Some(part) => Some(chapter.parts.get(part)?.further_run(pattern)?.0),
+        None => Some(chapter.link(pattern)),
+    }
+}
+
+/// Returns the link of `place` with each script that counts as its own under `values`. The first
+/// is the one that a change of a setting writes.
+pub fn scripted(lesson: &dyn AnyLesson, place: Place, values: &Values) -> Vec<Link> {
+    let mut links = as_written(lesson, place, values);
+    if let Some(scope) = lesson.scope(values) {
+        for link in &mut links {
+            scope.retain_valid(link);
+            scope.canonicalize(link);
+        }
+    }
+    links
+}
+
+/// Like [`scripted`], but keeps the interventions that do not apply under `values`.
+pub fn as_written(lesson: &dyn AnyLesson, (index, part): Place, values: &Values) -> Vec<Link> {
+    let Some(own) = own_link(lesson, (index, part)) else { return Vec::new() };
+    let scripts = match (lesson.story(), part) {
+        (Some(story), _) => {
+            let further = part.map(|part| story.chapters()[index].parts[part].id);
+            [story.scripts((index, further), values), vec![None]].concat()
+        }
+        (None, Some(_)) => vec![None],
+        (None, None) => vec![lesson.chapter_script(index, values)],
+    };
+    let with_script = |script: Option<String>| {
+        let Some(script) = script else { return own.clone() };
+        let Link { acts, skips, .. } = Link::parse(&format!("{}?{script}", own.pattern));
+        Link { acts, skips, ..own.clone() }
+    };
+    scripts.into_iter().map(with_script).collect()
+}
+
+/// Returns the longest of the [`scripted`] links whose interventions `link` has all of.
+pub fn script_in(lesson: &dyn AnyLesson, place: Place, link: &Link) -> Option<Link> {
+    let values = lesson.params().resolve(&link.params).0;
+    let all = scripted(lesson, place, &values).into_iter();
+    let contained = all.filter(|script| script.acts.iter().all(|act| link.acts.contains(act)));
+    contained.max_by_key(|script| (script.skips == link.skips, script.acts.len()))
+}
+
+/// Returns `scripted` with the settings `names` as `link` has them, and those that moved with them.
+pub fn with_settings_of(
+    lesson: &dyn AnyLesson,
+    names: &[&str],
+    scripted: Link,
+    link: &Link,
+) -> Link {
+    let names = names.iter().copied().filter(|name| link.param(name) != scripted.param(name));
+    let changes: Vec<(&str, Option<&str>)> = names.map(|name| (name, link.param(name))).collect();
+    let fitted = setting_change::apply(lesson, (&scripted, &scripted), &changes);
+    let fitted = fitted.map(|applied| applied.link.params).unwrap_or_default();
+    let moved = fitted.iter().filter(|(name, text)| link.param(name) == Some(text));
+    let moved = moved.map(|(name, text)| (name.as_str(), Some(text.as_str())));
+    changes
+        .iter()
+        .copied()
+        .chain(moved)
+        .fold(scripted, |it, (name, text)| it.with_param(name, text))
+}

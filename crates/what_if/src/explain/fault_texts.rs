@@ -1,0 +1,191 @@
+//! The title and the meaning of each fault or repair of the reader. The meaning is the pattern's
+//! if it has one, and otherwise one that is true in every pattern.
+
+use super::clock_texts;
+use crate::edits::additions::Addition;
+use crate::kit::words::{capitalize, listed};
+use crate::lesson::telling::{AnyStory, Disturbance};
+use crate::link::intervention::Act;
+use crate::link::intervention::Target::{self, Node};
+use crate::live::duration;
+use crate::run::Trace;
+use crate::run::trace::{Message, PlannedIntervention};
+use crate::sim::fault::MessageFault;
+use crate::sim::time::NodeId;
+
+/// Maximum number of nodes that a text lists.
+pub(crate) const NAMED_MAX: usize = 3;
+
+#[derive(Copy, Clone)]
+pub struct FaultTexts<'t> {
+    pub story: &'t dyn AnyStory,
+    pub trace: &'t Trace,
+}
+
+impl FaultTexts<'_> {
+    pub fn title(self, fault: &Addition) -> String {
+        let about = |node: NodeId, verb: &str| format!("{} {verb}", capitalize(&self.noun(node)));
+        match fault.act {
+            Act::CrashAfter(Node(node), _) if fault.stretch(self.trace).is_none() => {
+                about(node, "is set to crash")
+            }
+            Act::Crash(Node(node)) | Act::CrashAfter(Node(node), _) => about(node, "crashes"),
+            Act::Restart(Node(node)) => about(node, "restarts"),
+            Act::Pause(Node(node)) => about(node, "pauses"),
+            Act::Resume(Node(node)) => about(node, "resumes"),
+            Act::Clock(Node(node), offset, rate) => {
+                format!("The clock of {} {}", self.noun(node), clock_texts::change(offset, rate))
+            }
+            Act::Disk(Node(node), None) => format!("The disk of {} is repaired", self.noun(node)),
+            Act::Disk(Node(node), Some(span)) => {
+                format!("The disk of {} takes {} per write", self.noun(node), duration(span))
+            }
+            Act::Command(Node(node), ..) => format!("A fault at {}", self.noun(node)),
+            Act::Split(_) => self.split_title(fault),
+            Act::Cut(ref from, ref to) => self.cut_title(from, to),
+            Act::Heal => "The network is repaired".to_string(),
+            Act::Message(name, kind) => {
+                format!("A message to {} is {}", self.noun(name.to), participle(kind))
+            }
+            _ => fault.description.clone(),
+        }
+    }
+
+    /// Returns the text of the fault's part.
+    pub fn meaning(self, fault: &Addition) -> String {
+        let disturbance = self.disturbance(fault);
+        let own = disturbance.and_then(|it| self.story.meaning_of(self.trace, &it, fault.event));
+        match (own, &fault.act) {
+            (Some(own), Act::Message(..)) => format!("{} {own}", self.general_meaning(fault)),
+            (Some(own), _) => own,
+            (None, _) => self.general_meaning(fault),
+        }
+    }
+
+    fn disturbance(self, fault: &Addition) -> Option<Disturbance> {
+        Some(match fault.act {
+            Act::Crash(Node(node)) | Act::CrashAfter(Node(node), _) => {
+                fault.stretch(self.trace).map(|_| Disturbance::Crash(node))?
+            }
+            Act::Restart(Node(node)) => Disturbance::Restart(node),
+            Act::Pause(Node(node)) => Disturbance::Pause(node),
+            Act::Command(Node(node), verb, _) => Disturbance::Command(node, verb),
+            Act::Message(name, kind) => {
+                let index = self.trace.letters.iter().position(|it| it.name == name)?;
+                Disturbance::Message(index, kind)
+            }
+            _ => Disturbance::Split(fault.smaller_side(self.trace)?),
+        })
+    }
+
+    fn general_meaning(self, fault: &Addition) -> String {
+        let sentence = match &fault.act {
+            Act::CrashAfter(..) if fault.stretch(self.trace).is_none() => {
+                "It never sends that many messages in this run, so it stays up."
+            }
+            Act::Crash(_) | Act::CrashAfter(..) => {
+                "It misses every message that arrives while it is down."
+            }
+            Act::Restart(_) => "It runs again, but has missed any message that arrived meanwhile.",
+            Act::Pause(_) => {
+                "It keeps its memory but does nothing, so its messages wait until it resumes. To \
+                 the others, that looks like a crash."
+            }
+            Act::Resume(_) => "It goes on where it stopped, with any messages that have waited.",
+            Act::Split(_) => "Every message across the cut is lost, and its sender is not told.",
+            Act::Heal => "New messages get through again, but those that were lost stay lost.",
+            Act::Cut(from, to) => return self.cut_meaning(from, to, fault.event),
+            Act::Clock(_, offset, rate) => return clock_texts::meaning(*offset, *rate),
+            Act::Disk(_, Some(_)) => {
+                "This matters only where the node waits for a write to reach its disk (fsync). It \
+                 keeps running meanwhile, and the network is as fast as before."
+            }
+            Act::Disk(_, None) => "Its writes take their usual time again.",
+            Act::Message(_, kind) => return self.message_meaning(fault, *kind),
+            _ => &self.trace.record(fault.injected).text,
+        };
+        sentence.to_string()
+    }
+
+    fn message_meaning(self, fault: &Addition, kind: MessageFault) -> String {
+        let Some(message) = fault.message(self.trace) else {
+            return "That message is never sent in this run.".to_string();
+        };
+        let it = self.message(message);
+        match kind {
+            MessageFault::Drop => format!("The network loses {it}, and the sender is not told."),
+            MessageFault::Duplicate => format!("The network now carries two copies of {it}."),
+            MessageFault::Hold => format!("The network keeps {it} until you deliver it."),
+            MessageFault::Deliver => format!("The network passes on {it} at once."),
+            MessageFault::Delay(span) => format!("The network takes {} for {it}.", duration(span)),
+        }
+    }
+
+    fn split_title(self, fault: &Addition) -> String {
+        let side = fault.smaller_side(self.trace).unwrap_or_default();
+        if side.is_empty() || side.len() > NAMED_MAX {
+            return "The network splits".to_string();
+        }
+        let nouns: Vec<String> = side.into_iter().map(|node| self.noun(node)).collect();
+        format!("Cut off: {}", nouns.join(", "))
+    }
+
+    fn cut_title(self, from: &[Target], to: &[Target]) -> String {
+        match (from.len(), to.len()) {
+            (1, 1) => format!("One-way cut from {} to {}", self.nouns(from), self.nouns(to)),
+            (1, _) => format!("One-way cut from {}", self.nouns(from)),
+            (_, 1) => format!("One-way cut to {}", self.nouns(to)),
+            _ => "The network is cut one way".to_string(),
+        }
+    }
+
+    fn cut_meaning(self, from: &[Target], to: &[Target], event: u32) -> String {
+        let lost =
+            format!("Every message from {} to {} is lost.", self.nouns(from), self.nouns(to));
+        let is_way_back = |(sender, receiver): &(NodeId, NodeId)| {
+            to.contains(&Node(*sender)) && from.contains(&Node(*receiver))
+        };
+        if self.trace.stage().cuts(event).iter().any(is_way_back) {
+            return lost;
+        }
+        lost + " The other direction stays open, and neither side is told about the cut."
+    }
+
+    /// Names a message with its sender.
+    pub fn message(self, message: &Message) -> String {
+        format!("{} from {}", self.quoted(message), self.noun(message.name.from))
+    }
+
+    pub fn quoted(self, message: &Message) -> String {
+        quote(self.trace.message_title(message))
+    }
+
+    /// Quotes a command for `node`, without that node's name.
+    pub fn command(self, node: NodeId, act: &PlannedIntervention) -> String {
+        quote(act.text.trim_start_matches(&format!("{}: ", self.trace.name(node))))
+    }
+
+    pub fn noun(self, node: NodeId) -> String {
+        let own = self.story.noun_of(self.trace.name(node));
+        own.map_or_else(|| self.trace.machine(node), String::from)
+    }
+
+    fn nouns(self, targets: &[Target]) -> String {
+        let nodes = targets.iter().filter_map(Target::node);
+        listed(&nodes.map(|node| self.noun(node)).collect::<Vec<_>>())
+    }
+}
+
+fn quote(text: &str) -> String {
+    format!("“{}”", text.replace(['“', '”'], ""))
+}
+
+fn participle(fault: MessageFault) -> &'static str {
+    match fault {
+        MessageFault::Drop => "lost",
+        MessageFault::Duplicate => "duplicated",
+        MessageFault::Hold => "held back",
+        MessageFault::Deliver => "delivered",
+        MessageFault::Delay(_) => "delayed",
+    }
+}

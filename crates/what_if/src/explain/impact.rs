@@ -1,0 +1,167 @@
+//! Measures what a fault of the reader meets: the messages, commands and disk writes that it stops
+//! or holds up.
+
+use crate::edits::additions::Addition;
+use crate::link::intervention::Act;
+use crate::run::Trace;
+use crate::run::trace::{Ending, Message, PlannedIntervention, RecordKind, Stretch, StretchKind};
+use crate::sim::fault::MessageFault;
+use crate::sim::simulation::Loss;
+use crate::sim::sorted::sort_by_key;
+use crate::sim::time::{NodeId, Time};
+
+#[derive(Copy, Clone)]
+pub(crate) enum Hit<'t> {
+    Lost(&'t Message),
+    /// A message that waits at a paused node.
+    Queued(&'t Message),
+    /// A delayed or held message that arrives.
+    Delayed(&'t Message),
+    /// The later one of two copies that both arrive.
+    Repeated(&'t Message),
+    /// A command for a node that is down.
+    Refused(NodeId, &'t PlannedIntervention),
+    /// A command for a paused node.
+    Postponed(NodeId, &'t PlannedIntervention),
+    /// The end of a write to a disk whose speed has changed.
+    Written(NodeId),
+}
+
+/// Returns the hits of `fault` in order, each with the event that shows it.
+pub(crate) fn hits<'t>(
+    fault: &Addition,
+    trace: &'t Trace,
+    baseline: &Trace,
+) -> Vec<(u32, Hit<'t>)> {
+    let Some(stretch) = fault.stretch(trace) else {
+        return Vec::from_iter(message_hit(fault, trace));
+    };
+    let mut all: Vec<_> = trace.letters.iter().filter_map(|it| meets(trace, stretch, it)).collect();
+    for event in stretch.from + 1..stretch.to.unwrap_or(trace.last() + 1) {
+        all.extend(step_hit(trace, stretch, event).map(|hit| (event, hit)));
+    }
+    all.extend(trace.acts.iter().filter_map(|act| postponed(trace, baseline, stretch, act)));
+    sort_by_key(&mut all, |(event, _)| *event);
+    all
+}
+
+impl Hit<'_> {
+    /// Whether the run without the fault loses this message or command too.
+    pub fn is_usual(self, baseline: &Trace) -> bool {
+        match self {
+            Hit::Lost(message) | Hit::Queued(message) => baseline.letters.iter().any(|usual| {
+                let is_same = usual.name == message.name && usual.sent == message.sent;
+                is_same && matches!(usual.ending, Ending::Lost(..))
+            }),
+            Hit::Refused(_, act) => usual_act(baseline, act).is_some_and(|it| it.void.is_some()),
+            _ => false,
+        }
+    }
+}
+
+/// Returns the message that arrives at `event`, if `fault` has stopped its sender meanwhile.
+pub fn sent_just_before<'t>(fault: &Addition, trace: &'t Trace, event: u32) -> Option<&'t Message> {
+    let stretch = fault.stretch(trace)?;
+    let message = trace.letters.iter().find(|it| arrival(it) == Some(event))?;
+    let sender = message.name.from;
+    let stops_sender =
+        matches!(stretch.kind, StretchKind::Down(id) | StretchKind::Paused(id) if id == sender);
+    (stops_sender && (message.sent_by..event).contains(&stretch.from)).then_some(message)
+}
+
+/// Whether `time` is in the interval of a fault.
+pub(crate) fn is_during(trace: &Trace, stretch: &Stretch, time: Time) -> bool {
+    time >= trace.record(stretch.from).time
+        && stretch.to.is_none_or(|end| time < trace.record(end).time)
+}
+
+pub(crate) fn arrival(message: &Message) -> Option<u32> {
+    let Ending::Arrived(event) = message.ending else { return None };
+    Some(event)
+}
+
+/// Whether `node` shows the same state before and after `event`.
+pub(crate) fn keeps_state(trace: &Trace, node: NodeId, event: u32) -> bool {
+    trace.stage().card(event - 1, node) == trace.stage().card(event, node)
+}
+
+/// Returns the entry of `baseline` for the same intervention, preferably at the same time.
+pub(super) fn usual_act<'b>(
+    baseline: &'b Trace,
+    act: &PlannedIntervention,
+) -> Option<&'b PlannedIntervention> {
+    let same = baseline.acts.iter().filter(|it| it.text == act.text && it.event.is_some());
+    same.max_by_key(|it| (it.time == act.time, it.source == act.source))
+}
+
+fn message_hit<'t>(fault: &Addition, trace: &'t Trace) -> Option<(u32, Hit<'t>)> {
+    let Act::Message(name, kind) = fault.act else { return None };
+    let message = fault.message(trace)?;
+    match (kind, message.ending) {
+        (MessageFault::Duplicate, _) => {
+            let arrivals = trace.letters.iter().filter(|it| it.name == name).filter_map(arrival);
+            let last = arrivals.clone().max()?;
+            (arrivals.count() > 1).then_some((last, Hit::Repeated(message)))
+        }
+        (MessageFault::Deliver, _) | (_, Ending::Open(_)) => None,
+        (_, Ending::Lost(event, _)) => Some((event, Hit::Lost(message))),
+        (_, Ending::Arrived(event)) => Some((event, Hit::Delayed(message))),
+    }
+}
+
+fn meets<'t>(trace: &Trace, stretch: &Stretch, message: &'t Message) -> Option<(u32, Hit<'t>)> {
+    let name = message.name;
+    let end = stretch.to.unwrap_or(u32::MAX);
+    if message.sent_by >= end {
+        return None;
+    }
+    match (&stretch.kind, message.ending) {
+        (StretchKind::Down(node), Ending::Lost(event, Loss::Down)) if *node == name.to => {
+            (stretch.from..end).contains(&event).then_some((event, Hit::Lost(message)))
+        }
+        (StretchKind::Cut(pairs), Ending::Lost(event, Loss::Cut)) if event > stretch.from => {
+            pairs.contains(&(name.from, name.to)).then_some((event, Hit::Lost(message)))
+        }
+        (StretchKind::Paused(node), _) if *node == name.to && waits(trace, stretch, message) => {
+            Some((message.sent_by.max(stretch.from), Hit::Queued(message)))
+        }
+        _ => None,
+    }
+}
+
+/// Whether `message` waits for the end of its receiver's `pause`.
+fn waits(trace: &Trace, pause: &Stretch, message: &Message) -> bool {
+    match (pause.to, message.ending) {
+        (None, Ending::Open(None)) => message.held.is_none(),
+        (Some(end), Ending::Arrived(event) | Ending::Lost(event, Loss::Down)) => {
+            event > end && trace.record(event).time == trace.record(end).time
+        }
+        _ => false,
+    }
+}
+
+fn step_hit<'t>(trace: &'t Trace, stretch: &Stretch, event: u32) -> Option<Hit<'t>> {
+    let record = trace.record(event);
+    let node = record.node?;
+    match record.kind {
+        RecordKind::Command if stretch.kind == StretchKind::Down(node) => {
+            Some(Hit::Refused(node, &trace.acts[record.act? as usize]))
+        }
+        RecordKind::Forced if stretch.kind == StretchKind::Slow(node) => Some(Hit::Written(node)),
+        _ => None,
+    }
+}
+
+/// A command that waits has no event, so only `baseline` shows its node.
+fn postponed<'t>(
+    trace: &Trace,
+    baseline: &Trace,
+    stretch: &Stretch,
+    act: &'t PlannedIntervention,
+) -> Option<(u32, Hit<'t>)> {
+    let due = act.time.filter(|time| !act.skipped && is_during(trace, stretch, *time))?;
+    let usual = baseline.record(usual_act(baseline, act)?.event?);
+    let node = usual.node.filter(|node| stretch.kind == StretchKind::Paused(*node))?;
+    let waits = usual.kind == RecordKind::Command && act.event.is_none_or(|it| it > stretch.from);
+    waits.then(|| (trace.event_at(due), Hit::Postponed(node, act)))
+}

@@ -1,0 +1,288 @@
+//! Explains why the reader's faults change no result: what each has met, and how long the requests
+//! have waited for that. Every sentence is read from the two runs.
+
+use super::fault_texts::FaultTexts;
+use super::impact::{Hit, arrival, hits, is_during};
+use super::substitutes::substitute;
+use crate::compare::{Comparison, is_lasting};
+use crate::edits::Edits;
+use crate::edits::additions::Addition;
+use crate::kit::words::{capitalize, counted};
+use crate::link::intervention::Act;
+use crate::live::duration;
+use crate::run::Trace;
+use crate::run::trace::{Ending, Message, RecordKind, Stretch, StretchKind};
+use crate::sim::fault::MessageFault;
+use crate::sim::time::{NodeId, Span};
+
+pub struct NoChange<'t> {
+    pub texts: FaultTexts<'t>,
+    pub baseline: &'t Trace,
+}
+
+/// Whether a message on these `connections` fails to arrive during `cut`, for any reason.
+fn is_forestalled(trace: &Trace, cut: &Stretch, connections: &[(NodeId, NodeId)]) -> bool {
+    let sent = trace.letters.iter().filter(|it| cut.to.is_none_or(|end| it.sent_by < end));
+    let mut crossing = sent.filter(|it| connections.contains(&(it.name.from, it.name.to)));
+    crossing.any(|message| match message.ending {
+        Ending::Lost(event, _) => event > cut.from,
+        Ending::Open(arrival) => arrival.is_none() && message.sent_by > cut.from,
+        Ending::Arrived(_) => false,
+    })
+}
+
+impl NoChange<'_> {
+    pub fn explain(&self, edits: &Edits, comparison: &Comparison) -> Option<String> {
+        let mut sentences = Vec::new();
+        let mut may_delay = false;
+        for fault in edits.faults.iter().filter(|fault| !fault.is_repair()) {
+            let all = hits(fault, self.texts.trace, self.baseline);
+            let mut own = all.clone();
+            own.retain(|(_, hit)| !hit.is_usual(self.baseline));
+            may_delay |= own.iter().any(|(_, hit)| !matches!(hit, Hit::Repeated(_)));
+            may_delay |= matches!(fault.act, Act::Command(..));
+            may_delay |= matches!(fault.act, Act::Message(_, MessageFault::Hold))
+                && fault.message(self.texts.trace).is_some();
+            sentences.extend(self.head_start(fault));
+            if all.is_empty() {
+                sentences.extend(self.without_hits(fault));
+            } else if own.is_empty() {
+                sentences.push(self.lost_anyway(fault, &all));
+            } else {
+                sentences.extend(self.with_hits(fault, &own));
+            }
+        }
+        if may_delay {
+            sentences.extend(self.waits(comparison, edits.onset()));
+        }
+        sentences.dedup();
+        (!sentences.is_empty()).then(|| sentences.join(" "))
+    }
+
+    /// Says so if `fault` is a cut or a stop that meets nothing, whatever other faults change.
+    pub fn idleness(&self, fault: &Addition) -> Option<String> {
+        let stretch = fault.stretch(self.texts.trace)?;
+        let is_silent = match stretch.kind {
+            StretchKind::Cut(_) => true,
+            StretchKind::Down(node) | StretchKind::Paused(node) => self.unsent(stretch, node) == 0,
+            _ => false,
+        };
+        let is_idle = is_silent && hits(fault, self.texts.trace, self.baseline).is_empty();
+        self.without_hits(fault).filter(|_| is_idle)
+    }
+
+    /// Says so if the run without `fault` has the same crash, only later.
+    fn head_start(&self, fault: &Addition) -> Option<String> {
+        let trace = self.texts.trace;
+        let own = fault.stretch(trace).filter(|it| matches!(it.kind, StretchKind::Down(_)))?;
+        let same = self.baseline.stretches.iter().filter(|it| it.kind == own.kind);
+        let mut starts = same.map(|it| self.baseline.record(it.from).time);
+        let usual = starts.find(|time| is_during(trace, own, *time))?;
+        let lead = duration(usual.since(trace.record(own.from).time));
+        Some(format!("Without your crash, the chapter crashes the same node {lead} later."))
+    }
+
+    /// Compares the messages of both runs, for a fault that only its pattern understands.
+    fn traffic(&self) -> String {
+        let trace = self.texts.trace;
+        let is_kept = |usual: &Message| {
+            let own = trace.letters.iter().find(|it| it.name == usual.name);
+            own.is_some_and(|own| trace.end_time(own) == self.baseline.end_time(usual))
+        };
+        let Some(first) = self.baseline.letters.iter().find(|it| !is_kept(it)) else {
+            return "Your fault neither stops nor delays any message.".to_string();
+        };
+        let it = FaultTexts { trace: self.baseline, ..self.texts }.message(first);
+        format!("Your fault first affects {it}, but not in a way that alters a result.")
+    }
+
+    fn substitute(&self, missed: &Message) -> String {
+        substitute(self.texts, self.baseline, missed)
+    }
+
+    fn without_hits(&self, fault: &Addition) -> Option<String> {
+        let trace = self.texts.trace;
+        let Some(stretch) = fault.stretch(trace) else { return self.without_interval(fault) };
+        let mut noun = fault.noun().to_string();
+        let is_cut = |it: &&Stretch| matches!(it.kind, StretchKind::Cut(_));
+        if is_cut(&stretch) && trace.stretches.iter().filter(is_cut).count() > 1 {
+            noun = format!("cut at {}", duration(Span(trace.record(stretch.from).time.0)));
+        }
+        let (node, subject) = match stretch.kind {
+            StretchKind::Skewed(node) => return Some(self.clock(node)),
+            StretchKind::Slow(node) => return Some(self.idle_disk(stretch, node)),
+            StretchKind::Cut(ref pairs) if is_forestalled(trace, stretch, pairs) => {
+                return Some(format!(
+                    "Each message across your {noun} is stopped by another fault anyway."
+                ));
+            }
+            StretchKind::Cut(_) if matches!(fault.act, Act::Cut(..)) => {
+                (None, "message travels in the blocked direction".to_string())
+            }
+            StretchKind::Cut(_) => (None, "message has to cross it".to_string()),
+            StretchKind::Down(node) | StretchKind::Paused(node) => {
+                (Some(node), format!("message or request reaches {}", self.texts.noun(node)))
+            }
+        };
+        let first = if stretch.to.is_some() {
+            format!("While your {noun} lasts, no {subject}.")
+        } else {
+            format!("After your {noun}, no {subject}.")
+        };
+        Some(first + &node.map(|node| self.silence(stretch, node)).unwrap_or_default())
+    }
+
+    /// Returns the number of messages that a stopped node would have sent.
+    fn unsent(&self, stretch: &Stretch, node: NodeId) -> usize {
+        let count_in = |run: &Trace| {
+            let own = run.letters.iter().filter(|it| it.name.from == node);
+            own.filter(|it| is_during(self.texts.trace, stretch, it.sent)).count()
+        };
+        count_in(self.baseline).saturating_sub(count_in(self.texts.trace))
+    }
+
+    /// Says what a stopped node would have sent.
+    fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
+        match self.unsent(stretch, node) {
+            0 => " It has nothing to send in that time either.".to_string(),
+            count => format!(
+                " No result needs the {} that it would have sent in that time.",
+                counted(count, "message")
+            ),
+        }
+    }
+
+    fn without_interval(&self, fault: &Addition) -> Option<String> {
+        let kind = match fault.act {
+            Act::Message(_, kind) => kind,
+            Act::Command(..) => return Some(self.traffic()),
+            Act::CrashAfter(..) => {
+                return Some("The node never sends the message that would crash it.".to_string());
+            }
+            _ => return None,
+        };
+        let Some(message) = fault.message(self.texts.trace) else {
+            return Some("The message that you chose is never sent.".to_string());
+        };
+        let it = self.texts.message(message);
+        let mut copies = self.texts.trace.letters.iter().filter(|it| it.name == message.name);
+        let has_arrived = copies.any(|copy| arrival(copy).is_some());
+        Some(match kind {
+            MessageFault::Duplicate | MessageFault::Hold if has_arrived => {
+                format!("Only one copy of {it} arrives.")
+            }
+            MessageFault::Duplicate if matches!(message.ending, Ending::Lost(..)) => {
+                format!("Neither copy arrives. {}", self.texts.loss(message))
+            }
+            MessageFault::Duplicate => format!("Neither copy of {it} arrives."),
+            MessageFault::Deliver => format!("Only the time at which {it} arrives is different."),
+            _ => format!("{it} never arrives{}.", self.substitute(message)),
+        })
+    }
+
+    fn idle_disk(&self, stretch: &Stretch, node: NodeId) -> String {
+        let name = self.texts.noun(node);
+        let writes = self.baseline.records.iter().filter(|it| it.kind == RecordKind::Forced);
+        let mut own = writes.filter(|it| it.node == Some(node));
+        if own.clone().next().is_none() {
+            format!("No step of {name} waits for a disk in this simulated run.")
+        } else if own.any(|write| is_during(self.texts.trace, stretch, write.time)) {
+            format!("Your fault holds up a write of {name}, but that alters no result.")
+        } else {
+            format!("{} has no disk write to wait for while your fault lasts.", capitalize(&name))
+        }
+    }
+
+    fn clock(&self, node: NodeId) -> String {
+        let timers = |run: &Trace| -> Vec<_> {
+            let own = run.records.iter().filter(|it| it.node == Some(node));
+            own.filter(|it| it.kind == RecordKind::Timer).map(|it| it.time).collect()
+        };
+        let now = timers(self.texts.trace);
+        let usual = timers(self.baseline);
+        let name = self.texts.noun(node);
+        if now.is_empty() && usual.is_empty() {
+            format!("No timer of {name} fires in this run, and the time it reads alters no result.")
+        } else if now.starts_with(&usual) {
+            format!("The timers of {name} fire as before, and the time it reads alters no result.")
+        } else {
+            format!("The timers of {name} fire at other times, but that shift alters no result.")
+        }
+    }
+
+    fn lost_anyway(&self, fault: &Addition, hits: &[(u32, Hit)]) -> String {
+        let noun = fault.noun();
+        let [(_, Hit::Lost(message) | Hit::Queued(message))] = hits else {
+            return format!("Everything that your {noun} stops is lost without it too.");
+        };
+        let it = self.texts.message(message);
+        format!("Your {noun} hits only {it}, which is lost without it too.")
+    }
+
+    fn with_hits(&self, fault: &Addition, hits: &[(u32, Hit)]) -> Option<String> {
+        let texts = self.texts;
+        let noun = fault.noun();
+        let is_message = |hit: &Hit| matches!(hit, Hit::Lost(_) | Hit::Queued(_));
+        let count = hits.iter().filter(|(_, hit)| is_message(hit)).count();
+        let messages = counted(count, "message");
+        let (event, first) = *hits.first()?;
+        Some(match first {
+            Hit::Lost(message) if count == 1 => {
+                let receiver = texts.noun(message.name.to);
+                let it = texts.message(message);
+                format!("{it} does not reach {receiver}{}.", self.substitute(message))
+            }
+            Hit::Lost(message) => {
+                let it = texts.message(message);
+                let substitute = self.substitute(message);
+                format!("Your {noun} stops {messages}. The first is {it}{substitute}.")
+            }
+            Hit::Queued(message) => {
+                let receiver = texts.noun(message.name.to);
+                if arrival(message).is_some() {
+                    format!("Your pause holds up {messages}, which {receiver} handles afterwards.")
+                } else {
+                    let it = texts.message(message);
+                    format!("{it} stays unread at {receiver}{}.", self.substitute(message))
+                }
+            }
+            Hit::Delayed(message) => {
+                let wait = duration(texts.trace.record(event).time.since(message.sent));
+                let it = texts.message(message);
+                format!("{it} arrives after {wait}{}.", self.substitute(message))
+            }
+            Hit::Repeated(message) => texts.repetition(event, message),
+            Hit::Postponed(node, act) if act.event.is_some() && act.void.is_none() => {
+                format!("The step {} only waits until your pause ends.", texts.command(node, act))
+            }
+            Hit::Refused(node, act) | Hit::Postponed(node, act) => {
+                format!("Your {noun} stops {}, but no result needs it.", texts.command(node, act))
+            }
+            Hit::Written(node) => {
+                let writes = counted(hits.len(), "write");
+                format!("The disk of {} still completes {writes}.", texts.noun(node))
+            }
+        })
+    }
+
+    /// Compares the times of the results. One that is read at a run's end has no time of its own.
+    fn waits(&self, comparison: &Comparison, onset: u32) -> Option<String> {
+        let trace = self.texts.trace;
+        let mut longest = None;
+        for outcome in comparison.now.iter().filter(|it| !is_lasting(it) && it.event >= onset) {
+            let Some(usual) = comparison.usual_of(outcome) else { continue };
+            let wait =
+                trace.record(outcome.event).time.since(self.baseline.record(usual.event).time);
+            if wait.0 == 0 || outcome.event < trace.last() || usual.event < self.baseline.last() {
+                longest = longest.max(Some((wait, &outcome.row.as_ref()?.subject)));
+            } else {
+                return None;
+            }
+        }
+        let (wait, subject) = longest?;
+        if wait.0 == 0 {
+            return Some("No result on this card has to wait for that.".to_string());
+        }
+        Some(format!("The result of “{subject}” is the same, but comes {} later.", duration(wait)))
+    }
+}

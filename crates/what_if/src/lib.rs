@@ -1,0 +1,33 @@
+//! Decides what a reader has changed in a chapter, which results that changes, and why.
+//!
+//! | Folder | Job | Start at |
+//! |---|---|---|
+//! | `edits/` | Tells the reader's changes from the chapter's script | [`Edits`] |
+//! | `compare/` | Pairs the outcomes with those of the baseline | [`Comparison`] |
+//! | `explain/` | Words a fault, and what it meets | [`FaultTexts`], [`NoChange`] |
+//! | `tell/` | Adds parts about the changes to the chapter | [`tell()`] |
+//!
+//! The *baseline* is the run without the reader's changes. A result counts as changed only if it
+//! differs from the baseline's. Everything here follows from a link, and nothing from the reader's
+//! position in the run. `crates/session/src/story/what_if/mod.rs` lays out the card and reveals it.
+
+use ::lesson::{kit, lesson, link, live, run, sim};
+
+mod compare;
+mod edits;
+mod explain;
+mod tell;
+#[cfg(test)]
+mod tests;
+
+pub use compare::limit::notice as limit_notice;
+pub use compare::{Comparison, broken, first_difference, is_lasting, newly_broken, row_in};
+pub use edits::additions::Addition;
+pub use edits::baselines::Baselines;
+pub use edits::kept_requests::{Requests, timed_line};
+pub use edits::{Edits, RULE_SEPARATOR, is_request, scripts};
+pub use explain::fault_texts::FaultTexts;
+pub use explain::impact::sent_just_before;
+pub use explain::no_change::NoChange;
+pub use explain::script_clashes::{Clash, Clashes};
+pub use tell::{PartWriters, first_use, numbered, tell};

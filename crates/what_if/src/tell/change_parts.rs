@@ -1,0 +1,136 @@
+//! Gives a part to each of the reader's faults and switched-off rules, to each clash with the
+//! chapter's script, and to a limit that cuts the run off.
+
+use super::length::shorten;
+use super::outcome_parts::OUTCOME;
+use super::{Teller, first_use, numbered};
+use crate::compare::{first_difference, limit};
+use crate::edits::additions::Addition;
+use crate::explain::fault_texts::FaultTexts;
+use crate::explain::script_clashes::Clashes;
+use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
+
+// These ids begin with `ADDED_FAULTS`, so their parts may follow a question.
+const ENDED: &str = "fault-added-ended";
+const CLASH: &str = "fault-added-clash";
+const VOID: &str = "fault-added-void";
+const LIMIT: &str = "fault-added-limit";
+const WHY_A_RULE: &str = "This run goes without it. Here is why the rule exists:";
+
+impl Teller<'_> {
+    pub(super) fn tell_changes(&self, telling: &mut Telling) {
+        if !self.trace.end.is_final() {
+            // A part at the last event would take it for the run's end.
+            telling.cut_at(telling.parts.partition_point(|it| it.event < self.trace.last()).max(1));
+        }
+        self.tell_faults(telling);
+        self.tell_void_faults(telling);
+        self.tell_consequences(telling);
+        self.tell_clashes(telling);
+        self.tell_rules(telling);
+        telling.parts.iter_mut().filter(|it| it.id.starts_with(ADDED_FAULTS)).for_each(shorten);
+        self.tell_limit(telling);
+    }
+
+    pub(super) fn tell_limit(&self, telling: &mut Telling) {
+        if let Some(notice) = limit::notice(self.trace, self.edits) {
+            let part = ToldPart::new(LIMIT, self.trace.last(), "The run hits its limit");
+            shorten(self.insert(telling, telling.parts.len(), part).say(notice));
+        }
+    }
+
+    pub(super) fn texts(&self) -> FaultTexts<'_> {
+        FaultTexts { story: self.story, trace: self.trace }
+    }
+
+    fn tell_faults(&self, telling: &mut Telling) {
+        let texts = self.texts();
+        let clashes = Clashes::new(texts, self.edits);
+        for (number, fault) in self.edits.faults.iter().enumerate() {
+            let id = numbered(ADDED_FAULTS, number);
+            let part = ToldPart::new(id, fault.event, label(texts.title(fault)));
+            let text = self.instant_repair(fault).unwrap_or_else(|| texts.meaning(fault));
+            let overreach = clashes.as_ref().and_then(|it| it.overreach(fault));
+            self.insert_cause(telling, part).say(text).say(overreach.unwrap_or_default());
+        }
+    }
+
+    /// Explains a repair that comes at the time of all the faults that it ends.
+    fn instant_repair(&self, repair: &Addition) -> Option<String> {
+        let now = self.trace.record(repair.event).time;
+        let mut ended = self.trace.stretches.iter().filter(|it| it.to == Some(repair.event));
+        if !repair.is_repair() || ended.any(|it| self.trace.record(it.from).time < now) {
+            return None;
+        }
+        let fault = self.edits.faults.iter().find(|it| it.end(self.trace) == Some(repair.event))?;
+        let noun = fault.noun();
+        Some(format!(
+            "No time has passed in the run since your {noun}, so it is over in the same instant. \
+             To see what a longer {noun} does, remove this repair and make it at a later part."
+        ))
+    }
+
+    fn tell_void_faults(&self, telling: &mut Telling) {
+        for (number, fault) in self.edits.idle.iter().enumerate() {
+            let Some(why) = fault.planned(self.trace).and_then(|act| act.void) else { continue };
+            let title = label(format!("Your {} has no effect", fault.noun()));
+            let part = ToldPart::new(numbered(VOID, number), fault.injected, title);
+            let text = format!("“{}” changes nothing here, because {why}.", fault.description);
+            self.insert_cause(telling, part).say(text);
+        }
+    }
+
+    fn tell_clashes(&self, telling: &mut Telling) {
+        let Some(clashes) = Clashes::new(self.texts(), self.edits) else { return };
+        let mut others = clashes.preempted();
+        others.extend(clashes.early_repairs());
+        // A chapter that fits has its own words for the run, and the card has the rest.
+        others.extend(clashes.omission().filter(|_| !telling.fits));
+        for (id, all) in [(ENDED, clashes.endings()), (CLASH, others)] {
+            for (number, clash) in all.into_iter().enumerate() {
+                let part = ToldPart::new(numbered(id, number), clash.event, clash.title);
+                self.insert_cause(telling, part).say(clash.text);
+            }
+        }
+    }
+
+    /// Explains each rule before the run first needs it, and before a question about its effect.
+    fn tell_rules(&self, telling: &mut Telling) {
+        let baseline = self.edits.baseline.as_ref().filter(|_| !self.edits.rules.is_empty());
+        let difference = baseline.and_then(|usual| first_difference(self.trace, usual));
+        let outcome = telling.parts.iter().find(|part| part.id == OUTCOME).map(|part| part.event);
+        let effect = difference.into_iter().chain(outcome).min();
+        for (number, rule) in self.edits.rules.iter().enumerate() {
+            let needed = first_use(self.trace, rule).unwrap_or(0);
+            let mut event = needed.min(effect.unwrap_or(needed)).saturating_sub(1);
+            let mut index = telling.parts.partition_point(|other| other.event <= event).max(1);
+            while index > 1 && telling.parts[index - 1].quiz.is_some() {
+                index -= 1;
+                event = telling.parts[index - 1].event;
+            }
+            let own = self.story.rule_off(rule.line);
+            let title = own.map_or("A rule is switched off", |own| own.title);
+            let part = ToldPart::new(numbered(ADDED_FAULTS, number), event, title);
+            let part = self.insert(telling, index, part);
+            match own {
+                Some(own) => part.say(own.text),
+                None => part.say(WHY_A_RULE).say(rule.why),
+            };
+        }
+    }
+
+    /// Inserts a part about a change before those that show its effect, but not as the first.
+    pub(super) fn insert_cause<'p>(
+        &self,
+        telling: &'p mut Telling,
+        mut part: ToldPart,
+    ) -> &'p mut ToldPart {
+        part.event = part.event.max(telling.parts[0].event);
+        let is_before = |other: &&ToldPart| {
+            other.event < part.event
+                || (other.event == part.event && other.id.starts_with(ADDED_FAULTS))
+        };
+        let index = telling.parts.iter().skip(1).take_while(is_before).count() + 1;
+        self.insert(telling, index, part)
+    }
+}

@@ -1,0 +1,259 @@
+//! Tells a changed run of a chapter that is a function of its run.
+//!
+//! The pattern writes the parts, for any settings. This folder adds one for each of the reader's
+//! faults, and one for each outcome that those parts leave out. It selects and places whole texts,
+//! and never joins or compares sentences.
+
+mod change_parts;
+mod consequence_parts;
+mod length;
+mod outcome_parts;
+
+use crate::edits::Edits;
+use crate::edits::scripts::Place;
+use crate::lesson::AnyLesson;
+use crate::lesson::algorithm::Rule;
+use crate::lesson::storyboard::{Chapter, Part};
+use crate::lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
+use crate::run::Trace;
+
+/// The id of the first part, if the chapter has written none.
+const OWN_RUN: &str = "own-run";
+
+/// The functions that add the parts. Only [`PartWriters::ALL`] refers to them, so the caller
+/// decides which chunk of the page has their code.
+#[derive(Copy, Clone)]
+pub struct PartWriters {
+    tell_edits: fn(&Teller<'_>, &mut Telling),
+    end_further_run: fn(&Teller<'_>, &mut Telling, &Part),
+}
+
+impl PartWriters {
+    pub const ALL: PartWriters = PartWriters {
+        tell_edits: |teller, telling| teller.tell_edits(telling),
+        end_further_run: |teller, telling, part| teller.end_further_run(telling, part),
+    };
+}
+
+struct Teller<'t> {
+    story: &'t dyn AnyStory,
+    layout_cues: &'static [&'static str],
+    trace: &'t Trace,
+    edits: &'t Edits,
+    writers: Option<PartWriters>,
+}
+
+/// Tells `trace`, a run with `edits`, as the chapter or the further run at `place`. Returns `None`
+/// if the pattern's chapters are static. Without `writers`, the result [lacks the parts about
+/// outcomes](Telling::lacks_outcomes).
+pub fn tell(
+    lesson: &'static dyn AnyLesson,
+    place: Place,
+    trace: &Trace,
+    edits: &Edits,
+    writers: Option<PartWriters>,
+) -> Option<Telling> {
+    let (story, storyboard) = (lesson.story()?, lesson.storyboard()?);
+    let (index, further) = place;
+    let chapter = &storyboard.chapters[index];
+    let written = chapter.parts;
+    let function = (index, further.map(|part| written[part].id));
+    let mut telling = story.tell(function, trace);
+    telling.has_what_if = edits.has_what_if();
+    if !telling.fits || edits.baseline.is_some() {
+        telling.lacks_outcomes = writers.is_none();
+        let layout_cues = lesson.retellings().layout_cues;
+        let teller = Teller { story, layout_cues, trace, edits, writers };
+        // A further run's function may give up after it has begun its last part.
+        if let Some(part) = further.filter(|_| !telling.fits) {
+            let id = written[chapter.last_of_run(part)].id;
+            telling.cut_at(telling.parts.iter().take_while(|part| part.id != id).count());
+        }
+        teller.restore_earlier_parts(&mut telling, function);
+        teller.cut(&mut telling);
+        match further {
+            Some(part) => {
+                teller.complete_further_run(&mut telling, &written[chapter.last_of_run(part)])
+            }
+            None => teller.complete_chapter(&mut telling),
+        }
+    }
+    for part in &mut telling.parts {
+        part.origin = written.iter().position(|it| it.id == part.id);
+    }
+    match further {
+        Some(part) => list_other_parts(&mut telling, chapter, part),
+        None => list_offered_runs(&mut telling, chapter, &usual_offers(story, index, edits)),
+    }
+    Some(telling)
+}
+
+fn elsewhere(written: &[Part], index: usize) -> ToldPart {
+    let mut part = ToldPart::from(&written[index]);
+    (part.event, part.origin) = (ELSEWHERE, Some(index));
+    part
+}
+
+/// Returns the further runs that the chapter with this index offers without the reader's faults and
+/// rules. They teach its remedy, so they stay even if those changes keep its problem away.
+fn usual_offers(story: &dyn AnyStory, index: usize, edits: &Edits) -> Vec<&'static str> {
+    let keeps_lesson = edits.has_what_if() && edits.departure.is_none();
+    let baseline = edits.baseline.as_ref().filter(|_| keeps_lesson);
+    baseline.map(|usual| story.tell((index, None), usual).offered).unwrap_or_default()
+}
+
+fn list_offered_runs(telling: &mut Telling, chapter: &Chapter, usual: &[&str]) {
+    for index in 0..chapter.parts.len() {
+        let id = chapter.parts[chapter.last_of_run(index)].id;
+        if telling.offered.contains(&id) || usual.contains(&id) {
+            // The chapter may have written a substitute under the same id.
+            for own in telling.parts.iter_mut().filter(|part| part.origin == Some(index)) {
+                own.id = numbered(own.id, 1);
+                own.origin = None;
+            }
+            telling.parts.push(elsewhere(chapter.parts, index));
+        }
+    }
+}
+
+/// Surrounds the parts of a further run, from the written part `first` on, with the unchanged
+/// chapter's other parts.
+fn list_other_parts(telling: &mut Telling, chapter: &Chapter, first: usize) {
+    let written = chapter.parts;
+    let mut all: Vec<ToldPart> = (0..first).map(|it| elsewhere(written, it)).collect();
+    for mut own in std::mem::take(&mut telling.parts) {
+        let index = own.origin.unwrap_or(first);
+        if index >= first {
+            own.runs.insert(0, written[index].runs[0]);
+            all.push(own);
+        }
+    }
+    let next = if all.len() > first { chapter.last_of_run(first) + 1 } else { first };
+    all.extend((next..written.len()).map(|it| elsewhere(written, it)));
+    telling.parts = all;
+}
+
+/// Returns the id of the part with this index among those of its kind: `id`, `id-2` and so on.
+pub fn numbered(id: &'static str, index: usize) -> &'static str {
+    if index == 0 { id } else { label(format!("{id}-{}", index + 1)) }
+}
+
+/// Returns the first event that reaches the line of `rule`.
+pub fn first_use(trace: &Trace, rule: &Rule) -> Option<u32> {
+    let line = trace.algorithm.line(rule.line)?.line;
+    (0..=trace.last()).find(|event| trace.record(*event).lines.meets(line))
+}
+
+/// Returns the part for a run that the chapter has no words for at all.
+fn own_run(id: &'static str, event: u32) -> ToldPart {
+    let mut part = ToldPart::new(id, event, "Your own run");
+    part.say("With your changes, this run takes another course than the chapter.");
+    part
+}
+
+impl Teller<'_> {
+    fn complete_chapter(&self, telling: &mut Telling) {
+        if telling.parts.is_empty() {
+            self.insert(telling, 0, own_run(OWN_RUN, 0));
+        }
+        if let Some(writers) = self.writers {
+            (writers.tell_edits)(self, telling);
+        }
+    }
+
+    /// Adds the parts about the reader's changes and their outcomes.
+    fn tell_edits(&self, telling: &mut Telling) {
+        self.tell_outcomes(telling);
+        self.tell_changes(telling);
+    }
+
+    /// Goes on as a chapter does if the reader has added something after a part of the further
+    /// run. Otherwise, replaces its last part if the run does not fit, and the card tells the rest.
+    fn complete_further_run(&self, telling: &mut Telling, written: &Part) {
+        if telling.parts.first().is_some_and(|first| first.event < self.edits.onset()) {
+            self.complete_chapter(telling);
+        } else if let Some(writers) = self.writers {
+            (writers.end_further_run)(self, telling, written);
+        } else if !telling.fits {
+            // The run needs a part until the chunk has loaded.
+            telling.parts.push(own_run(written.id, self.trace.last()));
+        }
+    }
+
+    fn end_further_run(&self, telling: &mut Telling, written: &Part) {
+        if !telling.fits {
+            let mut part = self.stand_in(written.id, written.runs[0].1);
+            part.cues(self.layout_of(written.cues));
+            telling.parts.retain(|earlier| earlier.id != written.id);
+            if let Some(previous) = telling.parts.last_mut() {
+                previous.quiz = None;
+                part.event = part.event.max(previous.event);
+            }
+            telling.parts.push(part);
+        }
+        self.tell_limit(telling);
+    }
+
+    /// Puts back the parts before the reader's first addition that the story's `function` has
+    /// left out because of a later fact. Both runs are the same until then.
+    fn restore_earlier_parts(
+        &self,
+        telling: &mut Telling,
+        function: (usize, Option<&'static str>),
+    ) {
+        let onset = self.edits.onset();
+        let Some(baseline) = self.edits.baseline.as_ref().filter(|_| onset > 0) else { return };
+        let usual = self.story.tell(function, baseline).parts;
+        let is_usual = |part: &ToldPart| usual.iter().any(|other| other.id == part.id);
+        for part in &usual {
+            let event = self.counterpart_of(part.event);
+            let replaces =
+                |own: &ToldPart| own.id == part.id || (own.event == event && !is_usual(own));
+            if event >= onset || telling.parts.iter().any(replaces) {
+                continue;
+            }
+            let position = telling.parts.partition_point(|other| other.event <= event);
+            let mut restored = part.clone();
+            restored.event = event;
+            // A question stays directly before its answer.
+            restored.quiz = telling.parts[..position].last_mut().and_then(|it| it.quiz.take());
+            telling.parts.insert(position, restored);
+        }
+    }
+
+    /// Returns the number that an early event of the baseline has in this run, where injecting a
+    /// fault is an event too.
+    fn counterpart_of(&self, usual: u32) -> u32 {
+        let is_shared = |event: &u32| self.edits.faults.iter().all(|it| it.injected != *event);
+        (0..).filter(is_shared).nth(usual as usize).unwrap_or(usual)
+    }
+
+    /// Drops the parts that assume a script which the run no longer has.
+    fn cut(&self, telling: &mut Telling) {
+        let Some(event) = self.edits.departure else { return };
+        let kept = telling.parts.partition_point(|part| part.event < event);
+        if kept < telling.parts.len() {
+            telling.offered.clear();
+        }
+        telling.cut_at(kept);
+        telling.fits = false;
+    }
+
+    /// Inserts a part that keeps the layout of the one before it, and is not earlier.
+    fn insert<'p>(
+        &self,
+        telling: &'p mut Telling,
+        index: usize,
+        mut part: ToldPart,
+    ) -> &'p mut ToldPart {
+        let before = telling.parts[..index].last();
+        part.event = part.event.max(before.map_or(self.trace.opening, |it| it.event));
+        part.cues(self.layout_of(before.map_or(&[], |it| it.cues))).lasting();
+        telling.parts.insert(index, part);
+        &mut telling.parts[index]
+    }
+
+    fn layout_of(&self, cues: &[&'static str]) -> &'static [&'static str] {
+        labels(cues.iter().filter(|cue| self.layout_cues.contains(cue)))
+    }
+}

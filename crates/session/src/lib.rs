@@ -186,25 +186,12 @@ pub struct Session {
     /// The chapter or experiment that this run belongs to.
     place: StoryPlace,
     baselines: ::what_if::Baselines,
-    /// The chapters that the reader has left from their last part, by index.
-    left_chapters: SortedMap<usize, Rc<story::way_back::LeftChapter>>,
+    left: reducer::left::Left,
     /// The index of the written part at which the reader was until a change removed it, and the
     /// event that they were taken to.
     awaited_part: Option<(usize, u32)>,
-    /// Whether the reader came here from a run of the story with settings of their own.
-    has_left_changes: bool,
-    /// In a further run, the link of the chapter's latest run that had a **What if** card.
-    earlier_what_if: Option<Rc<Link>>,
     /// The event at which a link without a chapter has opened as one. It counts as no progress.
     entered_at: Option<u32>,
-    /// The link to the chapter and part that the reader saw last, while another run is open.
-    left_part: Option<Rc<Link>>,
-    /// The link to the part whose button opened this run.
-    detour: Option<Rc<Link>>,
-    /// The link and the speed at which the learner left free play.
-    left_play: Option<Rc<(Link, u16)>>,
-    /// The link at which the learner left a story with settings of their own for free play.
-    left_story: Option<Rc<Link>>,
     /// In a live run that branched off from a story, the number of the link's interventions that
     /// came with the story.
     inherited: Option<usize>,
@@ -214,10 +201,7 @@ pub struct Session {
     awaits_result: bool,
     /// Whether the run is shown in presentation mode.
     is_presented: bool,
-    /// The times at which the clicker has stopped in this live run.
-    stops: SortedMap<Time, acting::consequence::Cause>,
-    /// The moment at which the running clock of a presented live run stops.
-    stop: Option<acting::consequence::Stop>,
+    clicker: acting::consequence::Clicker,
     /// Whether the reader has paused playback between two stops, and has not moved since.
     is_paused_midway: bool,
     /// Number of story parts at the current event that have not been shown yet.
@@ -231,35 +215,89 @@ impl PartialEq for Session {
         if std::ptr::eq(self, other) {
             return true;
         }
-        Rc::ptr_eq(&self.trace, &other.trace)
-            && self.cursor == other.cursor
-            && self.pending_parts == other.pending_parts
-            && self.previous_cursor == other.previous_cursor
-            && self.furthest_seen == other.furthest_seen
-            && self.playing == other.playing
-            && self.is_paused_midway == other.is_paused_midway
-            && self.pacing == other.pacing
-            && self.awaits_result == other.awaits_result
-            && (self.is_presented, self.stop) == (other.is_presented, other.stop)
-            && self.speed == other.speed
-            && self.selected == other.selected
-            && self.shown_operator == other.shown_operator
-            && self.cue == other.cue
-            && self.shown_values == other.shown_values
-            && self.hovered == other.hovered
-            && self.guesses == other.guesses
-            && self.shared == other.shared
-            && self.previous.is_some() == other.previous.is_some()
-            && self.before.is_some() == other.before.is_some()
-            && self.ghost == other.ghost
-            && self.compared == other.compared
-            && self.beside == other.beside
-            && self.cut == other.cut
-            && self.live == other.live
-            && self.story == other.story
-            && self.refused == other.refused
-            && self.choices.note == other.choices.note
-            && self.link == other.link
+        // The pattern has no `..`, so that a new field must be either compared or left out here.
+        let Session {
+            link,
+            trace,
+            cursor,
+            previous_cursor,
+            furthest_seen,
+            playing,
+            speed,
+            selected,
+            hovered,
+            guesses,
+            shared,
+            previous,
+            ghost,
+            compared,
+            beside,
+            cut,
+            live,
+            story,
+            refused,
+            cue,
+            shown_operator,
+            shown_values,
+            before,
+            choices,
+            pacing,
+            awaits_result,
+            is_presented,
+            clicker,
+            is_paused_midway,
+            pending_parts,
+            // These are set when a link opens, or change along with the fields above.
+            declared: _,
+            exercise: _,
+            authorship: _,
+            lacks_promise: _,
+            notes: _,
+            answered: _,
+            complaints: _,
+            pace: _,
+            lesson: _,
+            storyboard: _,
+            part_lines: _,
+            place: _,
+            left: _,
+            inherited: _,
+            // These are not shown.
+            baselines: _,
+            awaited_part: _,
+            entered_at: _,
+            is_held: _,
+        } = self;
+        Rc::ptr_eq(trace, &other.trace)
+            && *cursor == other.cursor
+            && *pending_parts == other.pending_parts
+            && *previous_cursor == other.previous_cursor
+            && *furthest_seen == other.furthest_seen
+            && *playing == other.playing
+            && *is_paused_midway == other.is_paused_midway
+            && *pacing == other.pacing
+            && *awaits_result == other.awaits_result
+            && *is_presented == other.is_presented
+            && clicker.next == other.clicker.next
+            && *speed == other.speed
+            && *selected == other.selected
+            && *shown_operator == other.shown_operator
+            && *cue == other.cue
+            && *shown_values == other.shown_values
+            && *hovered == other.hovered
+            && *guesses == other.guesses
+            && *shared == other.shared
+            && previous.is_some() == other.previous.is_some()
+            && before.is_some() == other.before.is_some()
+            && *ghost == other.ghost
+            && *compared == other.compared
+            && *beside == other.beside
+            && *cut == other.cut
+            && *live == other.live
+            && *story == other.story
+            && *refused == other.refused
+            && choices.note == other.choices.note
+            && *link == other.link
     }
 }
 

@@ -75,12 +75,12 @@ impl Session {
     /// Returns the link at which the learner left free play, if they have been there.
     #[doc(hidden)]
     pub fn left_play(&self) -> Option<&Link> {
-        self.left_play.as_deref().map(|(link, _)| link)
+        self.left.play.as_deref().map(|(link, _)| link)
     }
 
     /// Returns the link at which the learner left the story for free play.
     pub(crate) fn left_story(&self) -> Link {
-        self.left_story.as_deref().cloned().unwrap_or_else(|| self.story_link())
+        self.left.story.as_deref().cloned().unwrap_or_else(|| self.story_link())
     }
 
     /// Returns at most `most` entries of free play's feed, newest first. In a branch, the story is
@@ -93,7 +93,7 @@ impl Session {
             return self.credit_others(feed(most));
         }
         // A link with nothing of a story but its settings may have begun in free play.
-        let is_certain = self.has_story_past() || self.left_part.is_some();
+        let is_certain = self.has_story_past() || self.left.part.is_some();
         let Some(inherited) = self.inherited.filter(|_| is_certain) else { return feed(most) };
         let mut items = feed(usize::MAX);
         items.retain(|item| item.id > 0);
@@ -169,19 +169,19 @@ impl Session {
     /// Returns this session, which follows `before`, with the ways back to the story and to free
     /// play, and with a speed that suits its run.
     pub(crate) fn with_ways_back(mut self, before: &Session) -> Session {
-        self.left_play.clone_from(&before.left_play);
-        self.left_story.clone_from(&before.left_story);
+        self.left.play.clone_from(&before.left.play);
+        self.left.story.clone_from(&before.left.story);
         let has_actions = !self.link.acts.is_empty();
         match (before.live, self.live) {
-            (Some(_), None) => self.left_play = Some(Rc::new((before.moment_link(), before.speed))),
+            (Some(_), None) => self.left.play = Some(Rc::new((before.moment_link(), before.speed))),
             (None, Some(_)) => {
                 let is_own = before.can_branch() && !before.is_prepared();
-                self.left_story = is_own.then(|| Rc::new(before.moment_link()));
-                let left = before.left_play.as_deref();
+                self.left.story = is_own.then(|| Rc::new(before.moment_link()));
+                let left = before.left.play.as_deref();
                 let left = left.filter(|(link, _)| link.same_experiment(&self.link));
                 if self.branches_from(before) {
                     self.inherited = self.count_shared().or(Some(0));
-                    self.left_part = Some(Rc::new(before.moment_link()));
+                    self.left.part = Some(Rc::new(before.moment_link()));
                     self.speed = self.speed_to_follow(before);
                 } else if left.is_none() && !self.has_story_past() {
                     self.inherited = None;

@@ -10,7 +10,7 @@ use crate::link::Link;
 use crate::live::{FeedItem, LOOKAHEAD_S, Outcome};
 use crate::reducer::on_demand;
 use crate::run::trace::{RecordKind, Trace};
-use crate::sim::sorted::SortedSet;
+use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::time::Time;
 use crate::{Action, SPEEDS, Session};
 use std::rc::Rc;
@@ -25,6 +25,15 @@ const FURTHER_S: u64 = 3 * LOOKAHEAD_S;
 /// A run with more events is not simulated again for the search, which would freeze the page.
 const SEARCHED_MAX: u32 = 5_000;
 
+/// The clicker's state in a live run that is presented.
+#[derive(Clone, Default)]
+pub(crate) struct Clicker {
+    /// The times at which it has stopped.
+    visited: SortedMap<Time, Cause>,
+    /// The moment at which the running clock stops.
+    pub next: Option<Stop>,
+}
+
 /// The moment to which the clock is running.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Stop {
@@ -35,7 +44,7 @@ pub(crate) struct Stop {
 
 /// The reason for which the clock stops.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub(crate) enum Cause {
+enum Cause {
     News,
     /// No further news was found.
     Quiet,
@@ -92,20 +101,20 @@ impl Session {
     /// Whether the clock of a live run goes on until it is paused.
     #[doc(hidden)]
     pub fn runs_freely(&self) -> bool {
-        self.live.is_some() && self.playing && self.stop.is_none()
+        self.live.is_some() && self.playing && self.clicker.next.is_none()
     }
 
     /// Returns the speed of a live run's clock, in percent.
     #[doc(hidden)]
     pub fn clock_speed(&self) -> u16 {
-        self.stop.map_or(self.speed, |stop| stop.speed.max(self.speed))
+        self.clicker.next.map_or(self.speed, |stop| stop.speed.max(self.speed))
     }
 
     /// Returns the news at the moment at which a live run is paused.
     #[doc(hidden)]
     pub fn news(&self) -> Option<Rc<str>> {
         let now = self.live.filter(|_| !self.playing)?.now;
-        if self.stops.get(&now) == Some(&Cause::Quiet) {
+        if self.clicker.visited.get(&now) == Some(&Cause::Quiet) {
             return Some("There is no further consequence so far.".into());
         }
         let here = (1..=self.cursor).rev().take_while(|at| self.trace.record(*at).time == now);
@@ -131,10 +140,10 @@ impl Session {
         let first = feed.iter().rfind(|item| item.is_own());
         let start = first.map_or(self.live_start(), |item| item.time);
         let now = self.act_time();
-        let visited = self.stops.keys().copied().rfind(|it| *it < now);
+        let visited = self.clicker.visited.keys().copied().rfind(|it| *it < now);
         let earliest = visited.unwrap_or(start).max(start);
         // Between two stops, the clock has passed only news that was no consequence.
-        let is_retracing = visited.is_some() && self.stops.keys().any(|it| *it >= now);
+        let is_retracing = visited.is_some() && self.clicker.visited.keys().any(|it| *it >= now);
         let past = (1..=self.cursor).rev().skip_while(|at| time(*at) >= now);
         let mut past = past.take_while(|at| !is_retracing && time(*at) > earliest);
         let step = past.find(|at| is_step(&self.trace, *at));
@@ -144,19 +153,19 @@ impl Session {
     /// Returns the presented live run after `action`, or `None` if presenting makes no difference.
     pub(crate) fn update_presented(&self, action: &Action) -> Option<Session> {
         let paused_at = |time| Session { playing: false, ..self.clone() }.at_time(time);
-        let next = match (action, self.stop) {
+        let next = match (action, self.clicker.next) {
             (Action::Advance(time), Some(stop)) if *time >= stop.time => {
                 return Some(paused_at(stop.time));
             }
             (Action::Speed(speed), Some(stop)) => {
                 let stop = Some(Stop { speed: *speed, ..stop });
-                return Some(Session { speed: *speed, stop, ..self.clone() });
+                return Some(Session { speed: *speed, ..self.clone() }.with_stop(stop));
             }
             (Action::Onward | Action::Beat(1..), Some(stop)) => paused_at(stop.time),
             (Action::Onward, None) => self.clone().running_to_next_stop(),
             (Action::Beat(1..), None) => {
                 let next = self.clone().running_to_next_stop();
-                let time = next.stop.map_or(next.act_time(), |stop| stop.time);
+                let time = next.clicker.next.map_or(next.act_time(), |stop| stop.time);
                 Session { playing: false, ..next }.at_time(time)
             }
             (Action::Beat(_), _) => paused_at(self.previous_stop().unwrap_or(self.act_time())),
@@ -172,7 +181,7 @@ impl Session {
         self.is_presented =
             if let Action::Present(it) = action { *it } else { before.is_presented };
         if !self.is_presented || self.live.is_none() {
-            return Session { stop: None, ..self };
+            return self.with_stop(None);
         }
         (on_demand::later().with_live_stop)(self, before, action)
     }
@@ -182,7 +191,7 @@ impl Session {
         if !self.link.same_experiment(&before.link) {
             // An action keeps the past, but any other change replays it.
             let (is_action, now) = (matches!(action, Action::AddAct(_)), self.act_time());
-            self.stops.retain(|time, _| is_action && *time < now);
+            self.clicker.visited.retain(|time, _| is_action && *time < now);
         }
         // Free play that runs by itself goes on, as it does outside a presentation.
         let is_stepped = self.is_branch() || !before.runs_freely();
@@ -190,13 +199,13 @@ impl Session {
         match action {
             Action::AddAct(text) if text.starts_with("traffic.") || text.starts_with("chaos.") => {
                 let is_on = !text.ends_with(".off");
-                Session { stop: None, playing: is_on || before.runs_freely(), ..self }
+                Session { playing: is_on || before.runs_freely(), ..self }.with_stop(None)
             }
             Action::AddAct(_) if is_stepped => self.running_to_consequence(),
             Action::Open(_) if before.live.is_none() && self.is_branch() && is_same_moment => {
                 self.running_to_consequence()
             }
-            _ if !self.playing => Session { stop: None, ..self },
+            _ if !self.playing => self.with_stop(None),
             _ if is_stepped && !self.link.same_experiment(&before.link) => {
                 self.running_to_next_stop()
             }
@@ -230,8 +239,8 @@ impl Session {
     /// to the last message that is not routine, or else as far as the trace reaches.
     fn running_to_next_stop(mut self) -> Session {
         let now = self.act_time();
-        let visited = self.stops.keys().copied().find(|it| *it > now);
-        if let Some(time) = visited.filter(|_| self.stops.keys().any(|it| *it <= now)) {
+        let visited = self.clicker.visited.keys().copied().find(|it| *it > now);
+        if let Some(time) = visited.filter(|_| self.clicker.visited.keys().any(|it| *it <= now)) {
             return self.running_to(time);
         }
         let link = Link { at: Some(time_text(self.act_time())), ..self.link.clone() };
@@ -248,7 +257,7 @@ impl Session {
         }
         let end = message().map(|at| trace.record(at).time).or_else(|| Some(trace.live()?.horizon));
         let end = end.unwrap_or(now);
-        self.stops.insert(end, Cause::Quiet);
+        self.clicker.visited.insert(end, Cause::Quiet);
         self.running_to(end)
     }
 
@@ -265,7 +274,7 @@ impl Session {
 
     fn running_to(mut self, time: Time) -> Session {
         for time in [self.act_time(), time] {
-            self.stops.entry(time).or_insert(Cause::News);
+            self.clicker.visited.entry(time).or_insert(Cause::News);
         }
         let (Some(run), wait) = (self.trace.live(), time.since(self.act_time())) else {
             return self;
@@ -274,6 +283,11 @@ impl Session {
         let speeds = [self.speed].into_iter().chain(SPEEDS);
         let speed = speeds.into_iter().find(is_quick).unwrap_or(self.speed);
         let stop = (wait.0 > 0).then_some(Stop { time, speed });
-        Session { playing: stop.is_some(), stop, ..self }
+        Session { playing: stop.is_some(), ..self }.with_stop(stop)
+    }
+
+    fn with_stop(mut self, stop: Option<Stop>) -> Session {
+        self.clicker.next = stop;
+        self
     }
 }

@@ -5,6 +5,7 @@
 use super::short_link::{named_chapter, with_interventions};
 use crate::Session;
 use crate::link::{Link, TOO_LONG};
+use crate::reducer::left::Left;
 use crate::story::narration::narration;
 use course::catalog::Catalog;
 use what_if::Edits;
@@ -41,8 +42,11 @@ impl Session {
             entered_at: Some(told.cursor),
             speed: self.speed,
             previous: self.previous.clone(),
-            left_chapters: self.left_chapters.clone(),
-            left_play: self.left_play.clone(),
+            left: Left {
+                chapters: self.left.chapters.clone(),
+                play: self.left.play.clone(),
+                ..told.left
+            },
             is_presented: self.is_presented,
             ..told
         };
@@ -57,7 +61,7 @@ impl Session {
             && self.link.notes.is_empty()
             && self.link.given.is_empty()
             && self.live.is_none()
-            && self.detour.is_none()
+            && self.left.detour.is_none()
             && !self.is_closed();
         let lesson = self.lesson.filter(|_| is_plain)?;
         let story = lesson.story()?;
@@ -115,7 +119,7 @@ impl Session {
         let is_at_entrance = self.place.chapter_index() == Some(MAIN)
             && self.starts_over()
             && !self.is_further_run()
-            && self.left_chapters.get(&0).is_none();
+            && self.left.chapters.get(&0).is_none();
         let is_guided = self.is_presented || !self.notes.is_empty();
         let first = self.storyboard?.chapters.first().filter(|_| is_at_entrance && !is_guided)?;
         Some(first.link(&self.link.pattern))

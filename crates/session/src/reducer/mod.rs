@@ -3,6 +3,7 @@
 //! Read `action.rs` first, then `update.rs`. An action that edits the link goes on to `rerun.rs`.
 
 pub(crate) mod action;
+pub(crate) mod left;
 pub(crate) mod mode;
 pub(crate) mod on_demand;
 pub(crate) mod rerun;

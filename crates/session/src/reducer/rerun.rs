@@ -2,6 +2,7 @@
 //! or Forward. Decides what a reset clears, and whether the current moment, the selection and the
 //! reader's answers carry over. Finds where the new run first differs from the previous one.
 
+use super::left::Left;
 use super::on_demand;
 use crate::link::Link;
 use crate::live;
@@ -130,9 +131,12 @@ impl Session {
                 .filter(|_| fresh.exercise.is_none()),
             story: self.story.clone(),
             choices: self.choices_for(&fresh),
-            earlier_what_if: self.earlier_what_if_for(&fresh),
-            left_part: self.last_part_link(),
-            left_chapters: self.chapters_left_for(fresh.place.chapter_index()),
+            left: Left {
+                what_if: self.earlier_what_if_for(&fresh),
+                part: self.last_part_link(),
+                chapters: self.chapters_left_for(fresh.place.chapter_index()),
+                ..fresh.left
+            },
             ..fresh
         }
     }
@@ -161,12 +165,11 @@ impl Session {
                 let is_other = fresh.place.chapter_index() != self.place.chapter_index()
                     || fresh.place.further_run() != self.place.further_run();
                 if self.place.is_in_chapter() && fresh.place.is_in_chapter() && is_other {
-                    Session {
-                        previous: None,
-                        furthest_seen: fresh.furthest_seen,
-                        has_left_changes: self.place.has_changed_parts() && !fresh.is_changed(),
-                        ..self.carry_over(fresh)
-                    }
+                    let has_changes = self.place.has_changed_parts() && !fresh.is_changed();
+                    let furthest_seen = fresh.furthest_seen;
+                    let mut next = self.carry_over(fresh);
+                    next.left.has_changes = has_changes;
+                    Session { previous: None, furthest_seen, ..next }
                 } else if fresh.exercise != self.exercise || self.is_closed() {
                     Session { previous: None, ..self.carry_over(fresh) }
                 } else {

@@ -59,9 +59,9 @@ impl Session {
             Some("The next part is another run, with its own settings.")
         } else if self.has_earlier_what_if() && !self.is_changed() {
             Some("This part is another run, without your changes. It follows the original chapter.")
-        } else if self.has_left_changes && self.is_further_run() {
+        } else if self.left.has_changes && self.is_further_run() {
             Some("This part is another run, with its own settings.")
-        } else if self.has_left_changes && self.part().is_some() && self.parts_shown() == 1 {
+        } else if self.left.has_changes && self.part().is_some() && self.parts_shown() == 1 {
             Some("This chapter opens with its own settings.")
         } else {
             None
@@ -80,7 +80,7 @@ impl Session {
     /// Returns the link to the chapter's part that is showing, or else to the one shown last.
     pub(crate) fn last_part_link(&self) -> Option<Rc<Link>> {
         if !self.place.is_in_chapter() || self.exercise.is_some() {
-            return self.left_part.clone();
+            return self.left.part.clone();
         }
         Some(self.story.clone().unwrap_or_else(|| Rc::new(self.own_link())))
     }

@@ -22,7 +22,7 @@ impl Session {
     /// Returns the link to the part that opened this run.
     #[doc(hidden)]
     pub fn detour_origin(&self) -> Option<&Link> {
-        self.detour.as_deref().filter(|_| self.follows())
+        self.left.detour.as_deref().filter(|_| self.follows())
     }
 
     /// Returns the [part that opened this run](Self::detour_origin), once the run has been told.
@@ -53,19 +53,19 @@ impl Session {
     #[doc(hidden)]
     pub fn opened_as_example(mut self, before: &Session) -> Session {
         let here = || Link { run: None, ..before.own_link() };
-        self.detour = Some(Rc::new(before.detour_origin().cloned().unwrap_or_else(here)));
+        self.left.detour = Some(Rc::new(before.detour_origin().cloned().unwrap_or_else(here)));
         self
     }
 
     /// Returns this session, which follows `before`, with the way back to the part that opened it.
     pub(crate) fn with_detour_from(mut self, before: &Session) -> Session {
-        self.detour = if self.place.is_in_chapter() || !self.follows() {
+        self.left.detour = if self.place.is_in_chapter() || !self.follows() {
             None
         } else if before.has_button_for(&self.link) {
             Some(Rc::new(before.story_link()))
         } else {
             let title = |it: &Session| it.original_experiment().map(|preset| preset.title);
-            before.detour.clone().filter(|_| title(before) == title(&self))
+            before.left.detour.clone().filter(|_| title(before) == title(&self))
         };
         self
     }

@@ -166,7 +166,7 @@ impl Session {
         let changed = if earlier.place.chapter_index() == Some(index) {
             earlier.place.changed_chapter()
         } else {
-            let left = earlier.left_chapters.get(&index);
+            let left = earlier.left.chapters.get(&index);
             let left = left.filter(|left| left.link.same_experiment(&self.link));
             left.and_then(|left| left.place.changed_chapter())
         };

@@ -24,7 +24,7 @@ impl Session {
         }
         let (index, _) = self.chapter().filter(|_| self.follows() && self.is_at_start())?;
         let previous = index.checked_sub(1)?;
-        let link = match self.left_chapters.get(&previous) {
+        let link = match self.left.chapters.get(&previous) {
             Some(left) => left.link.clone(),
             None => {
                 let (chapter, pattern) = (self.storyboard?.chapters[previous], &self.link.pattern);
@@ -50,7 +50,7 @@ impl Session {
         &self,
         next: Option<usize>,
     ) -> SortedMap<usize, Rc<LeftChapter>> {
-        let mut all = self.left_chapters.clone();
+        let mut all = self.left.chapters.clone();
         let Some(index) = self.place.chapter_index() else { return all };
         if next == Some(index) {
             return all;
@@ -60,7 +60,7 @@ impl Session {
             let at = at.filter(|_| !self.is_closed());
             let link = Link { at, notes, ..self.link.experiment() };
             let place = self.place.clone();
-            let earlier_what_if = self.earlier_what_if.clone();
+            let earlier_what_if = self.left.what_if.clone();
             all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));
         } else {
             all.remove(&index);

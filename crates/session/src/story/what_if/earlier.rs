@@ -9,13 +9,13 @@ impl Session {
     /// Whether this further run follows a run of its chapter that has a card.
     #[doc(hidden)]
     pub fn has_earlier_what_if(&self) -> bool {
-        self.earlier_what_if.is_some()
+        self.left.what_if.is_some()
     }
 
     /// Opens that run at its end.
     #[doc(hidden)]
     pub fn changed_run_at_end(&self, catalog: &Catalog) -> Option<Session> {
-        let link = self.earlier_what_if.as_deref()?;
+        let link = self.left.what_if.as_deref()?;
         Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))
     }
 
@@ -24,7 +24,7 @@ impl Session {
         let part = fresh.place.further_run()?.written_part;
         let index = fresh.place.chapter_index()?;
         if self.place.chapter_index() != Some(index) {
-            let left = self.left_chapters.get(&index)?;
+            let left = self.left.chapters.get(&index)?;
             return left.earlier_what_if.clone().filter(|_| left.link.same_experiment(&fresh.link));
         }
         let is_later = self.place.further_run().is_none_or(|run| run.written_part < part);
@@ -34,6 +34,6 @@ impl Session {
                 ..self.link.experiment()
             }));
         }
-        self.earlier_what_if.clone().filter(|link| !link.same_experiment(&fresh.link))
+        self.left.what_if.clone().filter(|link| !link.same_experiment(&fresh.link))
     }
 }

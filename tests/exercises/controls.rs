@@ -12,13 +12,14 @@ use patternscope::session::{Action, NodeId, Session, Span, Time};
 use patternscope::sim::fault::MessageFault;
 use patternscope::view::Target;
 use test_catalog::catalog;
+use testing::page::send;
 
 fn open(link: &str) -> Session {
     Session::open(&catalog(), catalog().normalize(Link::parse(link))).expect(link)
 }
 
 fn apply(session: &Session, action: Action) -> Session {
-    session.update_keeping_chapter(&catalog(), action)
+    send(&catalog(), session, action)
 }
 
 fn insert(session: &Session, text: &str) -> Session {

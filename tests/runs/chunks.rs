@@ -9,6 +9,7 @@ use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session};
 use patternscope::worksheet::Item;
 use test_catalog::chunks::with_only;
+use testing::page::send;
 
 /// Returns links of every kind, each also in free play.
 fn links(lesson: &dyn AnyLesson) -> Vec<Link> {
@@ -145,7 +146,7 @@ fn a_fault_in_a_further_run_asks_for_its_narration() {
         for (link, _) in parts.filter_map(|part| part.further_run(name)) {
             let run = Session::open(&catalog, link).unwrap();
             let pause = Action::AddAct(format!("pause.{}", run.trace.cast[0].code));
-            let faulty = run.update_keeping_chapter(&catalog, pause).link;
+            let faulty = send(&catalog, &run, pause).link;
             let chunks = || Session::story_chunks_for(&catalog, &faulty);
             assert_eq!(with_only(vec![name.into()], chunks), [Session::adaptive_chunk(name)]);
         }

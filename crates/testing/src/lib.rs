@@ -7,6 +7,7 @@ pub mod clutter;
 pub mod free_play;
 pub mod lengths;
 pub mod listing;
+pub mod page;
 pub mod rules;
 pub mod scenes;
 pub mod stories;

@@ -98,7 +98,8 @@ impl App {
         }
     }
 
-    /// Applies an action to the session. Returns whether to re-render.
+    /// Applies an action to the session. Returns whether to re-render. Native tests use the same
+    /// reducers, through `crates/testing/src/page.rs`.
     pub(super) fn apply(&mut self, action: Action) -> bool {
         let Some(before) = self.session() else { return false };
         let update = UPDATE.get().unwrap_or(Session::update);

@@ -4,13 +4,14 @@ use patternscope::draw::{Form, Room, Scene};
 use patternscope::link::Link;
 use patternscope::session::{Action, Session};
 use test_catalog::catalog;
+use testing::page::send;
 
 fn open(link: Link) -> Session {
     Session::open(&catalog(), link).expect("a pattern")
 }
 
 fn after(session: &Session, action: Action) -> Session {
-    session.update_keeping_chapter(&catalog(), action)
+    send(&catalog(), session, action)
 }
 
 /// Returns the session after each button that can be pressed.

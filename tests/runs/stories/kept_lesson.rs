@@ -5,13 +5,14 @@ use patternscope::link::Link;
 use patternscope::run::fault_kinds::FaultKind;
 use patternscope::session::{Action, Session};
 use test_catalog::{catalog, trade_offs};
+use testing::page::send;
 
 fn at(link: &str) -> Session {
     super::open(Link::parse(link))
 }
 
 fn after(session: &Session, action: Action) -> Session {
-    session.update_keeping_chapter(&catalog(), action)
+    send(&catalog(), session, action)
 }
 
 fn with(session: &Session, fault: &str) -> Session {

@@ -7,6 +7,7 @@ use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Session, first_difference};
 use patternscope::worksheet::{Item, Kind, Worksheet};
 use test_catalog::{catalog, is_complete};
+use testing::page::send;
 
 fn open(text: &str) -> Session {
     super::open(Link::parse(text))
@@ -89,7 +90,7 @@ fn seven_clinics_miss_the_allergy_and_undo_leads_to_the_chapter() {
 #[test]
 fn a_short_link_keeps_its_faults_its_notes_and_its_view() {
     let action = Action::Insert("0.crash.A".into());
-    let clicked = open("quorum").update_keeping_chapter(&catalog(), action);
+    let clicked = send(&catalog(), &open("quorum"), action);
     assert_same_lesson("quorum?chapter=2&do=0.crash.A", &clicked);
 
     let session = open("2pc?Chapter=3&at=4&embed=story&note=4.Look");

@@ -7,6 +7,7 @@ use patternscope::link::Link;
 use patternscope::session::what_if::Trend;
 use patternscope::session::{Action, Session, first_difference};
 use test_catalog::catalog;
+use testing::page::send;
 
 const READ: &str = "Doctor 2’s read";
 
@@ -210,7 +211,7 @@ fn undoing_a_setting_after_a_fault_opens_the_same_time_without_a_warning() {
     for event in 1..=larger.trace.last() {
         for fault in ["crash.N1", "crash.N3"] {
             let moment = larger.update(&catalog(), Action::Go(event));
-            let crashed = moment.update_keeping_chapter(&catalog(), Action::AddAct(fault.into()));
+            let crashed = send(&catalog(), &moment, Action::AddAct(fault.into()));
             let change = crashed.change().unwrap();
             assert_eq!(change.aside, "", "{}", crashed.link);
             let smaller = open(change.undo);

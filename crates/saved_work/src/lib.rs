@@ -3,7 +3,7 @@
 //!
 //! [`progress`] is the saved format, and decides what counts as read. [`ownership`] stores it,
 //! along with drafts and answers, for practice or for one student. The caller supplies the
-//! [storage](ownership::Storage) and the reader's [position](progress::Position).
+//! [storage](ownership::Storage) and the reader's position.
 
 use ::lesson::{link, live, sim};
 

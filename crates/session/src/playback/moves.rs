@@ -112,7 +112,7 @@ fn keep_labels(before: &Scene, scene: &mut Scene) {
         let new = &scene.capsules[index];
         let is_same = |old: &&Capsule| old.flight.id == new.flight.id && old.track == new.track;
         let Some(old) = before.visible_capsules().find(is_same) else { continue };
-        if old.form == Form::Dot || new.is_hidden() {
+        if old.form == Form::Dot || new.is_hidden() || !new.flight.is_in_transit() {
             continue;
         }
         let (content, fraction) = (old.content.clone(), new.fraction.max(old.fraction));
@@ -124,8 +124,7 @@ fn keep_labels(before: &Scene, scene: &mut Scene) {
             let mut taken = others.map(Capsule::bounds).chain(solid.map(|item| item.bounds));
             !taken.any(|it| it.overlaps(kept.body()))
         };
-        let may_stay = new.flight.is_in_transit();
-        if let Some(kept) = [ahead].into_iter().chain(may_stay.then_some(in_place)).find(is_free) {
+        if let Some(kept) = [ahead, in_place].into_iter().find(is_free) {
             scene.capsules[index] = kept;
         }
     }

@@ -136,8 +136,9 @@ impl Session {
         }
         let events = steps.ending_at(self.cursor);
         let earlier = std::iter::successors(steps.before(events[0]), |event| steps.before(*event));
-        let is_same =
-            |event: &u32| !self.has_text_at(*event) && described(self.trace.record(*event)) == sentence;
+        let is_same = |event: &u32| {
+            !self.has_text_at(*event) && described(self.trace.record(*event)) == sentence
+        };
         let repeats = earlier.take_while(is_same).count();
         if repeats > 0 && events.len() == 1 {
             return format!("{sentence} (That makes {} in a row.)", repeats + 1);

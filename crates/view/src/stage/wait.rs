@@ -21,7 +21,8 @@ impl Camera<'_> {
                 let end = cuts::stopping_cross(&capsule, &scene.items, self.trace).unwrap_or(1.0);
                 let fraction = position(&capsule, old, end);
                 scene.capsules.push(Capsule { fraction, ..capsule });
-            } else if capsule.flight.progress != Progress::Arrived || self.lingers(&capsule, event) {
+            } else if capsule.flight.progress != Progress::Arrived || self.lingers(&capsule, event)
+            {
                 scene.capsules.extend(old.filter(|old| old.track == capsule.track).cloned());
             }
         }

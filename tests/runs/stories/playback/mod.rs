@@ -15,10 +15,9 @@ use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
 use patternscope::session::{Action, Session, Viewing};
 use test_catalog::{catalog, is_example};
+use testing::page::{LAPTOP, send_in};
 use testing::support::{seeded_rng, with_random_interventions};
 
-const LAPTOP: Viewing =
-    Viewing { room: Some(Room::Wide), shows_events: false, reduces_motion: false };
 /// Only the beginning of a longer run is checked. No chapter is that long.
 const STEPS_MAX: usize = 400;
 const PHONE: Viewing = Viewing { room: Some(Room::Narrow), ..LAPTOP };
@@ -32,7 +31,7 @@ fn at(link: &str) -> Session {
 }
 
 fn press_in(viewing: Viewing, session: &Session, action: Action) -> Session {
-    session.update_paced(&catalog(), action, viewing, Session::update_keeping_chapter)
+    send_in(viewing, &catalog(), session, action)
 }
 
 fn press(session: &Session, action: Action) -> Session {

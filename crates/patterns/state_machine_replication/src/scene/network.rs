@@ -40,7 +40,8 @@ impl PartitionLine {
         let raft = ctx.raft;
         let is_stranded = |id: NodeId| {
             let mut own = raft.servers().filter(|node| !ctx.shot.is_cut(*node, id)).peekable();
-            own.peek().is_some() && own.all(|node| self.meets(ctx, &ctx.layout.track(node, id)))
+            own.peek().is_some()
+                && own.all(|node| self.meeting(ctx, &ctx.layout.track(node, id)).is_some())
         };
         let are_shown = ctx.shot.has_cue(GUIDED) && observers::have_fault(ctx);
         are_shown && [raft.stream(), raft.operators()].into_iter().any(is_stranded)
@@ -104,7 +105,8 @@ impl PartitionLine {
     /// Returns the fraction of a track's length at which it crosses the whole line, if it does.
     pub fn meeting(&self, ctx: &SceneContext<'_>, track: &Track) -> Option<f64> {
         let (corners, share) = (self.corners(ctx), |step: u32| f64::from(step) / 24.0);
-        let crosses = |step: &u32| separates(&corners, track.at(share(*step)), track.at(share(step + 1)));
+        let crosses =
+            |step: &u32| separates(&corners, track.at(share(*step)), track.at(share(step + 1)));
         (0..24).find(crosses).map(share)
     }
 

@@ -9,7 +9,7 @@ const matching = import(`./search-match.js${new URL(import.meta.url).search}`);
 /** @typedef {import('./search-match.js').Matches} Matches */
 
 const GROUPS = {
-  missing: 'Not covered', term: 'Glossary', pattern: 'Patterns', part: 'Story parts',
+  missing: 'Not covered', term: 'Glossary', pattern: 'Patterns', summary: 'Summaries', part: 'Story parts',
   experiment: 'Experiments', exercise: 'Exercises', question: 'Interview', guide: 'Guide',
   challenge: 'Write it yourself', scene: 'In a scene',
 };
@@ -154,7 +154,7 @@ function addResult(group, { entry, passage }, query) {
 /** Shows the results for the input. Without any, lists the patterns. */
 function render() {
   const text = input.value.trim();
-  const { results, query } = index.search(text);
+  const { results, query, omitted } = index.search(text);
   const patterns = index.entries.filter((entry) => entry.kind === 'pattern');
   const shown = results.length > 0 ? results : patterns.map((entry) => ({ entry, passage: entry.passages[0] }));
   list.replaceChildren();
@@ -167,7 +167,8 @@ function render() {
     if (!isWhole) addOption(group, 'div', { class: 'search-more' }).append(`Show ${own.length - GROUP_SIZE} more`);
   }
   say(text && results.length === 0 ? `Nothing matches “${text}”. Try fewer words, or choose a pattern.` : '');
-  if (results.length > 0) status.textContent = `${results.length} ${results.length === 1 ? 'result' : 'results'}`;
+  if (omitted) say(`Nothing matches all of “${text}”. These results leave out “${omitted}”.`);
+  else if (results.length > 0) status.textContent = `${results.length} ${results.length === 1 ? 'result' : 'results'}`;
   list.hidden = false;
   list.scrollTop = 0;
   input.setAttribute('aria-expanded', 'true');

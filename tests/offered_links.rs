@@ -8,7 +8,7 @@ use patternscope::exercise::{declared, has_practice_variants};
 use patternscope::guide::interview::{self, Place};
 use patternscope::guide::write::UrlContext::Lab;
 use patternscope::guide::{
-    self, Page, closing, header, home, offered_links, pages, plan, recap, text_lessons,
+    self, Page, closing, header, home, offered_links, pages, plan, recap, summary, text_lessons,
 };
 use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;
@@ -207,6 +207,8 @@ fn the_links_of_the_home_page_the_guide_and_the_closing_pages_open() {
     for pattern in catalog.listed().iter().map(|listed| listed.about.name) {
         markup.extend([
             recap::cards(&catalog, pattern, Lab),
+            summary::essentials(&catalog, pattern, Lab),
+            summary::details(pattern, Lab),
             closing::interview_questions(pattern, Lab),
             closing::when_to_use(&catalog, pattern, Lab),
             closing::next_pattern_link(&catalog, pattern, Lab),

@@ -19,7 +19,7 @@ const NEXT: [&str; 8] = [
     "[data-test=test]",
     ".predict .option",
     "button.next",
-    ".closing [data-test=again]",
+    ".closing :is([rel=next], [data-test=again])",
     ".live-action",
     "[data-test=play]",
 ];

@@ -1,14 +1,14 @@
 //! The top bar of a pattern's page: "Skip to the stage", the logo, the title, the tabs "Story",
-//! "Free play" and "Exercises", and the buttons for the search, "Present" (the F key), sharing and
-//! the theme. On a phone, the tabs are a menu below the title.
+//! "Free play", "Exercises" and "Summary", and the buttons for the search, "Present" (the F key)
+//! and sharing. On a phone, the tabs are a menu below the title.
 
 use crate::app::navigate;
 use crate::browser::focus;
 use crate::help::Help;
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
+use crate::saved_progress::BOOKMARK;
 use crate::shortcuts::use_keys;
-use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
 use patternscope::guide::search;
 use patternscope::session::{Action, Session};
@@ -57,7 +57,6 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             { search_button() }
             <PresentButton present={modes.present.clone()} />
             <Lazy view={LazyView::Share(panel.clone(), modes.open_editor.clone())} />
-            <ThemeButton />
             <Help />
         </header>
     }
@@ -85,6 +84,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
     let current = match modes.browsing {
         Some(ListKind::Exercises) => Mode::Exercises,
         Some(ListKind::Experiments) => Mode::FreePlay,
+        None if session.is_closed() => Mode::Summary,
         None if session.live.is_some() => Mode::FreePlay,
         None if session.exercise.is_some() => Mode::Exercises,
         None if session.original_experiment().is_some() => Mode::FreePlay,
@@ -106,12 +106,14 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
             close.emit(());
             show.emit((mode == Mode::Exercises).then_some(ListKind::Exercises));
             match mode {
+                Mode::Story if panel.session.is_closed() => leave_summary(&panel.session),
                 Mode::Story if !free && panel.session.original_experiment().is_some() => {
                     navigate(&panel.session.story_link());
                 }
                 Mode::Story => panel.send.emit(Action::BackToStory),
                 Mode::FreePlay if !free => open_free_play(&panel.session),
                 Mode::FreePlay | Mode::Exercises => {}
+                Mode::Summary => navigate(&Session::summary_link(&panel.session.link.pattern)),
             }
         };
         let (label, test) = mode.label_and_id();
@@ -120,7 +122,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
                 { label }</button>
         }
     };
-    let tabs = [Mode::Story, Mode::FreePlay, Mode::Exercises].map(tab);
+    let tabs = [Mode::Story, Mode::FreePlay, Mode::Exercises, Mode::Summary].map(tab);
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             close.emit(());
@@ -153,6 +155,7 @@ enum Mode {
     Story,
     FreePlay,
     Exercises,
+    Summary,
 }
 
 impl Mode {
@@ -162,8 +165,18 @@ impl Mode {
             Mode::Story => ("Story", "mode-story"),
             Mode::FreePlay => ("Free play", "free-play"),
             Mode::Exercises => ("Exercises", "mode-exercises"),
+            Mode::Summary => ("Summary", "mode-summary"),
         }
     }
+}
+
+/// Opens the story where the reader left it, now or on an earlier visit, or else at its start.
+fn leave_summary(session: &Session) {
+    let pattern = &session.link.pattern;
+    let saved = || BOOKMARK.get().and_then(|bookmark| bookmark(pattern));
+    let start = || Some(session.storyboard()?.chapters.first()?.link(pattern));
+    let link = session.link_before_summary().or_else(saved).or_else(start);
+    navigate(&link.unwrap_or_else(|| session.story_link()));
 }
 
 /// Opens free play, where the learner left it, through the address, which loads its code.

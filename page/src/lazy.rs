@@ -41,8 +41,8 @@ pub fn set_chunks(chunk_of: ChunkOf) {
 pub enum LazyView {
     /// The guide page at this address, or the home page.
     Guide(AppContext, Link),
-    /// The story's closing page.
-    Closing(Panel),
+    /// The tab Summary, which also closes the story.
+    Summary(Panel),
     /// The exercises of the pattern.
     Exercises(Panel),
     /// The exercise that is being solved.

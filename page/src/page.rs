@@ -1,5 +1,5 @@
 //! A pattern's page. It chooses the layout: the frame of `frame.rs`, an embed, a presentation, a
-//! challenge or the closing page. It also owns what the modes share, such as the drawer's state.
+//! challenge or the summary. It also owns what the modes share, such as the drawer's state.
 
 use super::code;
 use super::deferred_redraw::{Deferred, Region};
@@ -108,7 +108,7 @@ pub fn Page(props: &Props) -> Html {
         let props = free_play::Props { run, top, list, presenter: None };
         html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> }
     } else if session.is_closed() && aside.is_none() && !is_showing {
-        html! { <div class="lab closed">{ top }{ lazy(LazyView::Closing, &panel) }</div> }
+        html! { <div class="lab closed">{ top }{ lazy(LazyView::Summary, &panel) }</div> }
     } else {
         let left = match *aside {
             Some(Aside::List(list)) => list_of(list, &panel),

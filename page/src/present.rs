@@ -84,7 +84,7 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
         return html! {
             <div class="lecture over" data-test="lecture">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
-                { lazy(LazyView::Closing, &panel) }
+                { lazy(LazyView::Summary, &panel) }
                 <div class="foot">{ leave_button }</div>
             </div>
         };

@@ -7,11 +7,19 @@ use crate::chunks::{LATER, is_loaded};
 use crate::context::PlayContext;
 use crate::owner::tab;
 use crate::save::save_text;
+use patternscope::chunk;
+use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::progress::Progress;
+use patternscope::split::Chunk;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
+
+type FindBookmark = fn(&str) -> Option<Link>;
+
+/// [`bookmark`], whose JSON parser a first visit does not download.
+pub const BOOKMARK: Chunk<FindBookmark> = chunk!("later__bookmark", FindBookmark, bookmark);
 
 thread_local! {
     /// The tasks that were completed on this page, in case storage is blocked. Each has its
@@ -26,6 +34,13 @@ pub fn keep_early_position(session: &Session) {
     if !is_loaded(LATER) && !session.embedded() {
         tab().save_position_as_text(session);
     }
+}
+
+/// Returns the link to the furthest part that the reader has reached in an unfinished story.
+fn bookmark(pattern: &str) -> Option<Link> {
+    let progress = tab().progress();
+    let bookmark = progress.bookmark(pattern).filter(|_| !progress.has_finished(pattern))?;
+    Some(Link::parse(&bookmark.link))
 }
 
 /// Whether the learner has ever completed the task of free play with this id.

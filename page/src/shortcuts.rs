@@ -160,7 +160,7 @@ pub fn listen(send: Callback<Action>, go_history: Callback<i32>) -> Listener {
         if let Some(by) = history_step(&event) {
             event.prevent_default();
             go_history.emit(by);
-        } else if is_present("main.home, main.practice, article.guide, .text-lesson.closed") {
+        } else if is_present("main.home, main.practice, article.guide, .lab.closed") {
             // No run is shown, so let the keys scroll the page.
         } else if let Some(action) =
             unclaimed_key(&event).and_then(|key| action_for(&key, event.shift_key()))

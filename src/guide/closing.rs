@@ -1,15 +1,16 @@
-//! Renders the text of the page that closes a story, from the pattern's `guide/closing.txt`: "An
-//! interviewer may ask", "Use it when", "What people get wrong" and "Figures worth knowing". The
-//! "Next pattern" link follows the order of the home page.
+//! The key moments of a story, from the pattern's `guide/closing.txt`, and the "Next pattern" link,
+//! which follows the order of the home page.
 //!
-//! The recap cards with pictures of the run are in `recap.rs`.
+//! `summary.rs` renders the rest of that file, and `recap.rs` the cards with pictures of the run.
 
-use super::read::{Item, Section};
-use super::write::{UrlContext, question, run_links, sentences, sources, strip_citations};
+use super::read::Item;
+use super::write::UrlContext;
 use super::{CLOSINGS, closing};
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
+#[doc(hidden)]
+pub use crate::compat::closing::{interview_questions, misconceptions_and_figures, when_to_use};
 #[doc(hidden)]
 pub use crate::compat::renamed::guide_closing::*;
 
@@ -37,66 +38,10 @@ pub fn key_moments(pattern: &str) -> Vec<(KeyMoment, &'static str)> {
     items.filter_map(moment).collect()
 }
 
-/// Renders the interview questions: the first one prominently, then the rest.
-pub fn interview_questions(pattern: &str, context: UrlContext) -> Markup {
-    let all = closing(pattern);
-    let of_kind = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
-    html! {
-        @if let Some(first) = of_kind("ask").next() {
-            section.card.asked {
-                p.eyebrow { "An interviewer may ask" }
-                h2 { "“" (first.title) "”" }
-                details.answer data-test="answer" {
-                    summary.button { "One-minute answer" }
-                    (sentences(context, first))
-                    p.hint { "▷ shows a run in which this happens." }
-                }
-                h3 { "More questions" }
-                @for section in of_kind("ask").skip(1) { (question(context, section)) }
-                @for section in of_kind("senior") {
-                    h3 { "Asked of seniors" }
-                    (question(context, section))
-                }
-            }
-        }
-    }
-}
-
 /// Returns the title of the pattern called `name`, if there is one.
-fn title(catalog: &Catalog, name: &str) -> Option<&'static str> {
+pub(super) fn title(catalog: &Catalog, name: &str) -> Option<&'static str> {
     let listed = catalog.listed().iter().find(|listed| listed.about.name == name);
     listed.map(|listed| listed.about.title)
-}
-
-/// Renders the advice on when to use the pattern, and when to use another.
-pub fn when_to_use(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
-    let all = closing(pattern);
-    let of_kind = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
-    if of_kind("use").chain(of_kind("instead")).next().is_none() {
-        return html! {};
-    }
-    html! {
-        section.card.when {
-            @for section in of_kind("use") {
-                h2 { "Use it when" }
-                ul.yes { @for item in &section.items { (reason(item, None)) } }
-            }
-            @for section in of_kind("instead") {
-                h2 { "Use something else when" }
-                ul.other {
-                    @for item in &section.items {
-                        @let name = item.part(1);
-                        (reason(item, Some(html! {
-                            @match title(catalog, name) {
-                                Some(title) => { a href=(context.pattern(name)) { (title) } }
-                                None => { (name) }
-                            }
-                        })))
-                    }
-                }
-            }
-        }
-    }
 }
 
 /// Returns the URL of the first chapter of `pattern`.
@@ -124,59 +69,6 @@ pub fn next_pattern_link(catalog: &Catalog, pattern: &str, context: UrlContext) 
                 span.eyebrow { "Next pattern" }
                 strong { (title) }
                 span { (super::home::hook(name)) }
-            }
-        }
-    }
-}
-
-/// Renders one reason to use this pattern, or to use the alternative `instead`. Real systems that
-/// make this choice follow in small print.
-fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
-    let systems = item.part(if instead.is_some() { 2 } else { 1 });
-    html! {
-        li {
-            (strip_citations(item.part(0)))
-            @if let Some(instead) = instead { ": " (instead) }
-            @if !systems.is_empty() { small { (strip_citations(systems)) } }
-        }
-    }
-}
-
-/// Renders the common misconceptions, the key figures and the sources.
-pub fn misconceptions_and_figures(pattern: &str, context: UrlContext) -> Markup {
-    let all = closing(pattern);
-    let of_kind = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
-    html! {
-        @if of_kind("wrong").next().is_some() {
-            section.card.wrong {
-                h2 { "What people get wrong" }
-                @for section in of_kind("wrong") {
-                    h3 { "“" (section.title) "”" }
-                    (sentences(context, section))
-                }
-            }
-        }
-        @for section in of_kind("figures") { (figures(context, section)) }
-        (sources(&all))
-    }
-}
-
-fn figures(context: UrlContext, section: &Section<'_>) -> Markup {
-    html! {
-        section.card.figures {
-            h2 { "Figures worth knowing" }
-            table {
-                thead { tr { th scope="col" { "figure" } th scope="col" { "value" }
-                    th scope="col" { "why" } } }
-                tbody {
-                    @for item in &section.items {
-                        tr {
-                            th scope="row" { (strip_citations(item.part(0))) }
-                            td { (strip_citations(item.part(1))) }
-                            td { (strip_citations(item.part(2))) (run_links(context, item)) }
-                        }
-                    }
-                }
             }
         }
     }

@@ -41,6 +41,8 @@ pub mod search;
 #[doc(hidden)]
 pub mod settings;
 mod spellings;
+#[doc(hidden)]
+pub mod summary;
 pub mod terms;
 #[doc(hidden)]
 pub mod text_lessons;

@@ -4,7 +4,7 @@
 //!
 //! - `story | LESSON | PATTERN.EXERCISE`: a story, an exercise, and the lesson's questions
 //! - `page | NAME`: a page of the guide
-//! - `questions | TOPIC | COUNT`: that many of a topic's questions
+//! - `questions | TOPIC | TITLE`: a topic without a lesson, and its questions
 
 use super::home::entries;
 use super::interview::{Place, questions_of, title};
@@ -19,11 +19,12 @@ pub const TEXT: &str = include_str!("texts/plan.txt");
 
 /// Something to read, solve or answer.
 pub struct Task {
-    /// `story`, `page`, `exercise` or `questions`.
+    /// `story`, `page`, `topic`, `exercise` or `questions`.
     pub kind: &'static str,
     pub title: String,
     pub link: Link,
-    /// `None` for a page, because reading one is not recorded.
+    /// `None` for a page, because reading one is not recorded, and for a topic, whose questions
+    /// count.
     pub is_done: Option<bool>,
 }
 
@@ -35,10 +36,10 @@ pub fn days(catalog: &Catalog, progress: &Progress) -> Vec<(&'static str, Vec<Ta
             "story" => [
                 story(catalog, progress, name),
                 exercise(catalog, progress, detail),
-                questions(progress, name, None),
+                questions(progress, name),
             ],
             "page" => [page(name), None, None],
-            _ => [questions(progress, name, detail.parse().ok()), None, None],
+            _ => [topic(progress, name, detail), questions(progress, name), None],
         }
     };
     let days = sections(TEXT).into_iter();
@@ -78,15 +79,22 @@ fn exercise(catalog: &Catalog, progress: &Progress, name: &str) -> Option<Task> 
     Some(Task { kind: "exercise", title, link, is_done: Some(progress.exercise(name).is_some()) })
 }
 
-fn questions(progress: &Progress, topic: &'static str, count: Option<usize>) -> Option<Task> {
+/// Returns the heading of a topic's row, which opens its first unanswered question.
+fn topic(progress: &Progress, topic: &'static str, title: &str) -> Option<Task> {
     let all = questions_of(topic, "ask");
-    let wanted = count.unwrap_or(all.len());
-    let answered = all.iter().filter(|it| progress.result(&it.id()).is_some()).count().min(wanted);
+    let question = all.iter().find(|it| progress.result(&it.id()).is_none()).or(all.first())?;
+    let link = Place { topic: topic.to_string(), ..Place::default() }.asking(question).link();
+    Some(Task { kind: "topic", title: title.to_string(), link, is_done: None })
+}
+
+fn questions(progress: &Progress, topic: &'static str) -> Option<Task> {
+    let all = questions_of(topic, "ask");
+    let answered = all.iter().filter(|it| progress.result(&it.id()).is_some()).count();
     let place = Place { topic: all.first()?.topic.to_string(), ..Place::default() };
     Some(Task {
         kind: "questions",
-        title: format!("{answered} of {wanted} questions"),
+        title: format!("{answered} of {} questions", all.len()),
         link: place.link(),
-        is_done: Some(answered == wanted),
+        is_done: Some(answered == all.len()),
     })
 }

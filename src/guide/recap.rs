@@ -1,5 +1,5 @@
 //! Renders the recap cards on the page that closes a story. Each card sums up one chapter, with one
-//! picture and one takeaway. The layout of that page is in `page/src/story/closing.rs`.
+//! picture and one takeaway. The layout of that page is in `page/src/story/summary/`.
 //!
 //! A pattern's `guide/recap.txt` has a line for each chapter. The line gives the id of the story
 //! part to show in the picture, a title and a text. A chapter without a line uses the title and
@@ -29,8 +29,16 @@ pub struct Recap {
     pub link: Link,
     /// The chapter's title.
     chapter: &'static str,
-    title: &'static str,
-    text: String,
+    pub(super) title: &'static str,
+    pub(super) text: String,
+}
+
+impl Recap {
+    /// Renders the scene of its part.
+    pub(super) fn picture(&self, catalog: &Catalog) -> Markup {
+        let session = Session::open(catalog, self.link.clone());
+        session.map(|it| pictures::still(&it.trace, it.cursor, &it.direction())).unwrap_or_default()
+    }
 }
 
 /// Returns the summary of each chapter of `pattern`, or nothing if it has no storyboard.
@@ -67,9 +75,7 @@ pub fn cards(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
     html! {
         @for (number, recap) in (1..).zip(recaps(catalog, pattern)) {
             a.card.seen href=(context.run(&recap.link.to_string())) data-test="seen" {
-                @if let Some(session) = Session::open(catalog, recap.link) {
-                    (pictures::still(&session.trace, session.cursor, &session.direction()))
-                }
+                (recap.picture(catalog))
                 span.lesson {
                     span.eyebrow { "Chapter " (number) ": " (recap.chapter) }
                     strong { (recap.title) }

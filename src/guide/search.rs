@@ -7,13 +7,20 @@
 //! `texts/not_covered.txt` lists common topics that the lab does not teach. Each line has a name,
 //! the words that find it, the nearest pattern, and what that pattern has in common with it.
 //!
-//! `texts/synonyms.txt` lists the field's terms for what the lab calls otherwise. Each line has the
-//! terms, a piece of the titles that they find, and the pattern of those titles.
+//! `texts/synonyms.txt` has the words that people type and the lab does not use. Its lines are
+//! lists of phrases, under one of these headings:
+//!
+//! - `# synonym`: the field's terms for what the lab calls otherwise. A piece of the titles that
+//!   they find follows, and then the pattern of those titles.
+//! - `# topics NAME`: the industries, use cases, symptoms, products and abbreviations of a pattern
+//!   or a page. A product has only one pattern.
+//! - `# cues KIND`: the words that ask for a pattern's `summary` or its interview `questions`.
 
 mod labels;
 
 use super::header::FOR_TEACHERS;
 use super::home::entries;
+use super::interview::{Place, questions_of};
 use super::read::{Section, sections};
 use super::reasons::{self, Explanation};
 use super::recap::part_link;
@@ -24,6 +31,7 @@ use crate::exercise::declared;
 use crate::lesson::storyboard::{Chapter, Part};
 use crate::lesson::{AnyLesson, Catalog, CatalogEntry};
 use crate::link::Link;
+use crate::session::Session;
 use challenges::texts::{CARDS, Card, task};
 use maud::{Markup, html};
 use serde_json::{Value, json};
@@ -54,6 +62,8 @@ struct Entry {
     title: String,
     place: String,
     keywords: Vec<String>,
+    topics: Vec<String>,
+    cues: Vec<String>,
     passages: Vec<String>,
     link: String,
 }
@@ -74,12 +84,18 @@ impl Entry {
     }
 
     fn json(self) -> Value {
-        let Entry { kind, title, place, keywords, mut passages, link } = self;
+        let Entry { kind, title, place, keywords, topics, cues, mut passages, link } = self;
         passages.retain(|passage| !passage.is_empty());
-        json!({
+        let mut json = json!({
             "kind": kind, "title": title, "place": place, "keywords": keywords,
             "passages": passages, "link": link,
-        })
+        });
+        for (name, phrases) in [("topics", topics), ("cues", cues)] {
+            if !phrases.is_empty() {
+                json[name] = phrases.into();
+            }
+        }
+        json
     }
 }
 
@@ -97,6 +113,8 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
         let Some(lesson) = catalog.get(card.pattern) else { continue };
         let chapters = lesson.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
         all.push(pattern(listed, &card));
+        all.push(summary(listed));
+        all.extend(practice(card.pattern, listed.about.title));
         all.extend(parts(listed, chapters));
         all.extend(experiments(lesson));
         all.extend(labels::of(catalog, lesson).into_iter().map(|it| label(listed, it)));
@@ -107,14 +125,17 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
     }
     for lesson in text_lessons::all() {
         all.extend(lesson_parts(lesson));
+        all.extend(practice(lesson.name, lesson.title));
         all.extend(lesson.questions().iter().map(|it| question(lesson.name, lesson.title, it)));
     }
     all.extend(CARDS.iter().map(challenge));
     all.extend(Page::all().into_iter().map(page));
+    all.push(whole_systems());
     all.push(for_teachers());
     all.push(break_it());
     all.extend(reasons::problems().iter().map(problem));
-    for line in sections(SYNONYMS).into_iter().flat_map(|section| section.items) {
+    let synonyms = sections(SYNONYMS).into_iter().filter(|section| section.kind == "synonym");
+    for line in synonyms.flat_map(|section| section.items) {
         for entry in all.iter_mut().filter(|it| it.is_about(line.part(1), line.part(2))) {
             entry.keywords.extend(comma_separated(line.part(0)));
         }
@@ -128,6 +149,12 @@ fn find<'c>(catalog: &'c Catalog, pattern: &str) -> Option<&'c CatalogEntry> {
 
 fn comma_separated(text: &str) -> Vec<String> {
     text.split(", ").filter(|word| !word.is_empty()).map(str::to_string).collect()
+}
+
+/// Returns the phrases below the heading `# KIND ID` of `synonyms.txt`.
+fn phrases(kind: &str, id: &str) -> Vec<String> {
+    let own = sections(SYNONYMS).into_iter().filter(|it| it.kind == kind && it.id == id);
+    own.flat_map(|section| section.items).flat_map(|line| comma_separated(line.part(0))).collect()
 }
 
 fn not_covered(catalog: &Catalog) -> Vec<Entry> {
@@ -165,12 +192,24 @@ fn page(page: Page) -> Entry {
     let passages = vec![strip_citations(page.description())];
     let keywords = text_lessons::named(page.name()).map(|lesson| lesson.name.to_string());
     let entry = Entry::new("guide", page.title(), page.name());
-    Entry { passages, keywords: keywords.into_iter().collect(), ..entry }
+    let topics = phrases("topics", page.name());
+    Entry { passages, keywords: keywords.into_iter().collect(), topics, ..entry }
+}
+
+fn whole_systems() -> Entry {
+    let place = Place { topic: designs::TOPIC.to_string(), ..Place::default() };
+    let titles: Vec<&str> = designs::questions().iter().map(|it| it.title).collect();
+    Entry {
+        topics: phrases("topics", designs::TOPIC),
+        passages: vec![titles.join(" ")],
+        ..Entry::new("guide", "Design a whole system", &place.link().to_string())
+    }
 }
 
 fn for_teachers() -> Entry {
     let text = "Present a story in a lecture, build a worksheet for your class, and mark hand-ins.";
-    Entry { passages: vec![text.to_string()], ..Entry::new("guide", FOR_TEACHERS, TEACHERS) }
+    let entry = Entry::new("guide", FOR_TEACHERS, TEACHERS);
+    Entry { passages: vec![text.to_string()], topics: phrases("topics", TEACHERS), ..entry }
 }
 
 fn break_it() -> Entry {
@@ -198,7 +237,34 @@ fn pattern(listed: &CatalogEntry, card: &super::home::Entry) -> Entry {
     let passages = vec![card.hook.to_string(), listed.about.idea.to_string()];
     let names = listed.also.iter().map(|(alias, _)| *alias).chain([card.pattern]);
     let entry = Entry::new("pattern", listed.about.title, &card.start().to_string());
-    Entry { keywords: names.map(str::to_string).collect(), passages, ..entry }
+    let mut topics = phrases("topics", card.pattern);
+    topics.push(listed.about.scenario.to_string());
+    Entry { keywords: names.map(str::to_string).collect(), topics, passages, ..entry }
+}
+
+/// Returns a pattern's summary, which is also found by its trade-offs and misconceptions.
+fn summary(listed: &CatalogEntry) -> Entry {
+    let about = listed.about;
+    let mut passages =
+        vec!["The one-minute answer, when to use it, its advantages and its limits.".to_string()];
+    passages.extend(about.trade_offs.iter().map(|trade| trade.text.to_string()));
+    for section in closing(about.name).iter().filter(|section| section.kind == "wrong") {
+        passages.extend(section.items.iter().map(|item| strip_citations(item.part(0))));
+    }
+    let title = format!("Summary: {}", about.title);
+    let entry = Entry::new("summary", &title, &Session::summary_link(about.name).to_string());
+    Entry { cues: phrases("cues", "summary"), passages, ..entry }
+}
+
+/// Returns the entry that starts the interview questions of a lesson.
+fn practice(topic: &'static str, title: &str) -> Option<Entry> {
+    let first = questions_of(topic, "ask").into_iter().next()?;
+    let link = Place { topic: topic.to_string(), ..Place::default() }.asking(&first).link();
+    Some(Entry {
+        cues: phrases("cues", "questions"),
+        passages: vec!["Answer each question aloud, and compare with a model answer.".to_string()],
+        ..Entry::new("question", &format!("Interview questions: {title}"), &link.to_string())
+    })
 }
 
 fn parts(listed: &CatalogEntry, chapters: &[Chapter]) -> Vec<Entry> {
@@ -278,7 +344,6 @@ fn question(topic: &str, place: &str, section: &Section<'_>) -> Entry {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::session::Session;
     use std::sync::LazyLock;
 
     static ALL: LazyLock<Vec<Entry>> = LazyLock::new(|| all(&catalog()));
@@ -296,6 +361,7 @@ mod tests {
         let catalog = catalog();
         let count = |kind: &str| of_kind(kind).count();
         assert_eq!(count("pattern"), catalog.listed().len());
+        assert_eq!(count("summary"), catalog.listed().len());
         assert_eq!(count("challenge"), CARDS.len());
         assert_eq!(count("missing"), sections(NOT_COVERED)[0].items.len());
         for kind in ["term", "part", "experiment", "scene", "exercise", "question", "guide"] {
@@ -330,6 +396,18 @@ mod tests {
             assert!(drawn.contains(&entry.title), "{} at {}", entry.title, entry.link);
             assert_eq!(session.complaints().count(), 0, "{}", entry.link);
         }
+    }
+
+    #[test]
+    fn every_topic_is_indexed_for_exactly_one_page() {
+        let indexed: Vec<&String> = ALL.iter().flat_map(|entry| &entry.topics).collect();
+        for section in sections(SYNONYMS).iter().filter(|section| section.kind == "topics") {
+            for topic in phrases("topics", section.id) {
+                let count = indexed.iter().filter(|it| it.eq_ignore_ascii_case(&topic)).count();
+                assert_eq!(count, 1, "{topic} of {}", section.id);
+            }
+        }
+        assert!(of_kind("pattern").all(|entry| entry.topics.len() > 1));
     }
 
     #[test]

@@ -164,6 +164,7 @@ fn everything_in_the_plan_exists() {
     let lines = sections(plan::TEXT).into_iter().flat_map(|day| day.items);
     let expected = lines.flat_map(|line| match line.part(0) {
         "story" => vec!["story", "exercise", "questions"],
+        "questions" => vec!["topic", "questions"],
         kind => vec![kind],
     });
     let found = tasks(&Progress::default()).into_iter().map(|task| task.kind);
@@ -175,13 +176,29 @@ fn everything_in_the_plan_exists() {
 }
 
 #[test]
+fn the_plan_has_every_pattern_and_counts_the_questions_that_it_opens() {
+    let all = tasks(&Progress::default());
+    for (pattern, _) in patternscope::guide::CLOSINGS {
+        assert!(
+            all.iter().any(|it| it.kind == "story" && it.link.pattern == *pattern),
+            "{pattern}"
+        );
+    }
+    for task in all.iter().filter(|task| task.kind == "questions") {
+        let opened = questions(&Place::read(&task.link).0.topic);
+        assert_eq!(task.title, format!("0 of {} questions", opened.len()), "{}", task.link);
+    }
+}
+
+#[test]
 fn the_plan_shows_what_is_done() {
     let mut progress = Progress::default();
     progress.record_part("quorum", (8, 8), true);
     progress.record_part("lease", (1, 8), false);
     progress.solved("lease.old-price", 2);
-    for question in ["designs.checkout", "designs.failover", "quorum.choose"] {
-        progress.answered(question, true);
+    progress.answered("quorum.choose", true);
+    for question in questions("designs") {
+        progress.answered(&question.id(), true);
     }
     let done = tasks(&progress).into_iter().filter(|task| task.is_done == Some(true));
     let done: Vec<_> = done.map(|task| (task.kind, task.link.pattern)).collect();

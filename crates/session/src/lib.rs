@@ -202,7 +202,8 @@ pub struct Session {
     detour: Option<Rc<Link>>,
     /// The link and the speed at which the learner left free play.
     left_play: Option<Rc<(Link, u16)>>,
-    /// The link at which the learner left a story with settings of their own for free play.
+    /// The link at which the learner left a story with settings of their own for free play
+    /// or the summary.
     left_story: Option<Rc<Link>>,
     /// In a live run that branched off from a story, the number of the link's interventions that
     /// came with the story.

@@ -33,10 +33,10 @@ use crate::stage::blame::BlameSearch;
 use crate::stage::effects::Twin;
 use crate::stage::menu::selection_menu;
 use crate::stage::ring;
-use crate::story::closing::Closing;
 use crate::story::definition::definition;
 use crate::story::end;
 use crate::story::experiments::experiments;
+use crate::story::summary::Summary;
 use crate::trade_offs;
 use crate::warm_up::WarmUp;
 use crate::what_if;
@@ -47,7 +47,7 @@ use patternscope::guide::text_lessons;
 use patternscope::split::Chunk;
 use yew::prelude::*;
 
-/// The home page, the guide's pages and each story's closing page.
+/// The home page, the guide's pages and each pattern's summary.
 pub const GUIDE: Chunk<Renderer> = chunk!("guide", Renderer, guide);
 /// The text lessons, and the player of the interview's runs.
 pub const REPLAY: Chunk<Renderer> = chunk!("replay", Renderer, replayed);
@@ -55,7 +55,7 @@ pub const REPLAY: Chunk<Renderer> = chunk!("replay", Renderer, replayed);
 /// Returns the chunk that renders `view`.
 pub fn chunk_of(view: &LazyView) -> Chunk<Renderer> {
     match view {
-        LazyView::Guide(..) | LazyView::Closing(_) => GUIDE,
+        LazyView::Guide(..) | LazyView::Summary(_) => GUIDE,
         LazyView::Replay(..) => REPLAY,
         LazyView::Log(_) => chunk!("your_log", Renderer, log),
         LazyView::Worksheet(..) => chunk!("worksheet", Renderer, worksheet),
@@ -118,7 +118,7 @@ fn guide(view: &LazyView) -> Html {
         LazyView::Guide(context, link) => {
             html! { <GuidePage context={context.clone()} link={link.clone()} /> }
         }
-        LazyView::Closing(panel) => html! { <Closing ..panel.clone() /> },
+        LazyView::Summary(panel) => html! { <Summary ..panel.clone() /> },
         _ => Html::default(),
     }
 }

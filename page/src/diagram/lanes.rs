@@ -8,6 +8,7 @@ use super::chart::RunChart;
 use super::chart_legend::ChartLegend;
 use super::shortcuts::use_shortcuts;
 use super::viewport::{Viewport, is_studied};
+use crate::drawer::{Change, use_drawer};
 use crate::stage::Props;
 use crate::widgets::player::Layer;
 use crate::widgets::size::use_size;
@@ -131,6 +132,12 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let shown = use_state(|| 0);
     let charts = trace.charts.len();
     let (chart_index, has_chart) = ((*shown).min(charts.max(1) - 1), charts > 0);
+    let drawer = use_drawer().map(|drawer| drawer.dispatcher());
+    use_effect_with(has_chart && !*shows_lanes, move |&shows_chart| {
+        if let Some(drawer) = drawer.filter(|_| shows_chart) {
+            drawer.dispatch(Change::ShowChart);
+        }
+    });
     let shown = shown.setter();
     let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part, only));
     let vectors = use_memo(Rc::as_ptr(trace), |_| {

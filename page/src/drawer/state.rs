@@ -103,7 +103,7 @@ enum Opener {
 enum Size {
     #[default]
     Divided,
-    /// Enlarged for the listing of Algorithm, until the user leaves that tab or moves on.
+    /// Enlarged for a listing or a phone's chart, until the user leaves that tab or moves on.
     Reading,
     /// The user has pressed Enlarge.
     Enlarged,
@@ -149,6 +149,8 @@ pub enum Change {
     Toggle,
     Close,
     Enlarge(bool),
+    /// The open tab shows a chart, for which a phone has no room below the scene.
+    ShowChart,
     /// The user works in the open tab, so it stays when the run no longer needs it.
     Keep,
     /// The run needs this place, or none any more.
@@ -198,8 +200,12 @@ impl State {
         }
     }
 
+    fn is_strip_on_phone(&self) -> bool {
+        self.window == Window::UprightPhone && self.layout() == Layout::Divided
+    }
+
     fn showing(&self, place: Place, opener: Opener) -> State {
-        let stops_reading = self.size == Size::Reading && place.tab != Tab::Algorithm;
+        let stops_reading = self.size == Size::Reading && place.tab != self.place.tab;
         let size = if stops_reading { Size::Divided } else { self.size };
         State { place, opener: Some(opener), size, ..*self }
     }
@@ -227,6 +233,9 @@ impl State {
             Change::Toggle | Change::Close => self.closed(),
             Change::Enlarge(true) => State { size: Size::Enlarged, ..self.clone() },
             Change::Enlarge(false) => State { size: Size::Divided, ..self.clone() },
+            Change::ShowChart if is_users && self.is_strip_on_phone() => {
+                State { size: Size::Reading, ..self.clone() }
+            }
             Change::Keep => State { opener: self.opener.and(Some(Opener::User)), ..self.clone() },
             Change::Need(Some(place)) if is_users => self.showing(place, Opener::User),
             Change::Need(Some(place)) => self.showing(place, Opener::Run),
@@ -237,7 +246,7 @@ impl State {
             }
             Change::MoveOn if self.size == Size::Reading => self.changed(Change::Enlarge(false)),
             Change::Resize(window) => State { window, ..self.clone() },
-            Change::Need(None) | Change::MoveOn => self.clone(),
+            Change::Need(None) | Change::MoveOn | Change::ShowChart => self.clone(),
         }
     }
 }

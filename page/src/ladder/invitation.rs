@@ -1,4 +1,4 @@
-//! The band on a story's closing page that opens the lesson's challenge.
+//! The band on a pattern's summary that opens the lesson's challenge.
 
 use super::{href, load_styles, open_button};
 use crate::owner::tab;

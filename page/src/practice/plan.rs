@@ -4,6 +4,7 @@ use crate::browser::href;
 use crate::exercise::progress_file;
 use crate::widgets::icon::icon;
 use patternscope::guide::plan::{Task, days};
+use patternscope::guide::summary;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::progress::Progress;
 use yew::prelude::*;
@@ -26,10 +27,13 @@ pub(super) fn Plan(Props { progress }: &Props) -> Html {
             </li>
         }
     };
+    let (summaries, invitation) = summary::invitation();
     html! {
         <section class="week" data-test="plan">
             <div class="practice-line">
                 <h2>{ "Seven days to an interview" }</h2>
+                <a class="quiet" href={href(&summaries)} data-test="summaries">
+                    { invitation }{ icon("right") }</a>
                 <span data-test="plan-done">{ format!("{done} of {} done", states.count()) }</span>
             </div>
             <p class="soft">{ "Each day, spend about 20 minutes on stories, 15 on exercises, \

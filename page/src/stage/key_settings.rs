@@ -1,9 +1,12 @@
 //! The row above the scene with the pattern's most important settings, a live verdict that sums up
 //! their effect, and **More settings**. A number gets − and + buttons, a slider or a text field,
-//! depending on its range. An exercise hides the settings, and a phone shortens the verdict.
+//! depending on its range. An exercise hides the settings, and a phone shortens the verdict. A
+//! chapter without settings links to the chapter that has them.
 
 use crate::break_it::{Warning, warning};
+use crate::browser::href;
 use crate::drawer::{Tab, on_show, use_drawer};
+use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
 use crate::widgets::icon::icon;
@@ -11,6 +14,7 @@ use crate::widgets::typed_setting::TypedSetting;
 use patternscope::draw::Color;
 use patternscope::lesson::text::capitalize;
 use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
+use patternscope::link::Link;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -42,7 +46,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                     { clauses(&text) }
                 </strong>
             }
-            <MoreSettings />
+            <MoreSettings onward={session.way_to_key_settings()} />
         </div>
     }
 }
@@ -61,9 +65,21 @@ fn qualified(verdict: &str, color: Color, warning: Option<Warning>) -> (String, 
     (text, Color::Warn)
 }
 
+#[derive(Properties, PartialEq)]
+struct MoreProps {
+    /// The label and the link that lead to the main settings, if this chapter has none.
+    onward: Option<(String, Link)>,
+}
+
 #[component]
-fn MoreSettings() -> Html {
+fn MoreSettings(MoreProps { onward }: &MoreProps) -> Html {
     let Some(drawer) = use_drawer() else { return html! {} };
+    // A worksheet's item is one chapter.
+    if let Some((label, link)) = onward.as_ref().filter(|_| tab().is_last_item().is_none()) {
+        return html! {
+            <a class="more-settings" href={href(link)} data-test="to-key-settings">{ label }</a>
+        };
+    }
     html! {
         <button class="more-settings" data-test="more-settings"
             onclick={on_show(&drawer, Tab::Settings)}>{ "More settings" }</button>

@@ -49,6 +49,16 @@ pub fn description(panel: &Panel) -> Html {
                 <h3>{ "Limits" }</h3>
                 { side(false) }
             </details>
+            { omissions_and_sources(panel) }
+        </>
+    }
+}
+
+/// The folds with what the model leaves out, and with the sources.
+pub fn omissions_and_sources(panel: &Panel) -> Html {
+    let about = panel.session.declared.about;
+    html! {
+        <>
             <details>
                 <summary>{ "What is left out" }</summary>
                 <p>{ about.omitted }</p>

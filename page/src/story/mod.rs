@@ -3,7 +3,6 @@
 
 pub mod about;
 pub mod chapters;
-pub mod closing;
 mod current_part;
 pub mod definition;
 pub mod experiments;
@@ -15,6 +14,7 @@ mod progress_bar;
 pub mod question;
 mod scrolling;
 mod step_buttons;
+pub mod summary;
 mod try_it_yourself;
 
 use crate::after_paint::use_after_scene;

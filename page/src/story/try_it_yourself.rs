@@ -1,5 +1,5 @@
 //! The "Try it yourself" section at the end of a run that is not a chapter: suggested experiments,
-//! and "Play the story again". The closing page, "What you have seen", is in `closing.rs`.
+//! and "Play the story again". The story's closing page is in `summary/`.
 
 use super::{about, experiments};
 use crate::header::{Browse, ListKind};

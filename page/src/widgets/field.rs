@@ -4,6 +4,7 @@
 
 use crate::browser::{adopt_base_styles, focus};
 use crate::panel::Panel;
+use crate::text::capitalize;
 use crate::widgets::icon::icon;
 use crate::widgets::typed_setting::TypedSetting;
 use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
@@ -121,7 +122,7 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
                     if has_no_effect {
                         <b>{ "Does nothing here. " }</b>
                     }
-                    { sentence(param, value) }
+                    { sentence(panel, param, value) }
                 </span>
                 { " " }{ example }
             </p>
@@ -129,15 +130,18 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
     }
 }
 
-/// Returns the help of a setting. The description of a menu's option completes it, or replaces it
-/// if that is a sentence of its own.
-fn sentence(param: &Param, value: Value) -> String {
+/// Returns the help of a setting. The description of a menu's option completes it, or follows it
+/// under the option's name if that is a sentence of its own.
+fn sentence(panel: &Panel, param: &Param, value: Value) -> String {
     let options = match param.kind {
         Kind::Choice(words) if words != Switch::WORDS => words,
         _ => &[],
     };
     match options.iter().find(|(word, _)| value == Value::Choice(word)) {
-        Some((_, text)) if text.starts_with(char::is_uppercase) => format!("{text}."),
+        Some((_, text)) if text.starts_with(char::is_uppercase) => {
+            let name = value_name(panel.session.storyboard(), param, value);
+            format!("{}. {}: {text}.", param.about, capitalize(&name))
+        }
         Some((_, text)) => format!("{}: {text}.", param.about),
         None if param.about.is_empty() => String::new(),
         None => format!("{}.", param.about),

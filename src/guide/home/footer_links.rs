@@ -5,7 +5,7 @@ use super::entries;
 use crate::exercise::declared;
 use crate::guide::header::FOR_TEACHERS;
 use crate::guide::read::sections;
-use crate::guide::{Page, WHICH, interview};
+use crate::guide::{Page, WHICH, interview, summary};
 use crate::lesson::Catalog;
 use crate::link::Link;
 use maud::{Markup, html};
@@ -93,8 +93,18 @@ fn teachers_features() -> [Feature; 4] {
 
 /// Renders the links to all pages of the guide but the challenges, which have a card.
 pub(super) fn links(catalog: &Catalog) -> Markup {
+    let [which, interview, exercises, glossary] = features(catalog).map(|it| it.markup());
+    let (summaries, invitation) = summary::invitation();
     html! {
-        nav.ways aria-label="More to do" { @for it in features(catalog) { (it.markup()) } }
+        nav.ways aria-label="More to do" {
+            (which)
+            div {
+                (interview)
+                a.also href={ "#" (summaries.to_string()) } data-test="summaries" { (invitation) }
+            }
+            (exercises)
+            (glossary)
+        }
         nav.more-pages aria-label="Comparisons" {
             @for id in COMPARISON_IDS { a href={ "#/" (id) } { (Page::Comparison(id).title()) } }
         }

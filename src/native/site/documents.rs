@@ -2,14 +2,12 @@
 //! Content Security Policy. The home page links to them under "Read as plain pages".
 
 use super::metadata::{PREVIEW, SiteUrl, open_graph};
-use crate::guide::closing::{
-    interview_questions, misconceptions_and_figures, next_pattern_link, story_url, when_to_use,
-};
+use crate::guide::closing::{next_pattern_link, story_url};
 use crate::guide::home::entries;
-use crate::guide::run_table::run_table;
 use crate::guide::text_lessons::{self, Part, TextLesson, markup};
 use crate::guide::urls::{LAB, UrlContext};
-use crate::guide::{self, Page, header, pictures, recap, search};
+use crate::guide::write::sources;
+use crate::guide::{self, Page, header, pictures, recap, search, summary};
 use crate::lesson::{About, Catalog, Direction};
 use crate::session::trade_offs::Side;
 use crate::view::icons::icon;
@@ -69,23 +67,25 @@ pub(super) fn links(documents: &[Document]) -> Markup {
     }
 }
 
-/// Renders a pattern's static page: its idea, a recap of its story and the closing sections.
+/// Renders a pattern's static page: its idea, and then its summary in the order of the lab's.
 fn pattern(catalog: &Catalog, about: &About) -> Markup {
+    let (name, context) = (about.name, UrlContext::Document);
     html! {
-        article.guide data-page=(about.name) {
+        article.guide.pattern-summary data-page=(name) {
             h1 { (about.title) }
             p.lead { (about.idea) }
-            p {
-                a.button.primary href=(story_url(about.name, UrlContext::Document)) {
-                    "Play the story"
-                }
+            div.summary-top {
+                (summary::heading(catalog, name))
+                a.button.primary href=(story_url(name, context)) { "Play the story" }
             }
-            (run_table(about.name, UrlContext::Document))
-            div.seen-parts { (recap::cards(catalog, about.name, UrlContext::Document)) }
-            (interview_questions(about.name, UrlContext::Document))
-            (when_to_use(catalog, about.name, UrlContext::Document))
-            (misconceptions_and_figures(about.name, UrlContext::Document))
-            (next_pattern_link(catalog, about.name, UrlContext::Document))
+            div.essentials {
+                (summary::linked_answer(catalog, name))
+                (summary::essentials(catalog, name, context))
+            }
+            div.summary-details { (summary::details(name, context)) }
+            div.seen-parts { (recap::cards(catalog, name, context)) }
+            (next_pattern_link(catalog, name, context))
+            (sources(&guide::closing(name)))
         }
     }
 }
@@ -160,6 +160,7 @@ pub(super) fn render(document: &Document, styles: &[&str], site: Option<&SiteUrl
                 (open_graph(site, file, title, description, preview))
                 link rel="icon" type="image/svg+xml" href="./icon.svg";
                 @for style in styles { link rel="stylesheet" href={ "./" (style) }; }
+                link rel="stylesheet" href="./summary.css";
                 script src="./theme.js" {}
                 script src="./search-button.js" defer {}
             }

@@ -99,6 +99,52 @@ fn a_short_link_keeps_its_faults_its_notes_and_its_view() {
 }
 
 #[test]
+fn a_numbered_part_opens_the_part_that_the_page_counts_so() {
+    for lesson in catalog().iter() {
+        let pattern = lesson.about().name;
+        for (chapter, written) in (1..).zip(lesson.storyboard().unwrap().chapters) {
+            for (number, part) in effort::thin(3, (1..).zip(written.parts).collect::<Vec<_>>()) {
+                let text = format!("{pattern}?chapter={chapter}&part={number}");
+                let session = open(&text);
+                assert_eq!(complaints(&session), [""; 0], "{text}");
+                assert_eq!(session.page().number, number, "{text}");
+                assert_eq!(session.part().map(|it| it.id), Some(part.id), "{text}");
+                assert_eq!(session.share().param("part"), None, "{text}");
+                let full = super::open(Session::full_link(&catalog(), Link::parse(&text)));
+                assert_eq!(full.link, session.link, "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_part_is_counted_in_the_run_as_it_is_told() {
+    assert_eq!(open("2pc?part=6").share().at, open("2pc?at=8").share().at);
+    for text in ["quorum?chapter=2&r=2&part=4", "quorum?chapter=2&do=6ms.crash.B&Part=4"] {
+        assert_eq!(open(text).page().number, 4, "{text}");
+    }
+    let typed = retold("quorum?r=2&part=4").expect("chapter 2");
+    assert_eq!((typed.chapter().map(|it| it.0), typed.page().number), (Some(1), 4));
+    assert_eq!(open("quorum?part=4&at=2").cursor, 2);
+}
+
+#[test]
+fn a_chapter_without_main_settings_leads_to_them() {
+    for lesson in catalog().iter() {
+        let first = open(&format!("{}?chapter=1", lesson.about().name));
+        match first.way_to_key_settings() {
+            Some((_, link)) => {
+                assert_eq!(main_values(&first), []);
+                assert_ne!(main_values(&super::open(link)), []);
+            }
+            None => assert_ne!(main_values(&first), [], "{}", first.link),
+        }
+    }
+    let (label, _) = open("quorum?chapter=1&r=3&w=3").way_to_key_settings().expect("a link");
+    assert_eq!(label, "Set N, R and W");
+}
+
+#[test]
 fn a_mistake_or_a_guess_is_reported() {
     for (text, expected) in [
         ("quorum?chapter=4", "chapter=4: this story has chapters 1 to 3"),
@@ -106,6 +152,11 @@ fn a_mistake_or_a_guess_is_reported() {
         ("quorum?chapter=two", "chapters 1 to 3"),
         ("quorum?chapter=1&live=on", "only the story has chapters"),
         ("quorum?chapter=1&exercise=stale-read", "only the story has chapters"),
+        ("2pc?chapter=2&part=9", "part=9: this chapter has 8 parts"),
+        ("2pc?part=0", "this chapter has 8 parts"),
+        ("2pc?part=six", "this chapter has 8 parts"),
+        ("quorum?part=4&at=2", "also has at="),
+        ("quorum?exercise=stale-read&part=2", "only a story or an experiment has parts"),
         ("quorum?chaptr=1", "did you mean chapter?"),
         ("quorum?chapter=1&r=9", "r=9: it must be between 1 and 5"),
         ("quorum?chapter=1&read=2", "read=2: read as r=2"),

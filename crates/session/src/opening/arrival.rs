@@ -2,6 +2,7 @@
 //! link that keeps the script of chapter 2 as that chapter, and typed settings get their card.
 //! The run and the moment stay those of the link.
 
+use super::numbered_part::has_part;
 use super::short_link::{named_chapter, with_interventions};
 use crate::Session;
 use crate::link::{Link, TOO_LONG};
@@ -31,10 +32,12 @@ impl Session {
             return None;
         }
         // This link has the event's number in place of a word such as `setup`.
-        let link =
-            Link { at: self.link.at.clone(), ..typed.clone() }.with_origin(Some(NOTE.into()));
-        let mut told = self.open_next(catalog, link)?;
-        if told.cursor != self.cursor {
+        let mut link = Link { at: self.link.at.clone(), ..typed.clone() };
+        // The chapter numbers its parts differently.
+        let is_at_part = has_part(typed) && typed.at.is_none();
+        link.at.take_if(|_| is_at_part);
+        let mut told = self.open_next(catalog, link.with_origin(Some(NOTE.into())))?;
+        if told.cursor != self.cursor && !is_at_part {
             told = told.with_cursor(self.cursor);
         }
         let session = Session {

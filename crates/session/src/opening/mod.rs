@@ -6,6 +6,7 @@ mod arrival;
 pub(crate) mod canonical_link;
 pub(crate) mod embed;
 pub(crate) mod imported;
+pub(crate) mod numbered_part;
 pub(crate) mod open;
 pub mod page_names;
 pub(crate) mod reason;

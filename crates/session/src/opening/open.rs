@@ -3,6 +3,7 @@
 //! interventions reveals them all at once.
 
 use super::canonical_link::canonical_link;
+use super::numbered_part::has_part;
 use super::page_names::is_page;
 use super::short_link;
 use crate::compat::pace::Pace;
@@ -68,6 +69,9 @@ impl Session {
     fn open_with(catalog: &Catalog, link: Link, baselines: Baselines) -> Option<Session> {
         let link = catalog.normalize(link);
         let lesson = catalog.get(&link.pattern)?;
+        if has_part(&link) {
+            return (on_demand::later().open_at_part)(catalog, link);
+        }
         if let Some(full) = short_link::expanded(lesson, &link) {
             return Some(Session::open_with(catalog, full, baselines)?.with_card_of(&link));
         }

@@ -1,6 +1,7 @@
 //! Expands `chapter=N`, the short way to write a link. The result is the link that a reader gets by
 //! opening that chapter, changing the link's settings, and adding its interventions.
 
+use super::numbered_part::{has_part, names_part};
 use crate::lesson::{AnyLesson, Params, setting_change};
 use crate::link::spelling::find_equivalent;
 use crate::link::{CHAPTER, Link};
@@ -16,11 +17,17 @@ use course::catalog::Catalog;
 type Pair = (String, String);
 
 impl Session {
-    /// Like `Catalog::normalize`, but also replaces `chapter=N` by the run that it stands for. The
-    /// pattern must have loaded.
+    /// Like `Catalog::normalize`, but also replaces `chapter=N` by the run that it stands for, and
+    /// `part=N` by its moment. The chunks of the link's session must have loaded.
     #[doc(hidden)]
     pub fn full_link(catalog: &Catalog, link: Link) -> Link {
-        Session::expanded_link(catalog, catalog.normalize(link))
+        let link = Session::expanded_link(catalog, catalog.normalize(link));
+        if !has_part(&link) {
+            return link;
+        }
+        // A link with a mistake stays as it is, so that its session can report the mistake.
+        let session = Session::open(catalog, link.clone()).filter(|it| it.complaints.is_empty());
+        session.map_or(link, |session| session.link)
     }
 
     /// Only replaces `chapter=N`, and returns any other link as it is.
@@ -51,7 +58,7 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let index = named_chapter(lesson, short)?;
     let origin = Origin::Chapter(index, None);
     let mut typed = short.params.clone();
-    typed.retain(|pair| !names_chapter(pair));
+    typed.retain(|pair| !names_chapter(pair) && !names_part(pair));
     let mut run = with_settings(lesson, index, &typed)?;
     if !short.acts.is_empty() || !short.skips.is_empty() {
         run = with_interventions(run, short);
@@ -65,7 +72,9 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let link = Link { params, acts, skips, ..short.clone() };
     let hides_story = link.notes.iter().any(|note| is_reserved(note));
     let needs_note = origin.is_changed_in(lesson, &link) && !hides_story;
-    Some(link.with_origin(origin.note(lesson).filter(|_| needs_note)))
+    let mut link = link.with_origin(origin.note(lesson).filter(|_| needs_note));
+    link.params.extend(short.params.iter().filter(|pair| names_part(pair)).cloned());
+    Some(link)
 }
 
 /// Adds the interventions and skips of `typed` that `run` does not have yet.

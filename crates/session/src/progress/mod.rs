@@ -186,8 +186,8 @@ impl Progress {
         self.stories.iter().find(|story| story.pattern == pattern)
     }
 
-    /// Whether the learner has read the last part of the story of `pattern`, or its closing page.
-    /// Earlier versions set `done` only on that page.
+    /// Whether the learner has read the last part of the story of `pattern`. Earlier versions set
+    /// `done` only on its closing page.
     #[doc(hidden)]
     pub fn has_finished(&self, pattern: &str) -> bool {
         let story = self.story(pattern);
@@ -373,8 +373,24 @@ mod tests {
         let again = Progress::read(&progress.text()).expect("what was written");
         let bookmark = again.bookmark("quorum").expect("a bookmark");
         assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 20, "/quorum?at=2"));
-        read(&mut progress, "quorum?at=end");
+        read(&mut progress, "quorum?chapter=3&at=41");
         assert!(progress.story("quorum").is_some_and(|story| story.done));
+    }
+
+    #[test]
+    fn opening_the_summary_is_no_progress() {
+        for mut progress in [Progress::default(), Progress::read(SAVED_V1).expect("version 1")] {
+            let before = progress.clone();
+            read(&mut progress, "quorum?at=end");
+            assert_eq!(progress, before);
+        }
+    }
+
+    #[test]
+    fn a_closing_page_that_an_earlier_version_saved_still_counts() {
+        let mut progress = Progress::default();
+        progress.reach_all("quorum 8 8 end - \n");
+        assert!(progress.has_finished("quorum"));
     }
 
     #[test]

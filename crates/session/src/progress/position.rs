@@ -21,7 +21,7 @@ enum Kind {
     Changed,
     /// A part of a story without chapters.
     Story,
-    /// The closing page.
+    /// The closing page, which only earlier versions have saved.
     End,
 }
 
@@ -52,16 +52,17 @@ pub(crate) struct Position<'a> {
 }
 
 impl Position<'_> {
-    /// Returns the position of `session`, if it shows a chapter or a pattern's default run.
+    /// Returns the position of `session`, if it shows a chapter or a pattern's default run. The
+    /// summary has none, because it can be opened without reading the story.
     pub(crate) fn of(session: &Session) -> Option<Position<'static>> {
-        if session.entered_at == Some(session.cursor) {
+        if session.entered_at == Some(session.cursor) || session.is_closed() {
             return None;
         }
         Position::in_chapter(session).or_else(|| Position::in_default_run(session))
     }
 
     fn in_chapter(session: &Session) -> Option<Position<'static>> {
-        let (part, of) = session.place_in_story().filter(|_| !session.is_closed())?;
+        let (part, of) = session.place_in_story()?;
         // A changed chapter may end before its last written part.
         let ends_story = session.ends_chapter() && session.next_chapter().is_none();
         let part = if ends_story { of } else { part };
@@ -100,7 +101,7 @@ impl Position<'_> {
             pattern,
             part: page.number as u32,
             of: page.of as u32,
-            kind: if session.is_closed() { Kind::End } else { Kind::Story },
+            kind: Kind::Story,
             ends: None,
             link: String::new(),
         })

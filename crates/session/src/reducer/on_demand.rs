@@ -12,6 +12,7 @@ use crate::draw::Scene;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::live::is_live;
+use crate::opening::numbered_part::has_part;
 use crate::run::Trace;
 use crate::split::Chunk;
 use crate::story::narration::can_narrate;
@@ -80,11 +81,13 @@ impl Session {
         format!("{pattern}-adaptive")
     }
 
-    /// Whether `link` opens an exercise, free play or a challenge, or may open a demonstration.
+    /// Whether `link` opens an exercise, free play or a challenge, may open a demonstration, or
+    /// names a part by its number.
     #[doc(hidden)]
     pub fn needs_later_code(link: &Link) -> bool {
         let is_exercise = link.exercise.is_some() || link.goal.is_some();
-        is_exercise || link.with.is_some() || is_live(link) || link.pattern == challenges::PATTERN
+        let is_played = is_live(link) || link.pattern == challenges::PATTERN;
+        is_exercise || is_played || link.with.is_some() || has_part(link)
     }
 }
 
@@ -148,6 +151,7 @@ pub(crate) struct Later {
     pub restored: fn(&Session, &str) -> Result<Session, &'static str>,
     pub live_until_now: fn(&Session) -> Link,
     pub challenge_name: fn(&Link) -> &'static str,
+    pub open_at_part: fn(&Catalog, Link) -> Option<Session>,
     pub place: fn(&'static dyn AnyLesson, Place, &Link, &Trace) -> Option<Placed>,
 }
 
@@ -170,6 +174,7 @@ const LATER: Chunk<Later> = chunk!(
         restored: Session::restored,
         live_until_now: |session| session.live_until(session.cursor),
         challenge_name: |link| challenges::challenge_of(link).name(),
+        open_at_part: Session::open_at_part,
         place,
     }
 );

@@ -17,7 +17,8 @@ impl Session {
             return self.clone();
         }
         let next = self.reduce(catalog, action.clone()).with_detour_from(self);
-        next.with_ways_back(self).with_playback_after(self, &action).with_stop_after(self, &action)
+        let next = next.with_ways_back(self).with_way_from_summary(self);
+        next.with_playback_after(self, &action).with_stop_after(self, &action)
     }
 
     fn reduce(&self, catalog: &Catalog, action: Action) -> Session {

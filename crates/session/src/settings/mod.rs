@@ -44,6 +44,27 @@ impl Session {
         shown.copied().collect()
     }
 
+    /// Returns a label such as "Set N, R and W", and the link to the next chapter, if that chapter
+    /// has the settings above the scene and this one has none.
+    #[doc(hidden)]
+    pub fn way_to_key_settings(&self) -> Option<(String, Link)> {
+        let (index, _) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
+        let Declarations { params, values, .. } = &*self.declared;
+        let applies = |name: &str| params.get(name).is_some_and(|param| param.applies(values));
+        if self.key_settings().iter().any(|(name, _)| applies(name)) {
+            return None;
+        }
+        let storyboard = self.storyboard?;
+        let next = storyboard.chapters.get(index + 1)?;
+        let shown = storyboard.settings.iter().filter(|it| !next.hidden_settings.contains(&it.0));
+        let labels: Vec<&str> = shown.map(|(_, label)| *label).collect();
+        let label = match labels.split_last()? {
+            (only, []) => format!("Set {only}"),
+            (last, others) => format!("Set {} and {last}", others.join(", ")),
+        };
+        Some((label, next.link(&self.link.pattern)))
+    }
+
     /// Returns the reason why the value that the learner typed last was not used as it was typed.
     #[doc(hidden)]
     pub fn setting_note(&self) -> Option<&str> {

@@ -6,11 +6,11 @@
 //! a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
 
 use super::place::StoryPlace;
+use crate::Session;
 use crate::lesson::Direction;
 use crate::lesson::storyboard::{Chapter, Storyboard};
 use crate::lesson::telling::{Telling, ToldPart};
 use crate::link::Link;
-use crate::{END, Session};
 use std::rc::Rc;
 
 impl Session {
@@ -79,7 +79,7 @@ impl Session {
 
     /// Returns the link to the chapter's part that is showing, or else to the one shown last.
     pub(crate) fn last_part_link(&self) -> Option<Rc<Link>> {
-        if !self.place.is_in_chapter() || self.exercise.is_some() {
+        if !self.place.is_in_chapter() || self.exercise.is_some() || self.is_closed() {
             return self.left_part.clone();
         }
         Some(self.story.clone().unwrap_or_else(|| Rc::new(self.own_link())))
@@ -191,7 +191,7 @@ impl Session {
         match self.next_chapter() {
             Some(next) => Some(Link { embed: self.link.embed.clone(), ..next.link(pattern) }),
             None if self.embedded() => None,
-            None => Some(Link { at: Some(END.to_string()), ..Link::of(pattern) }),
+            None => Some(Session::summary_link(pattern)),
         }
     }
 

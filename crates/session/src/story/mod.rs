@@ -22,6 +22,7 @@ pub mod predictions;
 mod printed;
 pub(crate) mod scripts;
 pub mod stops;
+mod summary;
 pub mod tour;
 pub(crate) mod way_back;
 pub mod what_if;

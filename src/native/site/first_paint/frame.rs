@@ -52,6 +52,7 @@ fn header(session: &Session) -> Markup {
                         }
                         button data-live=(live_selector("free-play")) { "Free play" }
                         button data-live=(live_selector("mode-exercises")) { "Exercises" }
+                        button data-live=(live_selector("mode-summary")) { "Summary" }
                     }
                 }
             }
@@ -62,9 +63,6 @@ fn header(session: &Session) -> Markup {
             }
             // The live button is also disabled until its lazily loaded code has arrived.
             button.button.share-button disabled { "Share" }
-            button.button.square.bare.theme aria-label="Colors" data-live=(live_selector("theme")) {
-                (icon("system")) (icon("sun")) (icon("moon"))
-            }
         }
     }
 }

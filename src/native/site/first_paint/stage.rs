@@ -63,7 +63,12 @@ pub(super) fn key_settings(session: &Session) -> Markup {
     html! {
         div.key-settings.fields[has_fields] {
             @for (param, label) in shown { (setting(session, param, label)) }
-            button.more-settings data-live=(live_selector("more-settings")) { "More settings" }
+            @if let Some((label, link)) = session.way_to_key_settings() {
+                a.more-settings href={ "#" (link.address()) }
+                    data-live=(live_selector("to-key-settings")) { (label) }
+            } @else {
+                button.more-settings data-live=(live_selector("more-settings")) { "More settings" }
+            }
         }
     }
 }

@@ -264,13 +264,13 @@ fn the_theme_is_remembered() {
     let page = Page::open("#/quorum");
     page.set_color_scheme(ColorScheme::Light);
     let background = "getComputedStyle(document.body).backgroundColor";
-    page.wait_for("[data-test=theme]");
+    panels::unfold(&page, "display");
     let light = page.exec(&format!("return {background}"));
     page.click("[data-test=theme]");
     page.click("[data-test=theme]");
     page.wait_until("dark", &format!("{background} != {light}"));
     page.reload();
-    page.wait_for("[data-test=theme]");
+    page.wait_for("[data-test=stage] .node");
     page.wait_until("dark", &format!("{background} != {light}"));
 }
 

@@ -81,6 +81,43 @@ fn from_1340_px_a_list_stands_beside_the_scene_at_full_height() {
 }
 
 #[test]
+fn the_tabs_stay_in_place_when_the_layout_changes() {
+    for (width, height) in [(1440, 790), (1024, 768)] {
+        let page = Page::open_sized("#/two-phase-commit?at=8&tab=diagram", width, height);
+        let (x, y) = page.center("[data-test=tab-state]");
+        for tab in panels::TABS {
+            panels::open(&page, tab);
+            let (now_x, now_y) = page.center("[data-test=tab-state]");
+            assert!((now_x - x).abs() < 8.0, "{tab} at {width}: {now_x}, not {x}");
+            // Measure also takes the room of the playback bar.
+            let allowed = if tab == "measure" { 90.0 } else { 2.0 };
+            assert!((now_y - y).abs() < allowed, "{tab} at {width}: {now_y}, not {y}");
+        }
+    }
+}
+
+#[test]
+fn a_phone_shows_a_chart_over_the_scene() {
+    let page = Page::open_sized("#/failure-detector?phi=3.4&note=chapter.2&at=42", 390, 750);
+    page.click("[data-test=drawer]");
+    page.wait_for(".enlarged [data-test=chart]");
+    assert!(page.rect("[data-test=chart]").3 > 200.0);
+    page.click("[data-test=drawer-size]");
+    page.wait_for(".divided [data-test=diagram]");
+}
+
+#[test]
+fn a_chapter_without_settings_links_to_them() {
+    for (width, height) in [(1440, 790), (390, 750)] {
+        let page = Page::open_sized("#/quorum?chapter=1", width, height);
+        page.wait_loaded();
+        page.wait_text("[data-test=to-key-settings]", "Set N, R and W");
+        page.click("[data-test=to-key-settings]");
+        page.wait_for("[data-test=key-r-1]");
+    }
+}
+
+#[test]
 fn switching_tabs_keeps_the_focus() {
     let page = Page::open("#/quorum?at=20&tab=diagram");
     page.click("[data-test=tab-diagram]");

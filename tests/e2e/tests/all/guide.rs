@@ -111,18 +111,18 @@ fn a_story_ends_with_a_summary_and_next_steps() {
     page.click("[data-test=beat-next]");
     page.wait_text(".chapters [aria-current]", "3 Where it breaks");
     page.press(Key::End);
-    page.wait_text("[data-test=beat-next]", "What you have seen");
+    page.wait_text("[data-test=beat-next]", "Summary");
     page.click("[data-test=beat-next]");
     page.wait_for("[data-test=closing]");
     assert_eq!(page.link(), "#/quorum?at=end");
     page.wait_count("[data-test=seen] svg", 3);
-    page.click("[data-test=answer] summary");
     page.wait_text("[data-test=answer]", "R + W");
-    page.click("[data-test=answer] .see");
+    page.click("[data-question=stale] summary");
+    page.click("[data-question=stale] .see");
     page.wait_for("[data-test=stage] .node");
     page.back();
     page.wait_for("[data-test=closing]");
-    page.wait_for("[data-test=answer][open]");
+    page.wait_for("[data-question=stale][open]");
     page.click("[data-test=seen]");
     page.wait_text(".chapters [aria-current]", "1 The problem");
     page.wait_text(".telling h2", "A dangerous answer");
@@ -159,8 +159,10 @@ fn the_home_page_shows_the_learners_progress() {
     page.wait_text("[data-test=start]", "Continue with Quorum");
     page.click("[data-test=start]");
     page.wait_for("[data-test=stage] .node");
-    page.exec("location.hash = '#/quorum?at=end'");
-    page.wait_for("[data-test=closing]");
+    page.click("[data-test=chapter-3]");
+    page.wait_for("[data-test=chapter-3][aria-current]");
+    page.press(Key::End);
+    page.wait_text("[data-test=beat-next]", "Summary");
     page.click("[data-test=brand]");
     page.wait_text("[data-test=entry-quorum]", "Done");
     page.assert_no_console_errors();
@@ -203,7 +205,7 @@ fn pages_are_read_in_the_lab_and_as_documents() {
         0,
         "it is a document"
     );
-    page.click("[data-test=answer] summary");
+    page.wait_text("[data-test=pros-and-cons]", "Limits");
     page.click("[data-test=answer] .see");
     page.wait_for("[data-test=stage] .node");
     page.visit("quorum-and-raft.html");

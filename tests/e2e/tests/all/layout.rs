@@ -104,8 +104,10 @@ fn the_layout_holds_at_200_percent_zoom() {
 #[test]
 fn the_print_layout_has_the_story_and_both_drawings() {
     let page = Page::open("#/quorum?at=14");
+    panels::unfold(&page, "display");
     page.click("[data-test=theme]");
     page.click("[data-test=theme]");
+    panels::close(&page);
     page.wait_for("[data-test=stage] .node");
     page.emulate_print();
     page.wait_for("[data-test=printed-diagram] .lane");

@@ -54,6 +54,7 @@ mod show_me;
 mod steady_scene;
 mod stepping;
 mod story;
+mod summary;
 mod sweeps;
 mod text_lesson;
 mod translation;

@@ -26,7 +26,7 @@ fn three_experiments_are_suggested_and_one_opens_at_its_setup_and_states_its_res
     page.press('f');
     page.wait_text("[data-test=talk-title]", &title);
     page.press(Key::End);
-    page.wait_text("[data-test=next-stop]", "What you have seen");
+    page.wait_text("[data-test=next-stop]", "Summary");
     page.wait_for(".telling [data-test=beat-text]");
     page.assert_no_console_errors();
 }

@@ -72,6 +72,38 @@ fn the_search_leads_with_what_the_lab_shows_and_opens_it() {
 }
 
 #[test]
+fn the_search_knows_use_cases_symptoms_products_and_words_for_revision() {
+    let page = Page::open("#/glossary");
+    page.click(".top .search-button");
+    for (text, first) in [
+        ("social media", "Vector clocks"),
+        ("banking", "Two-phase commit"),
+        ("healthcare", "Quorum reads and writes"),
+        ("supply chain", "Version vectors"),
+        ("cloud monitoring", "Failure detectors"),
+        ("stock trading", "Leases"),
+        ("industrial IoT", "State machine replication"),
+        ("portfolio analysis", "Federated queries"),
+        ("bank transfer", "Two-phase commit"),
+        ("why was my customer charged twice", "Retries and idempotency"),
+        ("casandra", "Quorum reads and writes"),
+        ("two face commit", "Two-phase commit"),
+        ("2pc pros and cons", "Summary: Two-phase commit"),
+        ("kafka cheat sheet", "Summary: Message queues"),
+        ("raft interview questions", "Interview questions: State machine replication"),
+        ("study plan", "Practice for an interview"),
+        ("saga vs 2pc", "Saga and two-phase commit"),
+    ] {
+        search(&page, text);
+        page.wait_text(&format!("{SELECTED} strong"), first);
+    }
+    search(&page, "majority zzzz");
+    page.wait_text(".search-message", "These results leave out “zzzz”");
+    page.wait_text(SELECTED, "majority");
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn the_search_works_by_keyboard_and_returns_the_focus() {
     let page = Page::open_sized("#/glossary", 390, 750);
     page.wait_text("article h1", "Glossary");

@@ -124,6 +124,7 @@ fn settings_explains_its_fields_and_takes_changes_back() {
     let page = Page::open(STORY);
     page.click("[data-test=more-settings]");
     page.wait_text("[data-test=param-read_repair]", "Whether a read updates");
+    page.wait_text("[data-test=param-handoff]", "for a clinic that does not answer. Off: A clinic");
     page.click("#param-read_repair");
     let is_off = "location.hash.includes('read_repair=off')";
     let is_on = format!("!{is_off}");

@@ -197,7 +197,7 @@ fn a_lecture_ends_with_the_summary() {
     let page = Page::open("#/quorum?seed=1&note=0.Look&at=26");
     page.wait_for("[data-test=stage] .node");
     page.press('f');
-    page.wait_text("[data-test=next-stop]", "What you have seen");
+    page.wait_text("[data-test=next-stop]", "Summary");
     page.press(' ');
     page.wait_for("[data-test=lecture] [data-test=closing]");
     page.press(' ');

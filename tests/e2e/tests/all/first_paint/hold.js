@@ -35,7 +35,7 @@
 
   // Returns the position and text of everything that must not move when the engine takes over.
   held.layout = () => {
-    const parts = `.brand, .modes button, .present, .theme, .chapters a, .bars i, .telling h2,
+    const parts = `.brand, .modes button, .present, .chapters a, .bars i, .telling h2,
       .telling > p, .more-detail, .option, .steps .button, .key-setting, .key-settings strong,
       .part-count, .more-settings, .stage, .scene text, .stage-hint, .transport .button,
       .scrub input, .speed, .transport > .time`;

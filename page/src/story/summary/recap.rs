@@ -1,21 +1,11 @@
-//! A story's closing page, "What you have seen": a recap of key parts, the number of right
-//! predictions, and "See it again". `src/guide/closing.rs` renders the interview questions and the
-//! advice on when to use the pattern.
+//! The summary's section "What you have seen": three key parts, the number of right predictions,
+//! and "See it again".
 
 use crate::browser::href;
 use crate::context::AppContext;
-use crate::exercise::list::next_exercise;
-use crate::ladder::invitation::invitation;
-use crate::panel::{Memo, Panel};
-use crate::story::open_answers::use_open_answers;
-use crate::story::try_it_yourself::AllExperiments;
-use crate::story::{about, experiments};
+use crate::panel::Panel;
 use crate::text::raw;
-use patternscope::guide::closing::{
-    KeyMoment, interview_questions, key_moments, misconceptions_and_figures, next_pattern_link,
-    when_to_use,
-};
-use patternscope::guide::run_table::run_table;
+use patternscope::guide::closing::{KeyMoment, key_moments};
 use patternscope::guide::write::UrlContext;
 use patternscope::guide::{pictures, recap};
 use patternscope::lesson::pluralize;
@@ -63,9 +53,8 @@ fn replay(panel: &Panel) -> Html {
     }
 }
 
-/// The closing page.
 #[component]
-pub fn Closing(panel: &Panel) -> Html {
+pub(super) fn Recap(panel: &Panel) -> Html {
     let session = &panel.session;
     let AppContext { catalog } = use_context::<AppContext>().expect("the page has a catalog");
     let pattern = session.declared.about.name;
@@ -98,11 +87,8 @@ pub fn Closing(panel: &Panel) -> Html {
     });
     let cards =
         (*chapters).clone().unwrap_or_else(|| recap_parts(session).into_iter().map(card).collect());
-    let root = use_node_ref();
-    let onclick = use_open_answers(&root);
     html! {
-        <main class="closing" aria-label="What you have seen" data-test="closing" ref={root}
-            {onclick}>
+        <>
             <div class="closing-top">
                 <h2>{ "What you have seen" }</h2>
                 <span class="soft">
@@ -113,26 +99,7 @@ pub fn Closing(panel: &Panel) -> Html {
                 </span>
                 { replay(panel) }
             </div>
-            { raw(run_table(pattern, UrlContext::Lab).into_string()) }
             <div class="seen-parts">{ cards }</div>
-            { invitation(pattern) }
-            <div class="after">
-                <div>{ raw(interview_questions(pattern, UrlContext::Lab).into_string()) }</div>
-                <div>{ raw(when_to_use(&catalog, pattern, UrlContext::Lab).into_string()) }</div>
-                <div>
-                    { next_exercise(pattern) }
-                    <section class="card try">
-                        <h2>{ "Experiments" }</h2>
-                        <Memo panel={panel.clone()}
-                            view={experiments::suggestions as fn(&Panel) -> Html} />
-                        <AllExperiments />
-                    </section>
-                    { raw(next_pattern_link(&catalog, pattern, UrlContext::Lab).into_string()) }
-                </div>
-            </div>
-            <div class="further">
-                { raw(misconceptions_and_figures(pattern, UrlContext::Lab).into_string()) }</div>
-            <Memo panel={panel.clone()} view={about::about as fn(&Panel) -> Html} />
-        </main>
+        </>
     }
 }

@@ -1,0 +1,57 @@
+//! Opens `part=N`, the part that the page counts as "Part N". Only the run knows that part's event,
+//! so the link is opened without it, and then gets `at=` in its place. A link with both keeps its
+//! `at=`.
+
+use crate::Session;
+use crate::lesson::text::pluralize;
+use crate::link::spelling::find_equivalent;
+use crate::link::{Complaint, Link};
+use course::catalog::Catalog;
+
+const PART: &str = "part";
+
+pub(crate) fn names_part((name, _): &(String, String)) -> bool {
+    find_equivalent(name, [PART]).is_some()
+}
+
+pub(crate) fn has_part(link: &Link) -> bool {
+    link.params.iter().any(names_part)
+}
+
+impl Session {
+    /// Opens `link`, which has a `part`.
+    pub(crate) fn open_at_part(catalog: &Catalog, mut link: Link) -> Option<Session> {
+        let (_, number) = link.params.iter().rfind(|pair| names_part(pair))?.clone();
+        link.params.retain(|pair| !names_part(pair));
+        let has_moment = link.at.is_some();
+        let mut session = Session::open(catalog, link)?;
+        let found = if has_moment {
+            Err("the link also has at=, which is shown instead".to_string())
+        } else {
+            session.link_to_number(&number)
+        };
+        match found {
+            Ok(link) => Some(session.opened(catalog, link)),
+            Err(why) => {
+                session.complaints.push(Complaint::new(&format!("{PART}={number}"), &why));
+                Some(session)
+            }
+        }
+    }
+
+    /// Returns the link to the part with this number, or the reason why there is none.
+    fn link_to_number(&self, number: &str) -> Result<Link, String> {
+        let stops = self.listed_stops();
+        if !self.follows() || stops.is_empty() {
+            return Err("only a story or an experiment has parts".to_string());
+        }
+        let index = number.trim().parse::<usize>().ok().and_then(|it| it.checked_sub(1));
+        let Some(stop) = index.and_then(|index| stops.get(index)) else {
+            let whole = if self.place.is_in_chapter() { "chapter" } else { "run" };
+            let count = pluralize(stops.len() as u64, "part");
+            return Err(format!("this {whole} has {count}, so its start is shown"));
+        };
+        let at_event = || Link { at: Some(stop.at.to_string()), ..self.link.clone() };
+        Ok(self.link_to_part(stop.parts[0].name).unwrap_or_else(at_event))
+    }
+}

@@ -1,0 +1,86 @@
+//! The way into the tab Summary, which is the story's closing page, and the way back to the story.
+
+use crate::link::Link;
+use crate::{END, Session};
+use std::rc::Rc;
+
+impl Session {
+    /// Returns the link to the summary of `pattern`.
+    #[doc(hidden)]
+    pub fn summary_link(pattern: &str) -> Link {
+        Link { at: Some(END.to_string()), ..Link::of(pattern) }
+    }
+
+    /// Returns the link to the part, with its settings, that the reader left for the summary.
+    #[doc(hidden)]
+    pub fn link_before_summary(&self) -> Option<Link> {
+        let left = self.left_story.as_ref().or(self.left_part.as_ref())?;
+        Some(Link { run: None, ..Link::clone(left) })
+    }
+
+    /// Remembers the reader's place in the story, if this session has left it for the summary.
+    pub(crate) fn with_way_from_summary(mut self, before: &Session) -> Session {
+        if !self.is_closed() {
+            return self;
+        }
+        self.left_part = before.last_part_link();
+        if !before.is_closed() && before.live.is_none() {
+            let is_own_story = before.exercise.is_none() && before.place.origin().is_none();
+            self.left_story = is_own_story.then(|| Rc::new(before.own_link()));
+        }
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Action;
+    use crate::patterns::catalog;
+
+    fn open(link: &str) -> Session {
+        Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
+    }
+
+    fn visit(session: &Session, link: Link) -> Session {
+        session.update(&catalog(), Action::Open(Box::new(link)))
+    }
+
+    fn summary_after(session: &Session) -> Session {
+        let summary = visit(session, Session::summary_link("quorum"));
+        assert!(summary.is_closed() && !summary.is_changed());
+        summary
+    }
+
+    #[test]
+    fn the_story_resumes_at_the_part_and_with_the_settings_that_were_left() {
+        for link in [
+            "quorum?at=12",
+            "quorum?chapter=1&at=2",
+            "quorum?chapter=2&r=2&at=10",
+            "quorum?skip=all&do=6ms.write.A.latex&at=5",
+        ] {
+            let story = open(link);
+            let summary = summary_after(&summary_after(&story));
+            let back = visit(&summary, summary.link_before_summary().expect(link));
+            assert_eq!(back.link, story.link);
+            assert_eq!(back.page().number, story.page().number, "{link}");
+        }
+    }
+
+    #[test]
+    fn an_exercise_in_between_keeps_the_part() {
+        let story = open("quorum?at=12");
+        let exercise = visit(&story, Link::parse("quorum?exercise=stale-read"));
+        assert!(exercise.exercise.is_some());
+        assert_eq!(summary_after(&exercise).link_before_summary(), Some(story.link));
+    }
+
+    #[test]
+    fn a_reader_who_began_with_the_summary_has_no_part() {
+        let summary = open("quorum?at=end");
+        assert_eq!(summary_after(&summary).link_before_summary(), None);
+        let exercise = visit(&summary, Link::parse("quorum?exercise=stale-read"));
+        assert_eq!(summary_after(&exercise).link_before_summary(), None);
+    }
+}

@@ -1,0 +1,206 @@
+//! Renders a pattern's summary, which the lab shows in the tab Summary and `--pages` as a static
+//! page. Its texts are those of the pattern's `guide/closing.txt`, `guide/recap.txt` and About.
+//!
+//! The lab renders the one-minute answer itself, so that its sentences can play
+//! (`page/src/story/summary/`). `static/summary.css` lays out both.
+
+use super::closing::title;
+use super::read::{Item, Section};
+use super::recap::{Recap, recaps};
+use super::run_table::run_table;
+use super::write::{UrlContext, question, run_links, see_links, sentences, strip_citations};
+use super::{CLOSINGS, closing};
+use crate::lesson::{AnyLesson, Catalog, Shows, TradeOff};
+use crate::link::Link;
+use crate::session::{Session, experiment_link};
+use maud::{Markup, html};
+
+/// The index of the chapter that shows the pattern at work.
+const MAIN_CHAPTER: usize = 1;
+
+/// Returns the link to the first summary of the learning path, and a label that invites to all.
+pub fn invitation() -> (Link, String) {
+    (Session::summary_link(CLOSINGS[0].0), format!("Read the {} summaries", CLOSINGS.len()))
+}
+
+fn of_kind(pattern: &str, kind: &'static str) -> Vec<Section<'static>> {
+    closing(pattern).into_iter().filter(|section| section.kind == kind).collect()
+}
+
+/// Returns the pattern's first interview question, with the one-minute answer.
+pub fn main_question(pattern: &str) -> Option<Section<'static>> {
+    of_kind(pattern, "ask").into_iter().next()
+}
+
+fn main_recap(catalog: &Catalog, pattern: &str) -> Option<Recap> {
+    recaps(catalog, pattern).into_iter().nth(MAIN_CHAPTER)
+}
+
+/// Renders the pattern's takeaway.
+pub fn heading(catalog: &Catalog, pattern: &str) -> Markup {
+    html! {
+        @if let Some(recap) = main_recap(catalog, pattern) {
+            div.takeaway { h2 { (recap.title) } p { (recap.text) } }
+        }
+    }
+}
+
+/// Renders the scene that shows the takeaway.
+pub fn picture(catalog: &Catalog, pattern: &str) -> Markup {
+    main_recap(catalog, pattern).map(|recap| recap.picture(catalog)).unwrap_or_default()
+}
+
+/// Renders the one-minute answer of a static page, whose sentences link to their runs.
+pub(crate) fn linked_answer(catalog: &Catalog, pattern: &str) -> Markup {
+    html! {
+        @if let Some(section) = main_question(pattern) {
+            section.card.one-minute data-test="answer" {
+                div.summary-picture { (picture(catalog, pattern)) }
+                div.answer-text {
+                    p.eyebrow { span { "One-minute answer" } span { "▷ opens a run" } }
+                    h2 { "“" (section.title) "”" }
+                    (sentences(UrlContext::Document, &section))
+                }
+            }
+        }
+    }
+}
+
+/// Renders the three cards around the answer: when to use the pattern, its advantages and limits,
+/// and the misconceptions.
+pub fn essentials(catalog: &Catalog, pattern: &str, context: UrlContext) -> Markup {
+    let summary_url = |name: &str| match context {
+        UrlContext::Lab => context.run(&Session::summary_link(name).to_string()),
+        UrlContext::Document => context.pattern(name),
+    };
+    html! {
+        (advice(catalog, pattern, &summary_url))
+        @if let Some(lesson) = catalog.get(pattern) { (trade_offs(lesson, context)) }
+        (misconceptions(pattern, context))
+    }
+}
+
+/// Renders what follows the essentials: the table of runs, the other questions and the figures.
+pub fn details(pattern: &str, context: UrlContext) -> Markup {
+    html! {
+        (run_table(pattern, context))
+        @if main_question(pattern).is_some() {
+            section.card.more-questions {
+                h2 { "More questions" }
+                (other_questions(pattern, context))
+            }
+        }
+        (figures(pattern, context))
+    }
+}
+
+/// Renders every interview question but the first, with its answer collapsed.
+pub(crate) fn other_questions(pattern: &str, context: UrlContext) -> Markup {
+    html! {
+        @for section in of_kind(pattern, "ask").iter().skip(1) { (question(context, section)) }
+        @for (index, section) in of_kind(pattern, "senior").iter().enumerate() {
+            @if index == 0 { h3 { "Asked of seniors" } }
+            (question(context, section))
+        }
+    }
+}
+
+/// Renders the advice on when to use the pattern, and when to use another. `url` returns the
+/// address of that other pattern.
+pub(crate) fn advice(catalog: &Catalog, pattern: &str, url: &dyn Fn(&str) -> String) -> Markup {
+    let (uses, others) = (of_kind(pattern, "use"), of_kind(pattern, "instead"));
+    let alternative = |name: &str| {
+        html! {
+            @match title(catalog, name) {
+                Some(title) => { a href=(url(name)) { (title) } }
+                None => { (name) }
+            }
+        }
+    };
+    html! {
+        @if !uses.is_empty() || !others.is_empty() {
+            section.card.when {
+                @for section in &uses {
+                    h2 { "Use it when" }
+                    ul.yes { @for item in &section.items { (reason(item, None)) } }
+                }
+                @for section in &others {
+                    h2 { "Use something else when" }
+                    ul.other {
+                        @for item in &section.items {
+                            (reason(item, Some(alternative(item.part(1)))))
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Renders one reason to use this pattern, or to use the alternative `instead`. Real systems that
+/// make this choice follow in small print.
+fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
+    let systems = item.part(if instead.is_some() { 2 } else { 1 });
+    html! {
+        li {
+            (strip_citations(item.part(0)))
+            @if let Some(instead) = instead { ": " (instead) }
+            @if !systems.is_empty() { small { (strip_citations(systems)) } }
+        }
+    }
+}
+
+/// Renders the advantages and the limits, each with a link to the experiment that shows it.
+fn trade_offs(lesson: &dyn AnyLesson, context: UrlContext) -> Markup {
+    let item = |trade: &TradeOff| {
+        let preset = lesson.presets().iter().find(|it| it.shows == Shows::Claim(trade.claim));
+        let run = preset.map(|preset| experiment_link(lesson, preset).to_string());
+        html! { li { (trade.text) (see_links(context, run.into_iter())) } }
+    };
+    let (advantages, limits): (Vec<&TradeOff>, Vec<&TradeOff>) =
+        lesson.about().trade_offs.iter().partition(|trade| trade.good);
+    html! {
+        section.card.pros-and-cons data-test="pros-and-cons" {
+            div.pros { h2 { "Advantages" } ul { @for trade in advantages { (item(trade)) } } }
+            div.cons { h2 { "Limits" } ul { @for trade in limits { (item(trade)) } } }
+        }
+    }
+}
+
+pub(crate) fn misconceptions(pattern: &str, context: UrlContext) -> Markup {
+    let all = of_kind(pattern, "wrong");
+    html! {
+        @if !all.is_empty() {
+            section.card.wrong {
+                h2 { "What people get wrong" }
+                @for section in &all {
+                    h3 { "“" (section.title) "”" }
+                    (sentences(context, section))
+                }
+            }
+        }
+    }
+}
+
+pub(crate) fn figures(pattern: &str, context: UrlContext) -> Markup {
+    html! {
+        @for section in of_kind(pattern, "figures") {
+            section.card.figures {
+                h2 { "Figures worth knowing" }
+                table {
+                    thead { tr { th scope="col" { "figure" } th scope="col" { "value" }
+                        th scope="col" { "why" } } }
+                    tbody {
+                        @for item in &section.items {
+                            tr {
+                                th scope="row" { (strip_citations(item.part(0))) }
+                                td { (strip_citations(item.part(1))) }
+                                td { (strip_citations(item.part(2))) (run_links(context, item)) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}

@@ -51,7 +51,7 @@ pub fn picture(catalog: &Catalog, pattern: &str) -> Markup {
 }
 
 /// Renders the one-minute answer of a static page, whose sentences link to their runs.
-pub(crate) fn linked_answer(catalog: &Catalog, pattern: &str) -> Markup {
+pub fn linked_answer(catalog: &Catalog, pattern: &str) -> Markup {
     html! {
         @if let Some(section) = main_question(pattern) {
             section.card.one-minute data-test="answer" {

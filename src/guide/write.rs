@@ -21,7 +21,8 @@ pub fn run_links(context: UrlContext, item: &Item<'_>) -> Markup {
 pub(super) fn see_links(context: UrlContext, runs: impl Iterator<Item: AsRef<str>>) -> Markup {
     html! {
         @for run in runs {
-            " "
+            // A link must not wrap onto a line of its own.
+            "\u{a0}"
             a.see href=(context.run(run.as_ref())) title="See it happen"
                 aria-label="See it happen" { "▷" }
         }

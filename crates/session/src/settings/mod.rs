@@ -59,8 +59,11 @@ impl Session {
         let shown = storyboard.settings.iter().filter(|it| !next.hidden_settings.contains(&it.0));
         let labels: Vec<&str> = shown.map(|(_, label)| *label).collect();
         let label = match labels.split_last()? {
-            (only, []) => format!("Set {only}"),
-            (last, others) => format!("Set {} and {last}", others.join(", ")),
+            // Only symbols read well as a list, and fit beside the verdict on a phone.
+            (last, others @ [_, ..]) if labels.iter().all(|label| label.len() == 1) => {
+                format!("Set {} and {last}", others.join(", "))
+            }
+            _ => "Change the main settings".to_string(),
         };
         Some((label, next.link(&self.link.pattern)))
     }

@@ -39,7 +39,7 @@ const SHOWN = ['part', 'experiment', 'scene'];
 const WEIGHT = { title: 10, keyword: 8, passage: 3, place: 2, name: 30, phrase: 3 };
 const QUALITY = { exact: 1, ending: 0.85, prefix: 0.6, typo: 0.8, twoTypos: 0.5, alike: 0.7 };
 // A page that the topic points to outranks mentions in a passage, but not a title with every word.
-const SCORE = { topic: 9.5, cue: 25, bareCue: 9 };
+const SCORE = { topic: 9.5, cue: 25, belowTopic: 9 };
 // Evidence for a page: of a word in one of its whole topics, of a word in any of them, of a word in
 // its lesson's texts, and the least sum that counts.
 const EVIDENCE = { phrase: 1.5, topic: 0.6, text: 1, least: 0.75 };
@@ -195,9 +195,26 @@ export class Index {
     if (rated.some(({ entry, isHeading }) => isHeading && SHOWN.includes(entry.kind))) {
       for (const result of rated) if (result.entry.kind === 'missing') result.score = -Infinity;
     }
+    for (const result of rated) {
+      if (result.entry.kind === 'missing' && this.#namesOtherPattern(query, result.entry)) {
+        result.score = Math.min(result.score, SCORE.belowTopic);
+      }
+    }
     const results = [...rated, ...this.#byTopic(query)].sort(byScore);
     const best = new Map([...results].reverse().map((result) => [result.entry, result]));
     return { results: results.filter((result) => best.get(result.entry) === result), query };
+  }
+
+  /**
+   * Returns whether the query's words beside a missing topic name a pattern other than its nearest
+   * one, as in "zookeeper lock".
+   * @type {(query: Matches[], missing: Entry) => boolean}
+   */
+  #namesOtherPattern(query, missing) {
+    const own = missing.keywords.flatMap(stemsOf);
+    const rest = query.filter((matches) => quality(matches, own) === 0);
+    const others = this.pages.filter(({ entry, owner }) => entry.kind === 'pattern' && owner !== ownerOf(missing));
+    return others.some(({ topics, names }) => [...topics, ...names].some((name) => asName(rest, name) >= QUALITY.ending));
   }
 
   /**
@@ -243,7 +260,7 @@ export class Index {
     const subject = asked.length > 0 && this.#find(rest).results.find((result) => result.score >= SCORE.topic);
     if (subject && !isAsked(subject)) return [];
     const own = asked.filter(({ owner }) => !subject || owner === ownerOf(subject.entry));
-    const score = subject || rest.length === 0 ? SCORE.cue : SCORE.bareCue;
+    const score = subject || rest.length === 0 ? SCORE.cue : SCORE.belowTopic;
     return own.map(({ entry }) => ({ entry, score, passage: entry.passages[0] }));
   }
 

@@ -1,6 +1,7 @@
 //! The way into the tab Summary, which is the story's closing page, and the way back to the story.
 
 use crate::link::Link;
+use crate::settings::Choices;
 use crate::{END, Session};
 use std::rc::Rc;
 
@@ -24,6 +25,10 @@ impl Session {
             return self;
         }
         self.left_part = before.last_part_link();
+        // The reader has not put their settings back, although the summary's run lacks them.
+        if self.is_prepared() {
+            self.choices = Choices::default();
+        }
         if !before.is_closed() && before.live.is_none() {
             let is_own_story = before.exercise.is_none() && before.place.origin().is_none();
             self.left_story = is_own_story.then(|| Rc::new(before.own_link()));
@@ -74,6 +79,15 @@ mod tests {
         let exercise = visit(&story, Link::parse("quorum?exercise=stale-read"));
         assert!(exercise.exercise.is_some());
         assert_eq!(summary_after(&exercise).link_before_summary(), Some(story.link));
+    }
+
+    #[test]
+    fn free_play_in_between_keeps_the_settings() {
+        let story = open("quorum").update(&catalog(), Action::SetParam("r", Some("2".into())));
+        let summary = summary_after(&story);
+        let free = visit(&summary, summary.free_play_link().expect("free play"));
+        let back = free.update(&catalog(), Action::BackToStory);
+        assert_eq!(back.link.param("r"), Some("2"));
     }
 
     #[test]

@@ -87,6 +87,7 @@ fn the_search_knows_use_cases_symptoms_products_and_words_for_revision() {
         ("bank transfer", "Two-phase commit"),
         ("why was my customer charged twice", "Retries and idempotency"),
         ("casandra", "Quorum reads and writes"),
+        ("zookeeper lock", "Leases"),
         ("two face commit", "Two-phase commit"),
         ("2pc pros and cons", "Summary: Two-phase commit"),
         ("kafka cheat sheet", "Summary: Message queues"),

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 type FindBookmark = fn(&str) -> Option<Link>;
 
-/// [`bookmark`], whose JSON parser a first visit does not download.
+/// The function `bookmark`, whose JSON parser a first visit does not download.
 pub const BOOKMARK: Chunk<FindBookmark> = chunk!("later__bookmark", FindBookmark, bookmark);
 
 thread_local! {

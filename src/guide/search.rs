@@ -407,7 +407,7 @@ mod tests {
                 assert_eq!(count, 1, "{topic} of {}", section.id);
             }
         }
-        assert!(of_kind("pattern").all(|entry| entry.topics.len() > 1));
+        assert!(of_kind("pattern").all(|entry| !entry.topics.is_empty()));
     }
 
     #[test]

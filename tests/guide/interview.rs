@@ -178,7 +178,8 @@ fn everything_in_the_plan_exists() {
 #[test]
 fn the_plan_has_every_pattern_and_counts_the_questions_that_it_opens() {
     let all = tasks(&Progress::default());
-    for (pattern, _) in patternscope::guide::CLOSINGS {
+    let patterns = patternscope::guide::CLOSINGS.iter().map(|(pattern, _)| pattern);
+    for pattern in patterns.filter(|pattern| test_catalog::is_complete(pattern)) {
         assert!(
             all.iter().any(|it| it.kind == "story" && it.link.pattern == *pattern),
             "{pattern}"

@@ -186,8 +186,8 @@ impl Progress {
         self.stories.iter().find(|story| story.pattern == pattern)
     }
 
-    /// Whether the learner has read the last part of the story of `pattern`, or its closing page.
-    /// Earlier versions set `done` only on that page.
+    /// Whether the learner has read the last part of the story of `pattern`. Earlier versions set
+    /// `done` only on its closing page.
     #[doc(hidden)]
     pub fn has_finished(&self, pattern: &str) -> bool {
         let story = self.story(pattern);
@@ -332,6 +332,13 @@ mod tests {
         for other in ["", "7", "{}", r#"{"version":2}"#, r#"{"version":1,"stories":7}"#] {
             assert_eq!(Progress::read(other), None, "{other}");
         }
+    }
+
+    #[test]
+    fn a_closing_page_that_an_earlier_version_saved_still_counts() {
+        let mut progress = Progress::default();
+        progress.reach_all("quorum 8 8 end - \n");
+        assert!(progress.has_finished("quorum"));
     }
 
     #[test]

@@ -19,7 +19,7 @@ pub enum Kind {
     Changed,
     /// A part of a story without chapters.
     Story,
-    /// The closing page.
+    /// The closing page, which only earlier versions have saved.
     End,
 }
 

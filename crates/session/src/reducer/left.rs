@@ -14,7 +14,8 @@ pub(crate) struct Left {
     pub part: Option<Rc<Link>>,
     /// The link and the speed at which the learner left free play.
     pub play: Option<Rc<(Link, u16)>>,
-    /// The link at which the learner left a story with settings of their own for free play.
+    /// The link at which the learner left a story with settings of their own for free play or the
+    /// summary.
     pub story: Option<Rc<Link>>,
     /// The link to the part whose button opened this run.
     pub detour: Option<Rc<Link>>,

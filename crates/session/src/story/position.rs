@@ -6,10 +6,11 @@ use crate::link::Link;
 use saved_work::progress::{Position, PositionKind, Progress};
 
 impl Session {
-    /// Returns the reader's position, if this run is a chapter or a pattern's default run.
+    /// Returns the reader's position, if this run is a chapter or a pattern's default run. The
+    /// summary has none, because it can be opened without reading the story.
     #[doc(hidden)]
     pub fn position(&self) -> Option<Position<'static>> {
-        if self.entered_at == Some(self.cursor) {
+        if self.entered_at == Some(self.cursor) || self.is_closed() {
             return None;
         }
         self.position_in_chapter().or_else(|| self.position_in_default_run())
@@ -24,7 +25,7 @@ impl Session {
     }
 
     fn position_in_chapter(&self) -> Option<Position<'static>> {
-        let (part, of) = self.place_in_story().filter(|_| !self.is_closed())?;
+        let (part, of) = self.place_in_story()?;
         // A changed chapter may end before its last written part.
         let ends_story = self.ends_chapter() && self.next_chapter().is_none();
         let part = if ends_story { of } else { part };
@@ -63,7 +64,7 @@ impl Session {
             pattern,
             part: page.number as u32,
             of: page.of as u32,
-            kind: if self.is_closed() { PositionKind::End } else { PositionKind::Story },
+            kind: PositionKind::Story,
             ends: None,
             link: String::new(),
         })

@@ -103,6 +103,16 @@ fn reading_chapters_keeps_the_progress_saved_before_they_existed() {
     let again = Progress::read(&progress.text()).expect("what was written");
     let bookmark = again.bookmark("quorum").expect("a bookmark");
     assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 20, "/quorum?at=2"));
-    read(&mut progress, "quorum?at=end");
+    read(&mut progress, "quorum?chapter=3&at=41");
     assert!(progress.story("quorum").is_some_and(|story| story.done));
+}
+
+#[test]
+fn opening_the_summary_is_no_progress() {
+    let saved = r#"{"version":1,"stories":[{"pattern":"quorum","part":7,"of":8,"done":false}]}"#;
+    for mut progress in [Progress::default(), Progress::read(saved).expect("version 1")] {
+        let before = progress.clone();
+        read(&mut progress, "quorum?at=end");
+        assert_eq!(progress, before);
+    }
 }

@@ -6,7 +6,7 @@
 
 use crate::draw::cross::cross_bounds;
 use crate::draw::{
-    Capsule, Form, Geometry, Item, Point, Progress, Rect, Scene, Shape, Subject, Text,
+    Capsule, Color, Form, Geometry, Item, Point, Progress, Rect, Scene, Shape, Subject, Text,
 };
 use crate::run::Trace;
 use crate::run::trace::{Ending, StretchKind};
@@ -101,7 +101,7 @@ fn trails(scene: &Scene) -> Vec<(&Capsule, Vec<Point>)> {
 pub fn crossed_labels(scene: &Scene) -> Vec<String> {
     let (trails, mut problems) = (trails(scene), Vec::new());
     for (capsule, points) in &trails {
-        let others = trails.iter().filter(|(other, _)| other.track != capsule.track);
+        let others = trails.iter().filter(|(other, _)| !share_track(capsule, other));
         let messages = others.map(|(other, _)| (&other.content.label, other.body()));
         let texts = scene.items.iter().flat_map(Item::texts).map(|it| (&it.content, it.bounds()));
         let crossed = messages.chain(texts).filter(|(_, it)| crosses(points, it.grown(-PADDING)));
@@ -109,6 +109,15 @@ pub fn crossed_labels(scene: &Scene) -> Vec<String> {
         problems.extend(crossed.map(|(text, _)| format!("line of “{label}” crosses “{text}”")));
     }
     problems
+}
+
+/// Whether two messages use one track, or one passes a slow, gray request on its last stretch.
+fn share_track(one: &Capsule, other: &Capsule) -> bool {
+    let passes = |message: &Capsule, slow: &Capsule| {
+        let is_slow = !slow.flight.is_reply && slow.content.color == Some(Color::Soft);
+        is_slow && [0.0, 1.0].iter().any(|end| message.track.at(*end) == slow.track.at(1.0))
+    };
+    one.track == other.track || passes(one, other) || passes(other, one)
 }
 
 /// Finds two messages that travel in opposite directions on what looks like one line.
@@ -122,7 +131,8 @@ pub fn merged_trails(scene: &Scene) -> Vec<String> {
                     && a[0].distance(b[0]) < MERGED_GAP
             };
             let shared = points.windows(2).filter(|a| others.windows(2).any(|b| opposes(a, b)));
-            if shared.count() as f64 * TRAIL_STEP > MERGED_LENGTH {
+            let is_passing = capsule.track != other.track && share_track(capsule, other);
+            if shared.count() as f64 * TRAIL_STEP > MERGED_LENGTH && !is_passing {
                 let labels = (&capsule.content.label, &other.content.label);
                 problems.push(format!("“{}” and “{}” share one line", labels.0, labels.1));
             }

@@ -35,7 +35,7 @@ impl Way<'_> {
         if is_routine(trace, step) {
             passage.earlier >= usize::from(is_routine(trace, self.end))
         } else {
-            passage.earlier >= 2 && !is_intervention(trace, step)
+            passage.earlier >= 2 && !is_intervention(trace.record(step))
         }
     }
 
@@ -44,7 +44,8 @@ impl Way<'_> {
         let last = passages.len() - 1;
         let is_needed = |index: usize| {
             let passage = &passages[index];
-            let is_cause = passage.step().is_some_and(|it| is_intervention(self.run.trace, it));
+            let is_cause =
+                passage.step().is_some_and(|it| is_intervention(self.run.trace.record(it)));
             index == 0 || index == last || is_cause && passage.earlier == 0
         };
         let worth = |&index: &usize| {

@@ -33,7 +33,7 @@ pub(super) fn is_routine(trace: &Trace, event: u32) -> bool {
         && messages.all(|id| trace.letters[*id as usize].is_routine)
 }
 
-/// Whether `event` is a request or a fault, which no earlier picture announces.
-pub(super) fn is_intervention(trace: &Trace, event: u32) -> bool {
-    matches!(trace.record(event).kind, RecordKind::Command | RecordKind::Fault | RecordKind::Fate)
+/// Whether `record` is a request or a fault, which no earlier picture announces.
+pub(super) fn is_intervention(record: &Record) -> bool {
+    matches!(record.kind, RecordKind::Command | RecordKind::Fault | RecordKind::Fate)
 }

@@ -6,7 +6,7 @@ use super::kinds::is_intervention;
 use super::plan::Goal;
 use super::sentences::reading_ms;
 use super::viewed::Viewed;
-use crate::draw::{Capsule, Form, Scene, Subject};
+use crate::draw::{Capsule, CapsuleContent, Form, Scene, Subject};
 use crate::run::trace::RecordKind;
 use std::rc::Rc;
 use view::stage::{Cast, Sequence, Transition, actors, add_landings, show_action, with_arrivals};
@@ -50,7 +50,8 @@ impl Viewed<'_> {
         let mut pictures = Pictures::between(before.clone(), rest.unwrap_or_else(|| lit.clone()));
         let actors = actors(&effects);
         // The halo goes ahead to the node that is about to act.
-        let is_announced = events.first().is_some_and(|it| !is_intervention(self.trace, *it));
+        let is_announced =
+            events.first().is_some_and(|it| !is_intervention(self.trace.record(*it)));
         pictures.waiting =
             (self.direction.clone(), if is_announced { actors.clone() } else { Vec::new() });
         let moment = goal.and_then(|goal| goal.key_moment);
@@ -115,7 +116,8 @@ fn keep_labels(before: &Scene, scene: &mut Scene) {
         if old.form == Form::Dot || new.is_hidden() || !new.flight.is_in_transit() {
             continue;
         }
-        let (content, fraction) = (old.content.clone(), new.fraction.max(old.fraction));
+        let content = CapsuleContent { color: new.content.color, ..old.content.clone() };
+        let fraction = new.fraction.max(old.fraction);
         let ahead = Capsule { content, form: old.form, fraction, ..new.clone() };
         let in_place = Capsule { fraction: old.fraction, ..ahead.clone() };
         let is_free = |kept: &Capsule| {

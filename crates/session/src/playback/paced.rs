@@ -223,7 +223,8 @@ impl Session {
 
     /// Returns the pictures of a clip that leads here from whatever is showing.
     fn own_pictures(&self) -> Option<Pictures> {
-        self.resting_picture().map(|picture| Pictures::between(picture.clone(), picture))
+        let picture = self.viewed(self.pacing.viewing, self.direction()).placed(self.cursor)?;
+        Some(Pictures::between(picture.clone(), picture))
     }
 
     /// Plays the move from `before`, which shows the previous part at the same event.

@@ -1,8 +1,9 @@
 //! Chooses the passages of a way that get a subtitle, and slows their moves down until it can be
-//! read. A short way has none. A longer one has its first and last, and is never silent for long.
-//! The other new kinds get theirs while there is time.
+//! read. A short way has none. A longer one has its first and last, tells its requests and faults,
+//! and is never silent for long. The other new kinds get theirs while there is time.
 
 use super::clip::Clip;
+use super::kinds::is_intervention;
 use super::sentences::{first_sentence, reading_ms, with_count};
 use crate::run::trace::Record;
 use std::rc::Rc;
@@ -18,19 +19,22 @@ pub(super) struct Take {
     is_told: bool,
     /// Whether the reader has not seen its kind on this way.
     is_new: bool,
+    /// Whether it is a request or a fault, which the picture alone would not explain.
+    is_cause: bool,
 }
 
 impl Take {
     /// Creates a take without a subtitle so far. `steps` is its first step, and their number.
     pub fn of(clips: Vec<Clip>, steps: Option<(&Record, usize)>, is_new: bool) -> Take {
         let words = steps.map(|(first, count)| with_count(first_sentence(&first.text), count));
-        Take { clips, words: words.map(Rc::from), is_told: false, is_new }
+        let is_cause = steps.is_some_and(|(first, _)| is_intervention(first));
+        Take { clips, words: words.map(Rc::from), is_told: false, is_new, is_cause }
     }
 
     /// Creates a take of clips that have their subtitle already.
     pub fn told(clips: Vec<Clip>) -> Take {
         let words = clips.first().and_then(|clip| clip.subtitle.clone());
-        Take { clips, words, is_told: true, is_new: false }
+        Take { clips, words, is_told: true, is_new: false, is_cause: false }
     }
 
     pub fn mute(&mut self) {
@@ -82,6 +86,7 @@ pub(super) fn add_needed(takes: &mut [Take], has_goal: bool) {
         .find(|take| take.is_new && take.words.is_some())
         .into_iter()
         .for_each(Take::tell);
+    takes.iter_mut().filter(|take| take.is_new && take.is_cause).for_each(Take::tell);
     takes.last_mut().filter(|_| has_goal).into_iter().for_each(Take::tell);
     let mut silence = 0..0;
     while silence.end < takes.len() {

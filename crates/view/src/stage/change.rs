@@ -110,7 +110,7 @@ impl Camera<'_> {
 
 /// Returns the item that gets the halo. That is the event's node if it changes. A scene may draw a
 /// node's role apart from the node, so the item that a message reaches or leaves comes next, and
-/// then any item that changes. A new item would get its halo before it appears.
+/// then any item that changes or appears.
 fn actor<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s Item> {
     let has_changed = |item: &&Item| {
         can_act(item) && before.item(&item.key).is_some_and(|old| !looks_like(old, item))
@@ -118,7 +118,9 @@ fn actor<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s It
     let node = record.node.and_then(|node| after.node(node));
     let item = node.filter(has_changed).or_else(|| receiver(record, before, after));
     let item = item.or_else(|| sender(record, after));
-    item.or_else(|| after.items.iter().find(has_changed)).or(node)
+    let is_new = |item: &&Item| can_act(item) && before.item(&item.key).is_none();
+    let item = item.or_else(|| after.items.iter().find(has_changed)).or(node);
+    item.or_else(|| after.items.iter().find(is_new))
 }
 
 /// Returns the bounds of the largest texts of `new` that `old` does not have in the same place.

@@ -20,7 +20,12 @@ const RING_GAP: f64 = 4.0;
 const SWELLING: f64 = 1.0;
 
 pub(super) fn is_halo(item: &Item) -> bool {
-    item.key.starts_with(HALO)
+    owner(item).is_some()
+}
+
+/// Returns the key of the item that `halo` surrounds, if it is a halo.
+pub(super) fn owner(halo: &Item) -> Option<&str> {
+    halo.key.strip_prefix(HALO)
 }
 
 pub(super) fn is_mark(item: &Item) -> bool {

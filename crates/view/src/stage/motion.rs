@@ -13,6 +13,7 @@
 
 use super::obstacles::vertices;
 use crate::draw::{Capsule, Geometry, Item, Point, Rect, Scene, Shape, Text};
+use std::mem::discriminant;
 
 /// Distance that a new item slides down while it fades in.
 const DROP: f64 = 8.0;
@@ -190,20 +191,20 @@ fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
     }
     let nearer = if fraction < 0.5 { from } else { to };
     let bounds = from.bounds.toward(to.bounds, fraction);
-    let shapes = if from.shapes.len() == to.shapes.len() {
-        from.shapes
-            .iter()
-            .zip(&to.shapes)
-            .map(|(from, to)| interpolate_shape(from, to, fraction))
-            .collect()
-    } else {
-        // The drawing changes halfway, but travels with the item all the way.
-        let (here, there) = (bounds.center(), nearer.bounds.center());
-        let has_moved = from.bounds.x != to.bounds.x && from.bounds.right() != to.bounds.right()
-            || from.bounds.y != to.bounds.y && from.bounds.bottom() != to.bounds.bottom();
-        let (dx, dy) = if has_moved { (here.x - there.x, here.y - there.y) } else { (0.0, 0.0) };
-        nearer.shapes.iter().map(|shape| shifted(shape, dx, dy)).collect()
+    // A shape that cannot turn into its successor changes halfway, but travels with the item.
+    let has_moved = from.bounds.x != to.bounds.x && from.bounds.right() != to.bounds.right()
+        || from.bounds.y != to.bounds.y && from.bounds.bottom() != to.bounds.bottom();
+    let (here, there) = (bounds.center(), nearer.bounds.center());
+    let (dx, dy) = if has_moved { (here.x - there.x, here.y - there.y) } else { (0.0, 0.0) };
+    let has_same_count = from.shapes.len() == to.shapes.len();
+    let shape = |(index, own): (usize, &Shape)| {
+        if has_same_count && are_comparable(&from.shapes[index], &to.shapes[index]) {
+            interpolate_shape(&from.shapes[index], &to.shapes[index], fraction)
+        } else {
+            shifted(own, dx, dy)
+        }
     };
+    let shapes = nearer.shapes.iter().enumerate().map(shape).collect();
     Item {
         key: to.key.clone(),
         bounds,
@@ -213,6 +214,11 @@ fn interpolate_item(from: &Item, to: &Item, fraction: f64) -> Item {
         is_backdrop: to.is_backdrop,
         opacity: lerp(from.opacity, to.opacity, fraction),
     }
+}
+
+fn are_comparable(from: &Shape, to: &Shape) -> bool {
+    let anchor = |shape: &Shape| shape.as_text().map(|text| text.anchor);
+    discriminant(&from.geometry) == discriminant(&to.geometry) && anchor(from) == anchor(to)
 }
 
 /// Interpolates position, size, angles and numbers. Colors switch halfway, and CSS blends them.
@@ -238,7 +244,7 @@ fn interpolate_shape(from: &Shape, to: &Shape, fraction: f64) -> Shape {
             *center = a.toward(*b, fraction);
             *degrees = (lerp(ends_a.0, ends_b.0, fraction), lerp(ends_a.1, ends_b.1, fraction));
         }
-        (Geometry::Text(a), Geometry::Text(b), Geometry::Text(text)) if a.anchor == b.anchor => {
+        (Geometry::Text(a), Geometry::Text(b), Geometry::Text(text)) => {
             text.at = a.at.toward(b.at, fraction);
             text.size = lerp(a.size, b.size, fraction);
             if let Some(content) =

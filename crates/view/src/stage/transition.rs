@@ -77,7 +77,10 @@ impl Transition {
             }
         };
         for (item, pair) in paired(&from.items, &to.items).filter(|(_, (old, new))| old != new) {
-            let turn = cast.turn_of(item, pair);
+            // The halo of a new item appears with that item.
+            let is_early = halo::owner(item)
+                .is_some_and(|key| from.item(key).is_none() && to.item(key).is_some());
+            let turn = if is_early { Turn::Own } else { cast.turn_of(item, pair) };
             let Some((old, new)) = staying(pair) else {
                 add(item.key.clone(), turn, pair);
                 continue;
@@ -89,7 +92,8 @@ impl Transition {
                 add(path.clone(), cast.declared_turn(&path).unwrap_or(turn), pair);
             }
         }
-        let mut ends = [flights.arrival_ms.max(OPENING_MS); 5];
+        let opening_ms = if is_used[Turn::Opening as usize] { OPENING_MS } else { 0.0 };
+        let mut ends = [flights.arrival_ms.max(opening_ms); 5];
         let share = if cast.is_repeat { REPEAT_SHARE } else { 1.0 };
         for (index, ms) in (1..).zip(TURN_MS) {
             ends[index] = ends[index - 1] + if is_used[index] { share * ms } else { 0.0 };
@@ -100,12 +104,12 @@ impl Transition {
     /// Returns the duration at normal speed.
     pub fn ms(&self) -> f64 {
         let departed = self.ends[Turn::Speech as usize] + self.flights.departure_ms;
-        departed.max(self.ends[0] + LANDING_MS).max(self.flights.drift_ms)
+        departed.max(self.ends[0].max(OPENING_MS) + LANDING_MS).max(self.flights.drift_ms)
     }
 
     /// Whether nothing happens in it that takes time to watch.
     pub fn is_empty(&self) -> bool {
-        self.ms() <= OPENING_MS + LANDING_MS
+        self.flights == Flights::default() && self.ends[Turn::Speech as usize] <= OPENING_MS
     }
 
     /// Returns the picture `ms` milliseconds into the move. `from` may be a frame of an earlier

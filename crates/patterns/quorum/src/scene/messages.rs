@@ -1,5 +1,5 @@
 //! Draws the messages in flight, with their colors and labels, such as "ACK" or "Write v2". A message
-//! that has outlived its request is dimmed, and a reply that counts lands on its slot. The paths
+//! that has outlived its request turns gray, and a reply that counts lands on its slot. The paths
 //! (tracks) from a coordinator to the clinics are drawn only for the most recent request.
 
 use super::clinic::is_current;
@@ -15,9 +15,6 @@ use crate::engine::message::{Message, OpKind};
 use crate::engine::record::{Copy, letter};
 use crate::lesson::SentMessage;
 use crate::sim::{NodeId, OpId};
-
-/// The opacity of a message that has outlived its request.
-const DIMMED: f64 = 0.55;
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let side = ctx.requests.active();
@@ -50,7 +47,12 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         }
         let (mut track, mut content) = (track(ctx, &sent), capsule_content(ctx, sent.message));
         if let Some((_, toward)) = passed_clinic(&sent).filter(|(it, _)| slow_to.contains(it)) {
-            track = ctx.layout.behind_slow_write(track, toward);
+            if ctx.layout.is_wide() || delivery.is_reply {
+                track = ctx.layout.behind_slow_write(track, toward);
+            } else {
+                // A phone's track has room for only one label.
+                content = CapsuleContent { color: content.color, ..CapsuleContent::default() };
+            }
         }
         if ctx.layout.clinic(NodeId(0)).width < 100.0 || ctx.layout.has_two_lanes {
             // A full label would cover the neighboring tracks.
@@ -66,15 +68,15 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if let Some(slot) = slot_of(ctx, delivery, sent.message) {
             track = track.line_to(slot);
         }
-        let is_dimmed = is_obsolete(ctx, delivery, sent.message);
-        let is_forgotten = is_dimmed && (ctx.layout.has_two_lanes || !is_latest(ctx, sent.message));
-        if is_forgotten {
-            content = CapsuleContent { color: content.color, ..CapsuleContent::default() };
+        if is_obsolete(ctx, delivery, sent.message) {
+            let has_label = !ctx.layout.has_two_lanes && is_latest(ctx, sent.message);
+            content = if has_label {
+                content.colored(Color::Soft)
+            } else {
+                CapsuleContent { color: content.color, ..CapsuleContent::default() }
+            };
         }
         scene.deliver(delivery, track, content);
-        if let Some(capsule) = scene.capsules.last_mut().filter(|_| is_dimmed && !is_forgotten) {
-            capsule.opacity = DIMMED;
-        }
     }
 }
 

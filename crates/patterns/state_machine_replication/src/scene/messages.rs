@@ -49,25 +49,20 @@ pub(super) fn add_messages(
         let is_lost = flight.progress == Progress::Lost;
         let track = ctx.layout.track(sent.from, sent.to);
         let is_internal = sent.from.max(sent.to).0 < ctx.raft.nodes;
-        let partition = partition.filter(|_| ctx.shot.is_cut(sent.from, sent.to));
-        let crossing = |line: &PartitionLine| {
-            if is_internal { line.crossing(&track) } else { line.meeting(ctx, &track) }
-        };
+        let partition = partition.filter(|_| is_internal && ctx.shot.is_cut(sent.from, sent.to));
         let is_dot = content.label.is_empty();
-        match partition.and_then(crossing) {
+        match partition.and_then(|it| it.crossing(&track)) {
             // Do not draw a dot (a routine message) that is lost at the partition. The cross on the
             // cut track already shows where it ends.
             Some(_) if is_lost && is_dot => {}
             // In a chapter, the same goes for a capsule that does not fit before the partition.
             Some(share)
                 if is_lost
-                    && is_internal
                     && ctx.shot.has_cue(GUIDED)
                     && share * track.length() < LOST_CAPSULE_ROOM => {}
             Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), content),
-            Some(share) if (is_dot || !is_internal) && flight.is_in_transit() => {
-                let gap = if is_dot { 16.0 } else { LOST_CAPSULE_ROOM };
-                let rest = ((1.0 - share) * track.length() + gap).min(track.length());
+            Some(share) if is_dot && flight.is_in_transit() => {
+                let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
                 scene.send(flight, track.resting_before_end(rest), content);
             }
             _ if flight.progress == Progress::Arrived && lingers(ctx, &sent) => {}

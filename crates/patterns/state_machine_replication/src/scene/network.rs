@@ -40,8 +40,7 @@ impl PartitionLine {
         let raft = ctx.raft;
         let is_stranded = |id: NodeId| {
             let mut own = raft.servers().filter(|node| !ctx.shot.is_cut(*node, id)).peekable();
-            own.peek().is_some()
-                && own.all(|node| self.meeting(ctx, &ctx.layout.track(node, id)).is_some())
+            own.peek().is_some() && own.all(|node| self.meets(ctx, &ctx.layout.track(node, id)))
         };
         let are_shown = ctx.shot.has_cue(GUIDED) && observers::have_fault(ctx);
         are_shown && [raft.stream(), raft.operators()].into_iter().any(is_stranded)
@@ -102,12 +101,10 @@ impl PartitionLine {
         })
     }
 
-    /// Returns the fraction of a track's length at which it crosses the whole line, if it does.
-    pub fn meeting(&self, ctx: &SceneContext<'_>, track: &Track) -> Option<f64> {
-        let (corners, share) = (self.corners(ctx), |step: u32| f64::from(step) / 24.0);
-        let crosses =
-            |step: &u32| separates(&corners, track.at(share(*step)), track.at(share(step + 1)));
-        (0..24).find(crosses).map(share)
+    /// Whether `track` crosses the whole line anywhere.
+    fn meets(&self, ctx: &SceneContext<'_>, track: &Track) -> bool {
+        let (corners, at) = (self.corners(ctx), |step: u32| track.at(f64::from(step) / 12.0));
+        (0..12).any(|step| separates(&corners, at(step), at(step + 1)))
     }
 
     fn item(&self, ctx: &SceneContext<'_>) -> Item {
@@ -282,7 +279,7 @@ pub(super) fn add_tracks(
                 Shape::rect(badge, 10.0).solid(Color::Answer),
                 Sign::Check.shape(at, Color::On, 0.8),
             ]));
-        } else if ctx.is_live() || !partition.is_some_and(|it| it.meeting(ctx, &track).is_some()) {
+        } else if ctx.is_live() || !partition.is_some_and(|it| it.meets(ctx, &track)) {
             // A working connection that crosses the partition line would look cut.
             scene.add(track.idle(format!("track-{key}")));
         }

@@ -67,24 +67,26 @@ fn only_a_later_date_is_an_extension_in_any_format() {
     ] {
         let book = without_work(&worksheet(&[earlier, later, earlier]));
         assert_eq!(totals(&book), "0?0", "{later}");
-        assert!(!warns_of(&book, "Due date"), "{later}: {:?}", book.warnings);
-        assert_eq!(totals(&without_work(&worksheet(&[later, earlier, later]))), "000", "{later}");
+        assert!(warns_of(&book, &format!("“{earlier}”, “{later}”")), "{:?}", book.warnings);
+        assert_eq!(totals(&without_work(&worksheet(&[later, earlier, later]))), "?0?", "{later}");
     }
 }
 
 #[test]
-fn unclear_dates_name_their_column_and_give_no_doubtful_zero() {
+fn several_or_unclear_dates_name_their_column_and_give_no_doubtful_zero() {
     for (dates, expected) in [
         (&[FEBRUARY, DECEMBER][..], "?0"),
         (&[DECEMBER, JANUARY, FEBRUARY, FEBRUARY], "0???"),
+        (&[DECEMBER, DECEMBER, JANUARY, FEBRUARY], "00??"),
+        (&[DECEMBER, DECEMBER, FEBRUARY, FEBRUARY, FEBRUARY], "00???"),
         (&[DECEMBER, DECEMBER, ""], "00?"),
-        (&["", "", FEBRUARY], "00?"),
-        (&[DECEMBER, DECEMBER, "after the break"], "00?"),
-        (&[DECEMBER, DECEMBER, "1 February, 5:00 PM"], "00?"),
-        (&["week 5", "week 5", "week 7"], "00?"),
+        (&["", "", FEBRUARY], "???"),
+        (&[DECEMBER, DECEMBER, "after the break"], "???"),
+        (&[DECEMBER, DECEMBER, "1 February, 5:00 PM"], "???"),
+        (&["week 5", "week 5", "week 7"], "???"),
         (&["week 5", "week 7"], "??"),
         (&["2/1/2027", "2/1/2027", "1/2/2027", "3/3/2026"], "???0"),
-        (&["2/1/2027", "2/1/2027", "1/2/2027"], "00?"),
+        (&["2/1/2027", "2/1/2027", "1/2/2027"], "???"),
     ] {
         let book = without_work(&worksheet(dates));
         assert_eq!(totals(&book), expected, "{dates:?}");
@@ -94,16 +96,42 @@ fn unclear_dates_name_their_column_and_give_no_doubtful_zero() {
 }
 
 #[test]
-fn clear_dates_need_no_warning() {
+fn a_single_date_needs_no_warning() {
     for (dates, expected) in [
         (&["", ""][..], "00"),
         (&[DECEMBER, "2026-12-18 17:00"], "00"),
-        (&[DECEMBER, DECEMBER, JANUARY, FEBRUARY], "00??"),
+        (&["week 5", "week 5"], "00"),
     ] {
         let book = without_work(&worksheet(dates));
         assert_eq!(totals(&book), expected, "{dates:?}");
         assert!(!warns_of(&book, "Due date"), "{dates:?}");
     }
+}
+
+/// Gives the student `name` the remark that Moodle adds after their own due date.
+fn with_overdue(list: &str, name: &str) -> String {
+    let status = format!("{name},No submission");
+    list.replace(&status, &format!("{status} - Assignment is overdue by: 2 days 3 hours"))
+}
+
+#[test]
+fn an_overdue_status_settles_its_date_and_the_earlier_ones() {
+    let list = worksheet(&[DECEMBER, JANUARY, JANUARY, FEBRUARY, ""]);
+    for (name, expected) in [("Ada", "0????"), ("Bo", "000??"), ("Di", "0000?"), ("Ed", "????0")] {
+        assert_eq!(totals(&without_work(&with_overdue(&list, name))), expected, "{name}");
+    }
+    let book = without_work(&with_overdue(&worksheet(&[DECEMBER, FEBRUARY]), "Bo"));
+    assert!(totals(&book) == "00" && !warns_of(&book, "Due date"), "{:?}", book.warnings);
+    let list = "Name,Status,Due date\nAda,Overdue,2027-01-04\nBo,Not overdue,2027-01-05";
+    assert_eq!(totals(&without_work(list)), "0?");
+}
+
+#[test]
+fn the_larger_group_with_a_later_date_stays_out_of_the_import() {
+    let list = worksheet(&[DECEMBER, DECEMBER, FEBRUARY, FEBRUARY, FEBRUARY]);
+    let filled = fill(STALE, &list, &[("Cy_3_assignsubmission_file/a.txt", RIGHT)], ["Grade", ""]);
+    assert_eq!(column(&filled, "Full name"), ["Ada", "Bo", "Cy"]);
+    assert_eq!(column(&filled, "Grade"), ["0", "0", "1"]);
 }
 
 #[test]
@@ -120,7 +148,19 @@ fn the_column_is_found_by_moodles_layout_or_by_its_heading() {
 
 #[test]
 fn a_later_cut_off_date_is_an_extension() {
-    let list = worksheet(&[JANUARY, JANUARY, FEBRUARY]);
-    let list = list.replace(",,\"", &format!(",,\"{DECEMBER}\",\"")).replace("\",,,", "\",,");
-    assert_eq!(totals(&without_work(&list)), "00?");
+    for (dates, expected) in
+        [([JANUARY, JANUARY, FEBRUARY], "00?"), ([JANUARY, FEBRUARY, FEBRUARY], "0??")]
+    {
+        let list = worksheet(&dates);
+        let list = list.replace(",,\"", &format!(",,\"{DECEMBER}\",\"")).replace("\",,,", "\",,");
+        assert_eq!(totals(&without_work(&list)), expected);
+        assert_eq!(totals(&without_work(&with_overdue(&list, "Cy"))), expected);
+    }
+}
+
+#[test]
+fn a_cut_off_date_that_follows_a_passed_due_date_is_no_extension() {
+    let list = "Name,Status,Due date,Cut-off date\nAda,Overdue,2027-01-04,2027-01-11\n\
+                Bo,Overdue,2027-02-01,2027-02-08";
+    assert_eq!(totals(&without_work(list)), "00");
 }

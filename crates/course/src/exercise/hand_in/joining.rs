@@ -36,19 +36,32 @@ impl Holds {
     fn new(list: &List) -> Holds {
         let mut holds = Holds::default();
         for table in Table::all(list) {
-            let mut extended = table.extended_lines();
+            let mut later_but_passed = SortedSet::new();
             if let Some(column) = table.due_date {
-                let dates = Comparison::new(&table, column);
-                extended.extend(dates.lines(Due::Later));
-                holds.add(dates.lines(Due::Unclear), UNCLEAR_DUE_DATE);
-                holds.warnings.extend(dates.warning(table.heading(column)));
+                let dates = Comparison::new(&table, column, &table.overdue_lines());
+                let warning = dates.warning(table.heading(column));
+                holds.add_dated(dates.lines(Due::Unclear), UNCLEAR_DUE_DATE, &warning);
+                holds.add_dated(dates.lines(Due::Later), EXTENSION, &warning);
+                later_but_passed.extend(dates.lines(Due::LaterButPassed));
             }
             if let Some(column) = table.cut_off_date {
-                extended.extend(Comparison::new(&table, column).lines(Due::Later));
+                let dates = Comparison::new(&table, column, &SortedSet::new());
+                let mut later = dates.lines(Due::Later);
+                // A later due date brings a later cut-off date, which is no further extension.
+                later.retain(|line| !later_but_passed.contains(line));
+                holds.add_dated(later, EXTENSION, &dates.warning(table.heading(column)));
             }
-            holds.add(extended, EXTENSION);
+            holds.add(table.extended_lines(), EXTENSION);
         }
         holds
+    }
+
+    /// Like [`Holds::add`], and adds the `warning` about their column if there are any `lines`.
+    fn add_dated(&mut self, lines: Vec<u32>, reason: &'static str, warning: &str) {
+        if !lines.is_empty() && self.warnings.iter().all(|it| it != warning) {
+            self.warnings.push(warning.to_string());
+        }
+        self.add(lines, reason);
     }
 
     fn add(&mut self, lines: Vec<u32>, reason: &'static str) {
@@ -77,7 +90,7 @@ impl List {
     /// Leaves the students without work ungraded, if it may be elsewhere or still to come.
     fn hold_missing_work(&mut self, files: &[Uploaded], claim: ClaimFn<'_>) {
         let holds = Holds::new(self);
-        if !self.has_unknown_work && holds.reasons.is_empty() && holds.warnings.is_empty() {
+        if !self.has_unknown_work && holds.reasons.is_empty() {
             return;
         }
         let key = |row: &HandIn| row.identity(claim).key;

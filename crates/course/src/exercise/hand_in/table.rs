@@ -34,6 +34,8 @@ const NEGATIONS: &str = "no not nicht keine non pas não niet";
 const STATUS_SEPARATOR: &str = " - ";
 const EXTENSION_WORDS: &str = "extension extensions extended verlängerung fristverlängerung \
     verlängert prolongation prórroga ampliado prorrogação proroga uitstel";
+/// Words of the remark that Moodle adds to a status once the student's own due date has passed.
+const OVERDUE_WORDS: &str = "overdue überfällig retard retrasada atrasada ritardo";
 
 /// Headings of the column of due dates. In other languages, Moodle's layout shows which it is.
 const DUE_HEADINGS: [&str; 10] = [
@@ -238,6 +240,15 @@ impl<'l> Table<'l> {
             lines.extend(self.rows().filter(|row| grants(row.cell(at))).map(|row| row.line));
         }
         lines
+    }
+
+    /// Returns the lines of the rows whose status says that the work is overdue.
+    pub(super) fn overdue_lines(&self) -> SortedSet<u32> {
+        let affirms = |part: &str| has(part, OVERDUE_WORDS) && !has(part, NEGATIONS);
+        let is_overdue = |row: &&HandIn| {
+            self.status.is_some_and(|at| row.cell(at).split(STATUS_SEPARATOR).any(affirms))
+        };
+        self.rows().filter(is_overdue).map(|row| row.line).collect()
     }
 
     /// Whether Moodle would ignore a new grade in `row`.

@@ -1,15 +1,13 @@
 //! `Draft`, the parsed but unordered events of one execution (one run of the logged system).
-//! Several files become one execution unless they look like separate runs. A log with too many
-//! events is truncated. The user gets a note when files are merged or split, or events are cut.
+//! Several files become one execution unless they look like separate runs. The user gets a note
+//! when files are merged or split.
 //!
-//! `merge_files.rs` collects the drafts of the files.
+//! `merge_files.rs` collects the drafts of the files, and `truncate.rs` cuts a long one.
 
-use super::EVENTS_MAX;
 use super::edge::Edge;
-use super::entry::{Entry, excerpt};
+use super::entry::Entry;
 use super::notes::Notes;
-use crate::lesson::{pluralize, with_thousands_separators};
-use crate::sim::sorted::{SortedSet, sort_by};
+use crate::sim::sorted::sort_by;
 
 /// An execution as a format's parser produces it, with its entries not yet ordered.
 #[derive(Debug, Default)]
@@ -90,36 +88,6 @@ impl Draft {
         drafts.retain(|draft| !draft.entries.is_empty());
         drafts.last_mut().into_iter().for_each(|last| last.omitted = self.omitted);
         drafts
-    }
-
-    /// Cuts the entries to the event limit, and reports what is lost.
-    pub(super) fn truncate(&mut self) {
-        let rest = self.entries.split_off(self.entries.len().min(EVENTS_MAX));
-        if rest.is_empty() && self.omitted == 0 {
-            return;
-        }
-        self.edges.retain(|edge| edge.from.max(edge.to) < EVENTS_MAX as u32);
-        let mut hosts: Vec<&str> = self.entries.iter().map(|it| it.host.as_str()).collect();
-        sort_by(&mut hosts, Ord::cmp);
-        let missing_hosts = rest.iter().map(|it| it.host.as_str());
-        let missing_hosts =
-            missing_hosts.filter(|host| hosts.binary_search(host).is_err()).take(1_000);
-        let missing_hosts: Vec<String> = missing_hosts
-            .collect::<SortedSet<&str>>()
-            .iter()
-            .take(3)
-            .map(|it| excerpt(it))
-            .collect();
-        let missing_hosts = match missing_hosts[..] {
-            [] => String::new(),
-            _ => format!(" Some hosts have no lane at all, such as {}.", missing_hosts.join(", ")),
-        };
-        let limit = with_thousands_separators(EVENTS_MAX);
-        self.notes.add_general(format!(
-            "The log is too long, so only the first {limit} events are shown. Left out: \
-             {}.{missing_hosts}",
-            pluralize((rest.len() + self.omitted) as u64, "event"),
-        ));
     }
 
     /// Reverses the entries of a log that starts with its newest event.

@@ -10,8 +10,9 @@ use super::mentions::Key;
 use super::notes::{Note, Notes};
 use super::time_slices::yield_now;
 use super::times::missing::{fill_gaps, read_times};
-use super::times::skew::{report_skew, sort_lanes};
+use super::times::skew::{is_newest_first, report_skew, sort_lanes};
 use super::trace_builder::TraceBuilder;
+use super::truncate::{LeftOut, truncate};
 use super::{clocks, instances, message_pairs, message_rows, order, request_ids};
 use crate::lesson::{pluralize, with_thousands_separators};
 use crate::run::Trace;
@@ -78,18 +79,22 @@ pub(super) async fn build_all(
     }
     let mut executions = Vec::new();
     for mut draft in drafts {
-        draft.truncate();
+        let left_out = truncate(&mut draft, &shared.files).await?;
         let mut notes = shared.clone();
         notes.append(std::mem::take(&mut draft.notes), 0);
         if draft.entries.is_empty() {
             return Err("No row names a host, so the log has no events.".to_string());
         }
-        executions.push(build(draft, notes).await?);
+        executions.push(build(draft, &left_out, notes).await?);
     }
     Ok(executions)
 }
 
-async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> {
+async fn build(
+    mut draft: Draft,
+    left_out: &LeftOut,
+    mut notes: Notes,
+) -> Result<Execution, String> {
     yield_now().await;
     let numbers = strip_event_numbers(&mut draft.entries);
     let mut known = read_times(&draft.entries, &mut notes).await;
@@ -127,7 +132,8 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
     let is_connected = has_clocks || has_ids || has_all_edges || !edges.is_empty();
     // Match sends to receipts by their content only if the log has nothing better to link events.
     let key = if is_connected { Key::Id } else { Key::Content };
-    let mut pairs = message_pairs::pair(&entries, &hosts, chronology, key, &mut notes).await;
+    let mut pairs =
+        message_pairs::pair(&entries, &hosts, chronology, key, left_out, &mut notes).await;
     if !has_clocks && pairs.edges.is_empty() {
         pairs.unreceived.extend(message_rows::lost_sends(&entries).await);
     }
@@ -179,10 +185,4 @@ fn strip_event_numbers(entries: &mut [Entry]) -> Option<Vec<u32>> {
         numbers.push(number);
     }
     Some(numbers)
-}
-
-/// Whether the times descend, as they do in the results of a log search.
-fn is_newest_first(times: &[Option<i64>]) -> bool {
-    let known = || times.iter().flatten();
-    known().next() > known().last() && known().is_sorted_by(|earlier, later| earlier >= later)
 }

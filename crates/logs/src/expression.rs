@@ -13,11 +13,12 @@ use super::columns::{Meaning, meanings};
 use super::draft::Draft;
 use super::entry::{Entry, excerpt};
 use super::formats::{Guess, sample};
+use super::limits::RECORDS_MAX;
 use super::notes::Notes;
 use super::time_slices::{block_on, checkpoint};
 use super::times::split_leading;
 use super::words::is_level;
-use super::{EVENTS_MAX, FIELDS_MAX, Log, execution};
+use super::{FIELDS_MAX, Log, execution};
 use crate::lesson::with_thousands_separators;
 use serde::{Deserialize, Serialize};
 
@@ -204,7 +205,7 @@ impl Search {
             event: event.to_string(),
             between: between.unwrap_or(default).to_string(),
             names,
-            most: EVENTS_MAX,
+            most: RECORDS_MAX,
         })
     }
 
@@ -238,7 +239,8 @@ impl Search {
         let meanings = meanings(&self.names);
         let mut drafts = Vec::new();
         for part in found.parts.into_iter().filter(|part| !part.matches.is_empty()) {
-            let mut draft = Draft { name: part.name.trim().to_string(), ..Draft::default() };
+            let name = part.name.trim().to_string();
+            let mut draft = Draft { name, omitted: usize::from(part.more), ..Draft::default() };
             for (at, Match(line, _, groups)) in part.matches.into_iter().enumerate() {
                 checkpoint(at).await;
                 let mut entry = Entry { line, ..Entry::default() };
@@ -256,7 +258,7 @@ impl Search {
         Ok(drafts)
     }
 
-    /// Reports the lines that belong to no match, and those after the event limit.
+    /// Reports the lines that belong to no match, and those after the last match that is read.
     async fn report_unmatched(&self, found: &Found, notes: &mut Notes) {
         let mut matches = found.parts.iter().flat_map(|part| &part.matches).peekable();
         let (mut part, mut unread) = (0, 0);
@@ -278,9 +280,9 @@ impl Search {
             }
         }
         if found.parts.iter().any(|part| part.more) {
-            let limit = with_thousands_separators(EVENTS_MAX);
+            let limit = with_thousands_separators(RECORDS_MAX);
             notes.add_general(format!(
-                "The log is too long, so only the first {limit} events are shown. Lines left out \
+                "The log is too long, so only its first {limit} events are read. Lines left out \
                  after them: {unread}."
             ));
         }

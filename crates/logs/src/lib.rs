@@ -57,6 +57,7 @@ mod tests;
 mod time_slices;
 mod times;
 mod trace_builder;
+mod truncate;
 mod words;
 
 pub use columns::{Columns, Meaning};

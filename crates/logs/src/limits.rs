@@ -7,6 +7,11 @@
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
 /// Maximum number of events in one execution. Later ones are left out.
 pub const EVENTS_MAX: usize = 50_000;
+/// Maximum number of rows, spans or matches that are read. All must be read to find the earliest
+/// events, so this only guards memory against a file of tiny records.
+pub(super) const RECORDS_MAX: usize = 1_000_000;
+/// Maximum number of items that are read from a list inside one record.
+pub(super) const ITEMS_MAX: usize = 2 * EVENTS_MAX;
 /// Maximum number of hosts in one execution. A log with more is refused.
 pub const HOSTS_MAX: usize = 10_000;
 /// Maximum number of distinct field names. Further fields are left out.

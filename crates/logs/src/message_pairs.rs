@@ -14,6 +14,7 @@ use super::mentions::{Key, Mention, correct_roles, is_addressed, leaves_log, men
 use super::message_rows::TO_ITSELF;
 use super::notes::Notes;
 use super::time_slices::{checkpoint, yield_now};
+use super::truncate::LeftOut;
 use crate::lesson::pluralize;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
@@ -52,11 +53,13 @@ pub(super) struct Pairs {
 }
 
 /// Pairs the sends and receipts in `entries`, whose chronological order is given by `times`.
+/// A message whose other end may be in `left_out` is not reported.
 pub(super) async fn pair(
     entries: &[Entry],
     hosts: &Hosts,
     times: &[i64],
     key: Key,
+    left_out: &LeftOut,
     notes: &mut Notes,
 ) -> Pairs {
     let (mut mentions, mut pairs) = (Vec::new(), Pairs::default());
@@ -83,6 +86,9 @@ pub(super) async fn pair(
     }
     (pairs.outbound, pairs.unreceived) =
         pairs.unreceived.iter().partition(|at| leaves_log(entries, hosts, &entries[**at as usize]));
+    for unpaired in [&mut pairs.unreceived, &mut pairs.receipts_without_send] {
+        unpaired.retain(|at| !left_out.may_pair_with(&entries[*at as usize]));
+    }
     if key == Key::Content {
         if pairs.edges.is_empty() {
             if pairs.ambiguous.is_empty() && hosts.count > 1 && has_both_ends(entries).await {

@@ -2,11 +2,11 @@
 //! receiver gets a receive event and an arrow. A dropped or lost message has no arrow. Neither has
 //! a message to `*`, to `all` or to the sender itself.
 
-use super::EVENTS_MAX;
 use super::columns::{Meaning, leaf, rank};
 use super::draft::Draft;
 use super::edge::{Edge, EdgeKind};
 use super::entry::{Entry, excerpt};
+use super::limits::RECORDS_MAX;
 use super::time_slices::checkpoint;
 use super::words::{is_in, prefix, words};
 use crate::sim::sorted::SortedSet;
@@ -44,7 +44,7 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
         // of the text, so that a long list of receivers cannot multiply the log's size.
         let receipt = if !is_delivered {
             Entry { clock: None, ..row.clone() }
-        } else if draft.entries.len() < EVENTS_MAX {
+        } else if draft.entries.len() < RECORDS_MAX {
             let (text, when) = (prefix(&row.text).into(), prefix(&row.when).into());
             Entry { line: row.line, text, when, ..Entry::default() }
         } else {

@@ -7,15 +7,12 @@ use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf};
 use super::direction::{Role, role};
 use super::draft::Draft;
 use super::entry::{Entry, excerpt, is_blank};
+use super::limits::{FIELDS_MAX, RECORDS_MAX};
 use super::message_rows::add_message;
 use super::notes::{Files, Notes};
 use super::time_slices::checkpoint;
-use super::{EVENTS_MAX, FIELDS_MAX};
 use crate::sim::sorted::{SortedMap, sort_by};
 
-/// Maximum number of rows to keep. This exceeds the event limit because some rows may not be
-/// events.
-pub(super) const ROWS_MAX: usize = 2 * EVENTS_MAX;
 /// Maximum length of a column name, in bytes.
 const NAME_MAX: usize = 200;
 
@@ -39,7 +36,7 @@ pub(super) struct Table {
     pub(super) names: Vec<String>,
     index: SortedMap<String, usize>,
     pub(super) rows: Vec<Row>,
-    /// Number of records beyond [`ROWS_MAX`].
+    /// Number of records beyond [`RECORDS_MAX`].
     pub(super) omitted: usize,
     /// The index of the host column, if the format or `host::choose` has fixed it. Otherwise
     /// the host column is inferred.
@@ -70,7 +67,7 @@ impl Table {
 
     /// Returns whether the table is full. If it is, also counts one more record as omitted.
     pub(super) fn overflows(&mut self) -> bool {
-        let is_full = self.rows.len() >= ROWS_MAX;
+        let is_full = self.rows.len() >= RECORDS_MAX;
         self.omitted += usize::from(is_full);
         is_full
     }

@@ -7,13 +7,13 @@ use super::lines::Fields;
 use super::spans::{Kind, Span};
 use crate::instances::{ATTRIBUTES, RESOURCE};
 use crate::lesson::pluralize;
+use crate::limits::{FIELDS_MAX, ITEMS_MAX, RECORDS_MAX};
 use crate::notes::Notes;
 use crate::sim::sorted::sort_by;
-use crate::table::{ROWS_MAX, Table};
+use crate::table::Table;
 use crate::time_slices::{checkpoint, yield_now};
 use crate::times::format_unix;
 use crate::words::prefix;
-use crate::{EVENTS_MAX, FIELDS_MAX};
 use std::rc::Rc;
 
 // Throughout this file, a string with spaces lists alternative names for one JSON member.
@@ -44,7 +44,7 @@ impl Process {
 pub(super) struct TraceReader<'t> {
     lines: LineCounter<'t>,
     spans: Vec<Span>,
-    /// Number of spans that were skipped because `EVENTS_MAX` had been reached.
+    /// Number of spans that were skipped because `RECORDS_MAX` had been reached.
     omitted: usize,
     is_trace: bool,
     has_metrics: bool,
@@ -137,7 +137,7 @@ impl<'t> TraceReader<'t> {
     fn add(&mut self, source: &str, span: Option<Span>, notes: &mut Notes) {
         let line = self.lines.line(source);
         match span {
-            Some(_) if self.spans.len() >= EVENTS_MAX => self.omitted += 1,
+            Some(_) if self.spans.len() >= RECORDS_MAX => self.omitted += 1,
             Some(span) => self.spans.push(Span { line, ..span }),
             None => notes.add_line(line, "this span has no start time, so it is left out."),
         }
@@ -269,7 +269,7 @@ fn otlp(span: &Object<'_>, process: &Process) -> Option<Span> {
         kind: Kind::parse(&span.text("kind")),
         start,
         end: nanos(span, "endTimeUnixNano end_time_unix_nano", 1),
-        events: span.list("events").take(ROWS_MAX).map(Object::new).filter_map(event).collect(),
+        events: span.list("events").take(ITEMS_MAX).map(Object::new).filter_map(event).collect(),
         links: span.list("links").map(|it| link(&Object::new(it))).collect(),
         fields,
         ..Span::default()
@@ -329,7 +329,7 @@ fn jaeger(span: &Object<'_>, processes: &[(String, Process)]) -> Option<Span> {
         kind: Kind::parse(&find(&fields, "span.kind").unwrap_or_default()),
         start,
         end: start.checked_add(nanos(span, "duration", 1_000).unwrap_or(0)),
-        events: span.list("logs").take(ROWS_MAX).map(Object::new).filter_map(event).collect(),
+        events: span.list("logs").take(ITEMS_MAX).map(Object::new).filter_map(event).collect(),
         links: references
             .iter()
             .filter(|it| !parent.is_some_and(|parent| std::ptr::eq(parent, *it)))
@@ -367,7 +367,7 @@ fn zipkin(span: &Object<'_>) -> Option<Span> {
         end: nanos(span, "duration", 1_000).and_then(|it| start.checked_add(it)),
         events: span
             .list("annotations")
-            .take(ROWS_MAX)
+            .take(ITEMS_MAX)
             .map(Object::new)
             .filter_map(event)
             .collect(),

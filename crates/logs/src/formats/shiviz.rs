@@ -26,9 +26,9 @@ use crate::entry::Entry;
 use crate::expression::{
     BANNER, Expressions, Search, UNMATCHED_LINE_NOTE, is_banner, name_executions,
 };
+use crate::limits::ITEMS_MAX;
 use crate::notes::Notes;
 use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::table::ROWS_MAX;
 use crate::time_slices::checkpoint;
 use crate::times::{TimeFormat, split_leading, time_format};
 use crate::words::prefix;
@@ -151,7 +151,7 @@ async fn split(text: &str, first_line: u32) -> Vec<Execution<'_>> {
             && clock.iter().any(|(name, _)| name == host)
         {
             execution.clock_count += 1;
-            for (name, _) in clock.iter().take(ROWS_MAX.saturating_sub(execution.hosts.len())) {
+            for (name, _) in clock.iter().take(ITEMS_MAX.saturating_sub(execution.hosts.len())) {
                 if !execution.hosts.contains(name) && execution.hosts.len() <= crate::HOSTS_MAX {
                     execution.hosts.insert(name.clone());
                 }

@@ -5,6 +5,7 @@ mod counters_and_labels;
 mod directions;
 mod lanes;
 mod loggers;
+mod long_logs;
 mod maelstrom;
 mod helpers;
 mod formats;

@@ -61,3 +61,9 @@ pub(crate) fn report_skew(
         });
     }
 }
+
+/// Whether the times descend, as they do in the results of a log search.
+pub(crate) fn is_newest_first(times: &[Option<i64>]) -> bool {
+    let known = || times.iter().flatten();
+    known().next() > known().last() && known().is_sorted_by(|earlier, later| earlier >= later)
+}

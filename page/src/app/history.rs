@@ -196,15 +196,17 @@ impl App {
 
     /// Returns the session that `typed` has `opened`, in its chapter and with its card.
     fn as_linked(&self, opened: &Session, typed: Link, view: &SharedView) -> Session {
+        let resolved = self.catalog.resolve_alias(typed.clone());
         let session = match opened.retold(&self.catalog, &typed) {
             Some(told) => {
                 address::amend(&view.address(&Link { notes: told.link.notes.clone(), ..typed }));
                 told
             }
-            None => opened.clone().with_card_of(&self.catalog.resolve_alias(typed)),
+            None => opened.clone().with_card_of(&resolved),
         };
         let was = view.was.as_ref().filter(|_| is_loaded(LATER));
-        was.and_then(|was| session.with_earlier_settings(was)).unwrap_or(session)
+        let session = was.and_then(|was| session.with_earlier_settings(was)).unwrap_or(session);
+        session.with_notices_about(&resolved)
     }
 
     /// Shows the route of a new address.

@@ -2,7 +2,9 @@
 
 use super::walk::{set, values_to_try};
 use patternscope::guide::text_lessons::worksheet::item_from_link;
+use patternscope::lesson::{Kind as ParamKind, Value};
 use patternscope::link::Link;
+use patternscope::session::change::value_name;
 use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Session, first_difference};
 use patternscope::worksheet::{Item, Kind, Worksheet};
@@ -103,6 +105,9 @@ fn a_mistake_or_a_guess_is_reported() {
     for (text, expected) in [
         ("quorum?chapter=4", "chapter=4: this story has chapters 1 to 3"),
         ("quorum?chapter=0", "chapters 1 to 3"),
+        ("quorum?chapter=2?n=7", "joined by &, as in chapter=2&n=7; this part is ignored"),
+        ("quorum?chapter=2,n=7", "joined by &, as in chapter=2&n=7"),
+        ("quorum?n=7,r=2,w=2", "joined by &, as in n=7&r=2; 5 is used"),
         ("quorum?chapter=two", "chapters 1 to 3"),
         ("quorum?chapter=1&live=on", "only the story has chapters"),
         ("quorum?chapter=1&exercise=stale-read", "only the story has chapters"),
@@ -131,6 +136,91 @@ fn every_label_above_a_scene_names_its_setting() {
             assert_eq!(params.meant_by(label).map(|it| it.name), Some(*name), "{label}");
         }
     }
+}
+
+#[test]
+fn every_word_of_a_menu_names_its_value() {
+    for lesson in catalog().iter() {
+        let params = lesson.params();
+        for param in params.iter() {
+            let ParamKind::Choice(options) = param.kind else { continue };
+            for value in options.iter().map(|(word, _)| Value::Choice(word)) {
+                let shown = value_name(lesson.storyboard(), param, value);
+                let text = format!("{}?{}={shown}", lesson.about().name, param.name);
+                let (values, complaints) = params.resolve(&Link::parse(&text).params);
+                assert_eq!((values.get(param.name), complaints), (value, vec![]), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn another_name_of_a_value_opens_the_same_lesson() {
+    for (start, name, keyword) in [
+        ("leader-follower?chapter=2&replication", "synchronous", "sync"),
+        ("2pc?chapter=2&protocol", "3pc", "three-phase"),
+        ("2pc?chapter=1&protocol", "2PC", "basic"),
+        ("isolation?chapter=2&level", "repeatable-read", "snapshot"),
+        ("quorum?chapter=2&handoff", "hinted-handoff", "hints"),
+    ] {
+        assert_same_lesson(&format!("{start}={name}"), &open(&format!("{start}={keyword}")));
+    }
+}
+
+/// Returns what the page lists under **How your link was read**.
+fn notices(text: &str) -> Vec<String> {
+    complaints(&open(text).with_notices_about(&Link::parse(text)))
+}
+
+#[test]
+fn a_setting_without_effect_names_the_one_that_it_needs() {
+    for (text, expected) in [
+        (
+            "quorum?chapter=2&writes=1",
+            "writes=1: it has no effect without workload=probe (did you mean w?)",
+        ),
+        ("phi?chapter=2&timeout=3s", "timeout=3s: it has no effect without model=timeout"),
+        ("phi?detector=swim&timeout=3s", "without detector=phi and model=timeout"),
+        ("phi?mistake=same-life", "without detector=swim"),
+        ("lease?force=20ms", "without coordinator=durable"),
+        ("sharding?hot=50%", "without another value of traffic"),
+        ("phi?timeout=soon", "not a length of time"),
+    ] {
+        let all = notices(text);
+        assert!(all.len() == 1 && all[0].contains(expected), "{text}: {all:?}");
+    }
+    let stored = open("quorum?chapter=2&reads=1&writes=1");
+    assert_eq!(stored.declared.values.count("w"), 3);
+    assert_eq!(open("phi?timeout=3s").trace.complaints, [], "a hand-in with it is still graded");
+    assert_eq!(notices("phi?model=timeout&timeout=3s"), [""; 0]);
+    assert_eq!(notices(&open("phi?timeout=3s").share().to_string()), [""; 0]);
+}
+
+#[test]
+fn every_setting_without_effect_has_a_remedy_and_prepared_runs_have_no_notice() {
+    for lesson in catalog().iter() {
+        let (pattern, params) = (lesson.about().name, lesson.params());
+        for chapter in lesson.storyboard().unwrap().chapters {
+            let link = chapter.link(pattern);
+            assert_eq!(notices(&link.to_string()), [""; 0], "{link}");
+            let values = params.resolve(&link.params).0;
+            for param in params.iter().filter(|param| !param.applies(&values)) {
+                let typed = [(param.name.to_string(), param.text(values.get(param.name)))];
+                let all = params.without_effect(&typed, &values);
+                assert!(all.len() == 1 && all[0].why.contains("without"), "{link}: {all:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_end_of_a_named_chapter_is_its_last_part() {
+    for number in 1..=3 {
+        let session = open(&format!("quorum?chapter={number}&at=end"));
+        assert!(!session.is_closed() && session.cursor == session.trace.last());
+        assert_eq!(session.chapter().unwrap().0, number - 1);
+    }
+    assert!(open("quorum?at=end").is_closed());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Gives a reader who arrives by a typed link the lesson that clicks would give. The page tells a
-//! link that keeps the script of chapter 2 as that chapter, and typed settings get their card.
-//! The run and the moment stay those of the link.
+//! link that keeps the script of chapter 2 as that chapter, and typed settings get their card,
+//! or a notice if they have no effect. The run and the moment stay those of the link.
 
 use super::short_link::{named_chapter, with_interventions};
 use crate::Session;
@@ -79,6 +79,21 @@ impl Session {
         if is_short || was_retold && !self.has_changed_setting() {
             return self.with_typed_change(typed);
         }
+        self
+    }
+
+    /// Returns this session with a notice for each setting of `typed`, which has just opened it,
+    /// that has no effect. A click may leave such a setting behind, so a shared link gets none.
+    #[doc(hidden)]
+    pub fn with_notices_about(mut self, typed: &Link) -> Session {
+        let is_typed = typed.run.is_none() && self.exercise.is_none();
+        let Some(lesson) = self.lesson.filter(|_| is_typed) else { return self };
+        let prepared = self.place.origin().and_then(|origin| origin.link(lesson));
+        let mut own = typed.params.clone();
+        if let Some(prepared) = prepared.filter(|_| named_chapter(lesson, typed).is_none()) {
+            own.retain(|pair| !prepared.params.contains(pair));
+        }
+        self.complaints.extend(self.declared.params.without_effect(&own, &self.declared.values));
         self
     }
 

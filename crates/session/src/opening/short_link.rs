@@ -10,7 +10,7 @@ use crate::story::changed::kept_requests::Requests;
 use crate::story::origin::Origin;
 use crate::story::scripts::{scripted, without};
 use crate::teaching::notes::is_reserved;
-use crate::{Session, Time};
+use crate::{END, Session, Time};
 use course::catalog::Catalog;
 
 type Pair = (String, String);
@@ -62,7 +62,11 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
         );
     }
     let Link { params, acts, skips, .. } = run;
-    let link = Link { params, acts, skips, ..short.clone() };
+    let mut link = Link { params, acts, skips, ..short.clone() };
+    // Without a chapter, this word opens the closing page of the whole story.
+    if link.at.as_deref() == Some(END) {
+        link.at = Some(lesson.run(&link).last().to_string());
+    }
     let hides_story = link.notes.iter().any(|note| is_reserved(note));
     let needs_note = origin.is_changed_in(lesson, &link) && !hides_story;
     Some(link.with_origin(origin.note(lesson).filter(|_| needs_note)))

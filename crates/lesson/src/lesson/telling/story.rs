@@ -129,7 +129,7 @@ pub struct Story<L: Lesson> {
 pub(crate) fn link_params<L: Lesson>() -> Params {
     let Some(story) = L::story() else { return L::params() };
     let outline = Outline { settings: story.storyboard.settings, chapters: story.plots.len() };
-    L::params().with_outline(outline)
+    L::params().with_outline(outline, story.storyboard.value_names)
 }
 
 impl<L: Lesson> Story<L> {

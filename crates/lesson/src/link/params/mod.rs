@@ -8,15 +8,18 @@
 mod common;
 mod fit;
 mod format;
+mod needs;
 mod outline;
 mod parse;
 mod random;
 mod resolve;
 mod text;
+mod value_names;
 mod values;
 
 use super::choice::{Choice, Switch};
 use crate::sim::time::Span;
+use value_names::ValueNames;
 
 pub use common::Latency;
 pub(crate) use outline::Outline;
@@ -87,6 +90,8 @@ pub struct Param {
     default: fn(&Values) -> Value,
     applies: fn(&Values) -> bool,
     offers: fn(&Values, &str) -> bool,
+    /// The display names that the pattern's story declares, for all of its settings.
+    value_names: ValueNames,
 }
 
 impl Param {
@@ -106,6 +111,7 @@ impl Param {
             default,
             applies: |_| true,
             offers: |_, _| true,
+            value_names: &[],
         }
     }
 

@@ -3,6 +3,7 @@
 //! of its labels, as in `read` for "R read quorum".
 
 use super::Params;
+use super::value_names::ValueNames;
 use crate::kit::words::listed;
 use crate::link::spelling::fold;
 
@@ -38,7 +39,8 @@ impl Outline {
 }
 
 impl Params {
-    pub(crate) fn with_outline(self, outline: Outline) -> Params {
+    pub(crate) fn with_outline(mut self, outline: Outline, value_names: ValueNames) -> Params {
+        self.0.iter_mut().for_each(|param| param.value_names = value_names);
         Params(self.0, self.1, outline)
     }
 

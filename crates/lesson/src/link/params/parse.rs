@@ -146,7 +146,11 @@ impl Param {
                 return vec![Guess::sure(word)];
             }
         }
-        expand_abbreviation(text, options).map(Guess::unsure).into_iter().collect()
+        let abbreviated = expand_abbreviation(text, options);
+        match (self.option_named(text), abbreviated) {
+            (Some(word), _) if abbreviated.is_none_or(|it| it == word) => vec![Guess::sure(word)],
+            _ => abbreviated.map(Guess::unsure).into_iter().collect(),
+        }
     }
 
     fn suggestion(&self, text: &str) -> String {

@@ -4,7 +4,7 @@
 //! unknown settings and about a link that is too long.
 
 use super::{Param, Params, Value, Values};
-use crate::link::complaint::Complaint;
+use crate::link::complaint::{Complaint, truncate_input};
 use crate::link::spelling::{did_you_mean, find_equivalent, fold};
 use crate::link::{CHAPTER, LENGTH_MAX, TOO_LONG};
 
@@ -154,7 +154,10 @@ impl Params {
                             None => {}
                         }
                     }
-                    Err(why) => complain(&format!("{why}; {} is used", param.text(value))),
+                    Err(why) => {
+                        let why = wrong_separator(name, text).unwrap_or(why);
+                        complain(&format!("{why}; {} is used", param.text(value)));
+                    }
                 }
             }
             values.set(param.name, value);
@@ -220,11 +223,23 @@ impl Params {
         let part = if text.is_empty() { name.to_string() } else { format!("{name}={text}") };
         let chapter = (self.2.chapters > 0).then_some(CHAPTER);
         if find_equivalent(name, chapter).is_some() {
-            return Complaint::new(&part, &self.2.chapter_problem(text));
+            let why = wrong_separator(name, text).map(|why| why + "; this part is ignored");
+            return Complaint::new(&part, &why.unwrap_or_else(|| self.2.chapter_problem(text)));
         }
         let names = self.0.iter().map(|param| param.name).chain(chapter);
         let main = self.2.list_of_settings();
         let suggestion = if suggest { did_you_mean(name, names) } else { String::new() };
         Complaint::new(&part, &format!("this pattern has no such parameter{suggestion}{main}"))
     }
+}
+
+/// Says so if the value `text` runs on into a further part of the link, as in `2,n=7`.
+fn wrong_separator(name: &str, text: &str) -> Option<String> {
+    const SEPARATORS: [char; 7] = ['?', ',', ' ', '+', '/', '#', '|'];
+    let (before, rest) = text.split_once('=')?;
+    let (value, next) = before.rsplit_once(SEPARATORS)?;
+    let value = value.trim_end_matches(SEPARATORS);
+    let next_value = rest.split(SEPARATORS).next().unwrap_or_default();
+    let example = truncate_input(&format!("{name}={value}&{next}={next_value}"));
+    Some(format!("the parts of a link are joined by &, as in {example}"))
 }

@@ -389,18 +389,7 @@ pub fn setting_label(storyboard: Option<&Storyboard>, param: &Param) -> &'static
     short.map_or(param.label, |(_, label)| label).trim_end_matches(", $")
 }
 
-/// The display names of options that most patterns have.
-const COMMON_VALUE_NAMES: &[(&str, &str)] = &[
-    ("latency=constant", "not at all"),
-    ("latency=uniform", "a little (uniform)"),
-    ("latency=exponential", "a lot (exponential)"),
-];
-
 /// Returns the name under which a value is shown. A name for this setting outranks one for any.
 pub fn value_name(storyboard: Option<&Storyboard>, param: &Param, value: Value) -> String {
-    let text = param.text(value);
-    let own = storyboard.map_or(&[][..], |it| it.value_names);
-    let find = |key: &str| own.iter().chain(COMMON_VALUE_NAMES).find(|(typed, _)| *typed == key);
-    let name = find(&format!("{}={text}", param.name)).or_else(|| find(&text));
-    name.map_or(text, |(_, name)| name.to_string())
+    param.value_name(storyboard.map_or(&[], |it| it.value_names), value)
 }

@@ -31,6 +31,9 @@ pub(super) struct Cli {
     /// The run, as one quoted argument: 'quorum?n=5&r=2&do=12ms.crash.E', or a full address
     #[arg(value_name = "LINK")]
     pub(super) links: Vec<String>,
+    /// Write to this file, in UTF-8, instead of standard output; it must not be an input
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["serve", "pages"])]
+    pub(super) output: Option<PathBuf>,
 
     /// Print the run as one JSON document
     #[arg(long, group = "mode", help_heading = "Export")]
@@ -60,7 +63,8 @@ pub(super) struct Cli {
     #[arg(long, group = "mode", help_heading = "Export")]
     pub(super) algorithm: bool,
 
-    /// Read your own log instead of a link; several files are merged, and - is standard input
+    /// Read your own log instead of a link; several files or a folder's files are merged, and - is
+    /// standard input
     #[arg(long, value_name = "FILE", num_args = 1.., help_heading = "Your own log")]
     #[arg(conflicts_with_all = ["links", "scene", "room", "algorithm", "seeds", "variants"])]
     #[arg(conflicts_with_all = ["sweep", "check", "grade", "serve", "pages", "completions"])]

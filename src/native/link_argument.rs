@@ -1,8 +1,9 @@
 //! Reads the command line's LINK argument and finds its pattern. Reports a missing or overlong
-//! link, several links, or an unknown pattern. `crates/lesson/src/link/pasted.rs` extracts the link
-//! from a full URL.
+//! link, several links, an unknown pattern, or a setting without effect.
+//! `crates/lesson/src/link/pasted.rs` extracts the link from a full URL.
 
 use super::cli::Cli;
+use super::story::Change;
 use crate::guide::text_lessons::{self, TextLesson};
 use crate::lesson::{AnyLesson, Catalog};
 use crate::link::{LENGTH_MAX, Link, length};
@@ -49,4 +50,20 @@ pub(super) fn find_lesson(catalog: &Catalog, name: &str) -> Result<&'static dyn 
         let near = near.unwrap_or_default();
         format!("there is no pattern “{name}”{near}; choose one of: {}", known.join(", "))
     })
+}
+
+/// Reports the settings of `typed` and of `--set` that have no effect in `full`, the expanded link.
+pub(super) fn warn_of_unused_settings(
+    lesson: &dyn AnyLesson,
+    typed: &Link,
+    full: &Link,
+    changes: &[Change],
+) {
+    // A click may leave such a setting in a shared link.
+    let own = if typed.run.is_none() { &typed.params[..] } else { &[] };
+    let params = lesson.params();
+    let (values, _) = params.resolve(&[&full.params[..], changes].concat());
+    for notice in params.without_effect(&[own, changes].concat(), &values) {
+        eprintln!("patternscope: {notice}");
+    }
 }

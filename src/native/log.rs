@@ -8,11 +8,12 @@ use crate::export::mermaid::{mermaid, size_warning};
 use crate::lesson::pluralize;
 use crate::link::Link;
 use crate::logs::{BYTES_MAX, Execution, Expressions, Log, LogReader, Meaning, Source, export};
+use crate::sim::sorted::sort_by_key;
 use crate::view::{Axis, Sheet, SpacetimeOptions, spacetime, svg};
 use std::fmt::Write as _;
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, Read, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The width that each event takes in the SVG, in pixels.
 const EVENT_WIDTH: f64 = 28.0;
@@ -22,7 +23,7 @@ const WIDTHS: (f64, f64) = (960.0, 8_000.0);
 /// Prints one of the log's executions (recorded runs) to `out`, and the importer's notes to
 /// standard error.
 pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
-    let sources = cli.log.iter().map(|path| source(path)).collect::<Result<_, _>>()?;
+    let sources = sources(&files(&cli.log)?)?;
     let typed = Expressions {
         event: cli.expression.clone().unwrap_or_default(),
         between: cli.separator.clone().unwrap_or_default(),
@@ -54,22 +55,68 @@ pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     out.write_all(text.as_bytes()).map_err(|why| why.to_string())
 }
 
-fn source(path: &Path) -> Result<Source, String> {
-    let read = || {
-        let file: Box<dyn Read> =
-            if path == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
-        let mut bytes = Vec::new();
-        file.take(BYTES_MAX + 1).read_to_end(&mut bytes).map(|_| bytes)
-    };
-    let name = path.display().to_string();
-    let bytes = read().map_err(|why| format!("{name}: {why}"))?;
-    if bytes.len() as u64 > BYTES_MAX {
-        return Err(format!(
-            "{name} is larger than {} MB; cut out the part that matters",
-            BYTES_MAX >> 20
-        ));
+/// Returns `paths`, with each folder replaced by the files below it.
+pub(super) fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, String> {
+    let mut files = Vec::new();
+    for path in paths {
+        if path == Path::new("-") || !path.is_dir() {
+            files.push(path.clone());
+            continue;
+        }
+        let found = files_below(path)?;
+        if found.is_empty() {
+            return Err(format!("the folder {} has no files", path.display()));
+        }
+        files.extend(found);
     }
-    Ok(Source::new(name, bytes))
+    Ok(files)
+}
+
+/// Returns the files in the order of their names, without hidden ones. A symbolic link is followed
+/// only to a file, so that there is no cycle.
+fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    let entries = fs::read_dir(folder).and_then(|it| it.collect::<io::Result<Vec<_>>>());
+    let mut entries = entries.map_err(|why| format!("{}: {why}", folder.display()))?;
+    entries.retain(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    sort_by_key(&mut entries, fs::DirEntry::file_name);
+    let mut files = Vec::new();
+    for path in entries.iter().map(fs::DirEntry::path) {
+        if path.is_file() {
+            files.push(path);
+        } else if path.is_dir() && !path.is_symlink() {
+            files.extend(files_below(&path)?);
+        }
+    }
+    Ok(files)
+}
+
+/// Reads the files, and stops as soon as they exceed the size limit.
+fn sources(files: &[PathBuf]) -> Result<Vec<Source>, String> {
+    let mut sources = Vec::new();
+    let mut total = 0;
+    for path in files {
+        let name = path.display().to_string();
+        let bytes = read(path).map_err(|why| format!("{name}: {why}"))?;
+        let size = bytes.len() as u64;
+        total += size;
+        if total > BYTES_MAX {
+            let subject = if size > BYTES_MAX { name.as_str() } else { "the selection" };
+            let limit = BYTES_MAX >> 20;
+            return Err(format!(
+                "{subject} is larger than {limit} MB; cut out the part that matters"
+            ));
+        }
+        sources.push(Source::new(name, bytes));
+    }
+    Ok(sources)
+}
+
+fn read(path: &Path) -> io::Result<Vec<u8>> {
+    let file: Box<dyn Read> =
+        if path == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+    let mut bytes = Vec::new();
+    file.take(BYTES_MAX + 1).read_to_end(&mut bytes)?;
+    Ok(bytes)
 }
 
 /// Replaces control characters with spaces, so that text from a log cannot break a line or send

@@ -9,6 +9,7 @@ mod link_argument;
 mod log;
 mod print;
 mod model_check;
+mod output;
 mod serve;
 mod site;
 mod story;
@@ -19,7 +20,8 @@ use crate::patterns::catalog;
 use crate::session::Session;
 use clap::CommandFactory;
 use cli::Cli;
-use link_argument::{find_lesson, only_link};
+use link_argument::{find_lesson, only_link, warn_of_unused_settings};
+use output::OutputFile;
 use print::{output_format, print};
 use std::io::{self, Write};
 use std::path::Path;
@@ -27,23 +29,32 @@ use std::process::ExitCode;
 
 /// Runs the command with these arguments (without the program's name).
 pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
-    let mut out = io::BufWriter::new(io::stdout().lock());
     let outcome = match Cli::from_args(args) {
-        Ok(cli) => run(&cli, &mut out),
+        Ok(cli) => run_and_flush(&cli),
         // Report usage errors ourselves. clap would exit with status 2, but released versions exit
         // with 1 for every error.
         Err(error) if error.use_stderr() => {
             Err(error.to_string().trim_start_matches("error: ").trim_end().to_string())
         }
-        Err(help) => write!(out, "{help}").map_err(|e| e.to_string()),
+        Err(help) => write!(io::stdout(), "{help}").map_err(|e| e.to_string()),
     };
-    match outcome.and_then(|()| out.flush().map_err(|e| e.to_string())) {
+    match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
             eprintln!("patternscope: {why}");
             ExitCode::FAILURE
         }
     }
+}
+
+fn run_and_flush(cli: &Cli) -> Result<(), String> {
+    let target: Box<dyn Write> = match cli.output.as_deref().filter(|path| *path != "-") {
+        Some(path) => Box::new(OutputFile::new(path, cli)?),
+        None => Box::new(io::stdout().lock()),
+    };
+    let mut out = io::BufWriter::new(target);
+    run(cli, &mut out)?;
+    out.flush().map_err(|e| e.to_string())
 }
 
 fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
@@ -90,9 +101,14 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         return model_check::run_all_checks(&lessons, cli.threads(), out)
             .map_err(|e| e.to_string());
     }
-    let mut link = Session::full_link(&catalog, only_link(&cli.links)?);
+    let typed = only_link(&cli.links)?;
+    let mut link = Session::full_link(&catalog, typed.clone());
     if format.plays_link() {
         link = challenge::runnable(link)?;
     }
-    print(find_lesson(&catalog, &link.pattern)?, &link, format, out).map_err(|e| e.to_string())
+    let lesson = find_lesson(&catalog, &link.pattern)?;
+    if format.keeps_settings() {
+        warn_of_unused_settings(lesson, &catalog.resolve_alias(typed), &link, &cli.set);
+    }
+    print(lesson, &link, format, out).map_err(|e| e.to_string())
 }

@@ -55,6 +55,11 @@ impl OutputFormat {
     pub(super) fn plays_link(&self) -> bool {
         !matches!(self, Self::Algorithm | Self::Sweep(_) | Self::Check(..))
     }
+
+    /// Whether the output is only about the settings that the user gave.
+    pub(super) fn keeps_settings(&self) -> bool {
+        !matches!(self, Self::Variants(_) | Self::Sweep(_) | Self::Check(..))
+    }
 }
 
 pub(super) fn output_format(cli: &Cli) -> Result<OutputFormat, String> {

@@ -55,6 +55,15 @@ fn formats_without_a_place_for_complaints_report_them_on_standard_error() {
 }
 
 #[test]
+fn a_setting_without_effect_is_reported_on_standard_error() {
+    let warnings = |args: &[&str]| String::from_utf8(command(args).stderr).unwrap();
+    for args in [&["phi?timeout=3s"][..], &["--story", "phi", "--set", "timeout=3s"]] {
+        assert!(warnings(args).contains("no effect without model=timeout"), "{args:?}");
+    }
+    assert_eq!(warnings(&["--story", "phi?timeout=3s", "--set", "model=timeout"]), "");
+}
+
+#[test]
 fn story_prints_the_chapter_after_each_change_as_the_page_makes_it() {
     let text = stdout(&command(&["--story", "quorum", "--set", "n=7", "--set", "r=1"]));
     let link = Link::parse(text.lines().next().unwrap());

@@ -10,6 +10,7 @@ mod checks;
 mod chunks;
 mod coming_part;
 mod command;
+mod command_files;
 mod compat;
 mod controls;
 mod cuts;

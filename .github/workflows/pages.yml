@@ -40,19 +40,23 @@ jobs:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     continue-on-error: true
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
       - run: cargo --locked xtask test
+      - name: Start the development server
+        if: ${{ !cancelled() }}
+        run: bash .ci/check-serve
+        shell: bash
 
   # Newcomers have the latest Rust. A failure here does not hold up the deployment.
   test-stable:
     if: ${{ !inputs.skip_tests }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 150
     env:
       RUSTUP_TOOLCHAIN: stable
     steps:
@@ -61,6 +65,10 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/rust
       - run: cargo --locked xtask test
+      - name: Start the development server
+        if: ${{ !cancelled() }}
+        run: bash .ci/check-serve
+        shell: bash
       - name: Build the page
         if: ${{ !cancelled() }}
         run: cargo --locked xtask build

@@ -1,4 +1,4 @@
-//! Runs every `patternscope` command in the manual.
+//! Runs every `patternscope` command in the manual, and checks that its shell blocks can be pasted.
 //!
 //! Commands are taken from inline code and from `sh` and `console` blocks. In a `console` block
 //! the lines after `$ command` are its expected output. Each page gets a temporary folder with the
@@ -117,11 +117,71 @@ fn every_command_succeeds() {
     assert_no_problems(&pages().iter().flat_map(failures).collect::<Vec<_>>());
 }
 
+/// Whether a word of `line` starts with a `#` outside quotes.
+fn has_comment(line: &str) -> bool {
+    let mut quote = None;
+    let mut previous = ' ';
+    for c in line.chars() {
+        match (quote, c) {
+            (None, '#') if previous.is_whitespace() || ";&|".contains(previous) => return true,
+            (None, '\'' | '"') => quote = Some(c),
+            (Some(open), _) if open == c => quote = None,
+            _ => {}
+        }
+        previous = c;
+    }
+    false
+}
+
+/// Returns the commands of `page` that go wrong when their block is pasted. By default, zsh passes
+/// a comment to the command as arguments, and a server never returns to run the next line.
+fn unpastable_commands(page: &Page) -> Vec<String> {
+    let mut problems = Vec::new();
+    for block in page.blocks.iter().filter(|block| block.file.is_none()) {
+        let commands: Vec<&str> = match block.language.as_str() {
+            "sh" | "bash" | "zsh" | "shell" => block.text.lines().collect(),
+            "console" => block.text.lines().filter_map(|line| line.strip_prefix("$ ")).collect(),
+            _ => continue,
+        };
+        for (number, line) in (1..).zip(&commands) {
+            let is_server = line.split(' ').any(|word| word == "serve" || word == "--serve");
+            if has_comment(line) {
+                problems.push(format!("{}: move the comment out of the block: {line}", page.path));
+            } else if is_server && number < commands.len() && !line.ends_with('\\') {
+                problems.push(format!("{}: end the block after the server: {line}", page.path));
+            }
+        }
+    }
+    problems
+}
+
 #[test]
-fn commands_are_found_without_comments_and_redirections() {
+fn every_shell_block_can_be_pasted() {
+    assert_no_problems(&pages().iter().flat_map(unpastable_commands).collect::<Vec<_>>());
+}
+
+#[test]
+fn comments_and_commands_after_a_server_are_reported() {
+    for (block, count) in [
+        ("sh\ncargo xtask test # the native tests", 1),
+        ("sh\n# Run the tests\ncargo xtask test", 1),
+        ("sh\npatternscope 'a b' #why", 1),
+        ("console\n$ patternscope lease # a run\n# its output", 1),
+        ("sh\ncargo xtask serve\ncargo xtask test", 1),
+        ("sh\ncargo xtask build\npatternscope --serve", 0),
+        ("sh\npatternscope '#/quorum' \"see #/lease\" http://host/#/paxos", 0),
+        ("sh run.sh\n#!/bin/sh", 0),
+    ] {
+        let page = Page::parse("a.md", &format!("```{block}\n```"));
+        assert_eq!(unpastable_commands(&page).len(), count, "{block}");
+    }
+}
+
+#[test]
+fn commands_are_found_without_redirections() {
     let markdown = "`patternscope` `patternscope -h`\n\
                     ```sh\ncargo xtask test\ncargo run -- --svg 'a?b=1&c=2' > a.svg\n\
-                    ./patternscope lease # comment\n```";
+                    ./patternscope lease\n```";
     let found = examples(&Page::parse("a.md", markdown));
     let args: Vec<String> = found.iter().map(|example| example.args.join(" ")).collect();
     assert_eq!(args, ["-h", "--svg a?b=1&c=2", "lease"]);

@@ -29,7 +29,8 @@ fn autograde(
     files: &[(&str, &[u8])],
 ) -> (Value, String) {
     let manual = include_str!("../../docs/grading.md");
-    let script = manual.split("```bash\n").nth(1).and_then(|it| it.split("```").next());
+    let script =
+        manual.split("```bash run_autograder\n").nth(1).and_then(|it| it.split("```").next());
     let users: Vec<Value> = email.split(',').map(|it| json!({ "email": it })).collect();
     let metadata = json!({ "users": users }).to_string();
     let folder = folder(

@@ -13,12 +13,15 @@
 
 mod scale;
 
-use patternscope::lesson::{AnyLesson, Check, Entry, Expected, Lesson, limits};
+use patternscope::lesson::{
+    AnyLesson, Catalog, CatalogEntry, Check, Entry, Expected, Lesson, limits,
+};
 use patternscope::link::Link;
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::message::Command;
 use patternscope::patterns::state_machine_replication::Raft;
 use patternscope::run::Trace;
+use patternscope::session::Session;
 use patternscope::sim::random::{Random, Tag, below};
 use patternscope::sim::simulation::Priority;
 use patternscope::sim::{Intervention, NodeId, Simulation, Time};
@@ -72,6 +75,12 @@ fn speed(report: Reporter<'_>) {
     let story = "quorum";
     let story_ms = samples(|| timed(|| (0..20).for_each(|_| drop(black_box(derive(story))))).0);
     report("story_ms", &story_ms.map(|ms| ms / 20.0));
+
+    let [few, many] = [100, 1_000].map(|faults| samples(|| timed(|| tell(faults)).0));
+    report("tell_100_faults_ms", &few);
+    report("tell_1000_faults_ms", &many);
+    let growth: Vec<f64> = many.iter().zip(few).map(|(many, few)| many / few).collect();
+    report("tell_growth", &growth);
 
     let lesson = Quorum::new(&Quorum::params().resolve(&[]).0);
     report(
@@ -141,6 +150,17 @@ fn link(operations: usize) -> String {
 /// Does all the work from parsing a link to a finished trace.
 fn derive(text: &str) -> Trace {
     Entry::<Quorum>::new().run(&Link::parse(text))
+}
+
+/// Tells chapter 2, with its card, after a clinic has crashed and restarted this often in all.
+fn tell(faults: usize) -> String {
+    let fault = |at: usize| format!("{}ms.{}.C", 20 + at, ["crash", "restart"][at % 2]);
+    let faults: Vec<String> = (0..faults).map(fault).collect();
+    let link = Link::parse(&format!("quorum?chapter=2&do={}", faults.join("~")));
+    let catalog = Catalog::new(vec![CatalogEntry::new::<Quorum>()]);
+    let session = Session::open(&catalog, link).expect("a known pattern");
+    assert!(session.chapter().is_some_and(|(_, it)| it.parts.len() > faults.len()));
+    session.printed_story()
 }
 
 /// Runs only the kernel and the protocol, without records, captions or properties. Returns the

@@ -10,13 +10,15 @@ thread_local! {
     static LISTS: Pool<[&'static str]> = const { RefCell::new(Vec::new()) };
 }
 
-fn intern<T: PartialEq + ?Sized>(pool: &'static LocalKey<Pool<T>>, value: Box<T>) -> &'static T {
-    pool.with_borrow_mut(|known| {
-        known.iter().copied().find(|it| **it == *value).unwrap_or_else(|| {
+/// The pool is sorted, because a chapter with many faults has thousands of ids.
+fn intern<T: Ord + ?Sized>(pool: &'static LocalKey<Pool<T>>, value: Box<T>) -> &'static T {
+    pool.with_borrow_mut(|known| match known.binary_search_by(|it| (**it).cmp(&*value)) {
+        Ok(at) => known[at],
+        Err(at) => {
             let stored = &*Box::leak(value);
-            known.push(stored);
+            known.insert(at, stored);
             stored
-        })
+        }
     })
 }
 

@@ -17,6 +17,8 @@ pub(crate) struct Addition {
     pub injected: u32,
     /// The event at which it takes effect. A message fault may wait for its message.
     pub event: u32,
+    /// The index of its interval in the run's stretches.
+    stretch_index: Option<usize>,
 }
 
 impl Addition {
@@ -25,7 +27,9 @@ impl Addition {
         let due = trace.event_at(planned.time.unwrap_or_default());
         let injected = planned.event.unwrap_or(due);
         let description = planned.text.clone();
-        let addition = Addition { index, act, description, injected, event: injected };
+        let stretch_index = trace.stretches.iter().position(|it| begins(&act, injected, it));
+        let addition =
+            Addition { index, act, description, injected, event: injected, stretch_index };
         Addition { event: addition.effect(trace).unwrap_or(injected), ..addition }
     }
 
@@ -46,13 +50,7 @@ impl Addition {
 
     /// Returns the interval of the fault that it begins.
     pub fn stretch<'t>(&self, trace: &'t Trace) -> Option<&'t Stretch> {
-        trace.stretches.iter().find(|stretch| match &self.act {
-            Act::CrashAfter(Target::Node(node), _) => {
-                stretch.from >= self.injected && stretch.kind == StretchKind::Down(*node)
-            }
-            Act::Command(..) | Act::Message(..) => false,
-            _ => stretch.from == self.injected,
-        })
+        trace.stretches.get(self.stretch_index?)
     }
 
     /// Returns the event that ends a lasting fault.
@@ -133,5 +131,16 @@ impl Addition {
             _ => return None,
         }
         Some(if first.len() <= rest.len() { first } else { rest })
+    }
+}
+
+/// Whether `act`, which is injected at this event, may be the start of `stretch`.
+fn begins(act: &Act, injected: u32, stretch: &Stretch) -> bool {
+    match act {
+        Act::CrashAfter(Target::Node(node), _) => {
+            stretch.from >= injected && stretch.kind == StretchKind::Down(*node)
+        }
+        Act::Command(..) | Act::Message(..) => false,
+        _ => stretch.from == injected,
     }
 }

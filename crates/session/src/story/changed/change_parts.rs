@@ -82,7 +82,7 @@ impl Teller<'_> {
 
     fn tell_clashes(&self, telling: &mut Telling) {
         let Some(clashes) = Clashes::new(self.texts(), self.edits) else { return };
-        let mut others = clashes.preempted();
+        let mut others = clashes.preempted().to_vec();
         others.extend(clashes.early_repairs());
         // A chapter that fits has its own words for the run, and the card has the rest.
         others.extend(clashes.omission().filter(|_| !telling.fits));

@@ -11,8 +11,10 @@ use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Ending, Message, PlannedIntervention, Stretch, StretchKind};
 use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Span};
+use std::cell::OnceCell;
 use std::mem::discriminant;
 
+#[derive(Clone)]
 pub(crate) struct Clash {
     pub event: u32,
     pub title: &'static str,
@@ -24,13 +26,21 @@ pub(crate) struct Clashes<'t> {
     trace: &'t Trace,
     baseline: &'t Trace,
     edits: &'t Edits,
+    /// The intervals of the faults that are not the reader's.
+    scripted: Vec<&'t Stretch>,
+    preempted: OnceCell<Vec<Clash>>,
 }
 
 impl<'t> Clashes<'t> {
     /// Returns `None` unless the reader has added a fault.
     pub fn new(texts: FaultTexts<'t>, edits: &'t Edits) -> Option<Clashes<'t>> {
         let baseline = edits.baseline.as_deref().filter(|_| !edits.faults.is_empty())?;
-        Some(Clashes { texts, trace: texts.trace, baseline, edits })
+        let trace = texts.trace;
+        let mut scripted: Vec<&Stretch> = trace.stretches.iter().collect();
+        for own in edits.faults.iter().filter_map(|fault| fault.stretch(trace)) {
+            scripted.retain(|it| *it != own);
+        }
+        Some(Clashes { texts, trace, baseline, edits, scripted, preempted: OnceCell::new() })
     }
 
     /// Returns the steps of the script that end a fault of the reader.
@@ -41,8 +51,9 @@ impl<'t> Clashes<'t> {
     }
 
     /// Returns the script's crashes and pauses of nodes that the reader has stopped already.
-    pub fn preempted(&self) -> Vec<Clash> {
-        self.trace.acts.iter().filter_map(|act| self.preemption(act)).collect()
+    pub fn preempted(&self) -> &[Clash] {
+        let find = || self.trace.acts.iter().filter_map(|act| self.preemption(act)).collect();
+        self.preempted.get_or_init(find)
     }
 
     /// Returns the script's repairs that come before their faults.
@@ -196,11 +207,8 @@ impl<'t> Clashes<'t> {
         self.edits.faults.iter().find(|fault| fault.stretch(self.trace).is_some_and(stops))
     }
 
-    /// Returns the intervals of the faults that are not the reader's.
     fn scripted(&self) -> impl Iterator<Item = &Stretch> {
-        let faults = &self.edits.faults;
-        let all = self.trace.stretches.iter();
-        all.filter(|it| faults.iter().all(|fault| fault.stretch(self.trace) != Some(*it)))
+        self.scripted.iter().copied()
     }
 
     fn is_by_reader(&self, event: u32) -> bool {

@@ -35,6 +35,8 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Results {
     }
     const EVENTS: &str = "engine_events_per_s";
     const EVENT: &str = "rederive_event_us";
+    const FEW_FAULTS: &str = "tell_100_faults_ms";
+    const MANY_FAULTS: &str = "tell_1000_faults_ms";
     const RAFT: &str = "raft_events_per_s";
     const SURVEY: &str = "survey_runs_per_s";
     for row in [
@@ -51,6 +53,12 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Results {
         in_wasm.row("re-derive a 5,000-event link, wasm", "ms", "rederive_5000_ms").at_most(25.0),
         in_wasm.row("  the first time after loading", "ms", "first_5000_ms"),
         in_wasm.row("re-derive the default story, wasm", "ms", "story_ms"),
+        natively.row("tell a chapter with 100 faults, native", "ms", FEW_FAULTS),
+        natively.row("  with 1,000 faults", "ms", MANY_FAULTS).at_most(1_000.0),
+        natively.row("  1,000 / 100", RATIO, "tell_growth"),
+        in_wasm.row("tell a chapter with 100 faults, wasm", "ms", FEW_FAULTS),
+        in_wasm.row("  with 1,000 faults", "ms", MANY_FAULTS).at_most(1_000.0),
+        in_wasm.row("  1,000 / 100", RATIO, "tell_growth"),
         in_wasm.row("seek in 10,000 events, wasm: median", "ms", "seek_median_ms").at_most(8.0),
         in_wasm.row("seek in 10,000 events, wasm: worst", "ms", "seek_worst_ms").at_most(8.0),
         natively.row("curve over R and W, native", "runs/s", SURVEY).at_least(50_000.0),

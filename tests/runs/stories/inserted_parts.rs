@@ -68,6 +68,10 @@ const RELEASED: [(&str, [Parts; 3]); 2] = [
     ),
 ];
 
+/// The released parts that now continue an earlier part of their further run. In the chapter's own
+/// run, their event without a part's number shows the part about that run instead.
+const SEQUELS: [&str; 2] = ["one-level-up", "one-moment"];
+
 fn chapters(pattern: &str) -> &'static [Chapter] {
     catalog().get(pattern).unwrap().storyboard().unwrap().chapters
 }
@@ -87,7 +91,10 @@ fn every_event_of_a_chapter_keeps_its_part() {
         for (chapter, parts) in chapters(pattern).iter().zip(released) {
             let start = open(chapter.link(pattern));
             for event in 0..=start.trace.last() {
-                let (_, id) = parts.iter().rfind(|(own, _)| *own <= event).unwrap();
+                let is_shown = |(own, id): &&(u32, &str)| {
+                    *own < event || *own == event && !SEQUELS.contains(id)
+                };
+                let (_, id) = parts.iter().rfind(is_shown).unwrap();
                 let session = start.update(&catalog(), Action::Open(at(&start.link, event).into()));
                 assert_eq!(place(&session), (event, *id));
             }

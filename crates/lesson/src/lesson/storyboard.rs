@@ -226,8 +226,20 @@ impl Chapter {
         let part = &self.parts[index];
         match part.further_run(pattern).filter(|_| !part.has_place()) {
             Some((link, _)) => link,
+            None if self.is_sequel(index) => {
+                let number =
+                    self.parts[..=index].iter().filter(|it| it.event == part.event).count();
+                Link { at: Some(format!("{}.{number}", part.event)), ..self.link(pattern) }
+            }
             None => Link { at: Some(Telling::from(self).moment_of(index)), ..self.link(pattern) },
         }
+    }
+
+    /// Whether the part with this index ends a further run of several parts. It makes no sense
+    /// without the others, so a link to the chapter's own run must name it by its number.
+    #[doc(hidden)]
+    pub fn is_sequel(&self, index: usize) -> bool {
+        index > 0 && self.last_of_run(index - 1) == index
     }
 
     /// Returns the index of the last part of the further run that has the part with this index.

@@ -52,7 +52,9 @@ impl Session {
         if let Some(text) = self.link.at.as_ref().filter(|_| self.live.is_none()) {
             let part = format!("at={text}");
             match event_under_way(text).map_or_else(|| text.parse::<u32>(), Ok) {
-                Ok(at) if at <= last => self.cursor = at,
+                Ok(at) if at <= last => {
+                    (self.cursor, self.pending_parts) = (at, self.sequels_at(at))
+                }
                 Ok(_) => {
                     let why = format!("the last event is {last}, so it is shown instead");
                     self.cursor = last;

@@ -201,6 +201,15 @@ impl Session {
         if self.place.is_in_chapter() && self.follows() { here.count() } else { 0 }
     }
 
+    /// Returns the number of parts at `event` that a link without a part's number skips: 1 if the
+    /// last one continues a further run. A chapter with a teacher's notes ends with that part.
+    pub(crate) fn sequels_at(&self, event: u32) -> usize {
+        let is_own_run = !self.is_changed() && !self.is_further_run() && self.notes.is_empty();
+        let chapter = self.written_chapter().filter(|_| is_own_run && self.parts_at(event) > 1);
+        let last = self.trace.beats.iter().rfind(|part| part.at == Some(event));
+        usize::from(chapter.zip(last).is_some_and(|(it, part)| it.is_sequel(part.place as usize)))
+    }
+
     /// Shows the first of the parts at the current event.
     pub(crate) fn at_first_part(self) -> Session {
         let pending_parts = self.parts_at(self.cursor).saturating_sub(1);

@@ -2,7 +2,8 @@
 //! values.
 //!
 //! Given two variants, a helper returns the passage that they share or the one in which they
-//! differ. The test then looks for that passage in the displayed text.
+//! differ. The test then looks for that passage in the displayed text. [`empty_clause`] finds a gap
+//! in a sentence.
 
 /// Minimum length of a passage, in bytes. A shorter one could occur in an unrelated text by
 /// accident.
@@ -36,6 +37,28 @@ pub fn assert_only_in(passage: &str, with: &str, without: &str) {
     assert!(!without.contains(passage), "“{passage}” must not be in: {without}");
 }
 
+/// Returns the sign of a clause or a value that was filled in empty, as in "but .".
+pub fn empty_clause(text: &str) -> Option<&'static str> {
+    const SIGNS: [&str; 14] = [
+        "  ",
+        " . ",
+        " , ",
+        " ; ",
+        " ? ",
+        ",. ",
+        ":. ",
+        " ()",
+        "“”",
+        " but. ",
+        " because. ",
+        " although. ",
+        " and. ",
+        " or. ",
+    ];
+    let padded = format!(" {} ", text.trim());
+    SIGNS.into_iter().find(|sign| !text.trim().is_empty() && padded.contains(sign))
+}
+
 fn matching_bytes(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
     one.zip(other).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum()
 }
@@ -52,4 +75,15 @@ fn passages_are_cut_at_character_boundaries() {
     assert_eq!(common_prefix(with, without), "The doctor sees ");
     assert_eq!(difference(with, without), "“latex and iodine”");
     assert_eq!(common_suffix("ä is missing", "Ĥ is missing"), " is missing");
+}
+
+#[test]
+fn a_gap_in_a_sentence_is_found() {
+    for text in ["It could, but .", "It fails, because. So.", ". Then", "Both  reply", "It is , so"]
+    {
+        assert!(empty_clause(text).is_some(), "{text}");
+    }
+    for text in ["", "It does so.", "It waits for a while.", "It has [1, 0], but B has 0.5."] {
+        assert_eq!(empty_clause(text), None, "{text}");
+    }
 }

@@ -168,3 +168,16 @@ fn a_result_without_rows_is_not_praised_for_its_prices() {
     assert!(!empty.next().unwrap().text.contains("its prices"));
     assert!(!trace.beats.iter().any(|part| part.text.contains("the total is the same")));
 }
+
+#[test]
+fn the_verb_agrees_with_the_number_of_finished_sub_queries() {
+    let session = super::open(patternscope::link::Link::parse("federated-query"));
+    let trace = &session.trace;
+    let summary = |event| {
+        let room = patternscope::draw::Room::Wide;
+        trace.stage().scene(trace, event, room, &Default::default()).unwrap().summary
+    };
+    let all: String = (0..=23).map(summary).collect();
+    assert!(all.contains("1 of 4 sub-queries is done") && all.contains("2 of 4 sub-queries are"));
+    assert!(!all.contains("1 of 4 sub-queries are"));
+}

@@ -5,6 +5,7 @@
 mod changes;
 mod coincidences;
 mod cold_opening;
+mod design_choices;
 mod failure_detector;
 mod fast_forward;
 mod fate;

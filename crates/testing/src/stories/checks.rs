@@ -6,6 +6,7 @@ use super::{Asked, Subject, assert_none};
 use crate::draw::Room;
 use crate::lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
 use crate::run::trace::{PropertyStatus, Verdict};
+use crate::wording::empty_clause;
 use session::{Session, first_difference};
 use view::stage;
 
@@ -164,7 +165,7 @@ pub(super) fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static s
     broken.filter(|it| !usual.contains(&it.name)).map(|it| it.title).collect()
 }
 
-/// Returns the limits of length that `part` exceeds, and its undeclared marked words.
+/// Returns the limits of length that `part` exceeds, its gaps, and its undeclared marked words.
 fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let mut faults = Vec::new();
     let words = part.text.split(' ').count();
@@ -173,6 +174,8 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     if part.text.is_empty() || words > most {
         faults.push(format!("{} has {words} words: {}", part.id, part.text));
     }
+    let garbled = [&part.text, &part.detail].into_iter().filter(|it| empty_clause(it).is_some());
+    faults.extend(garbled.map(|text| format!("{} has an empty clause: {text}", part.id)));
     let quiz = part.quiz.iter();
     let options = quiz.clone().flat_map(|quiz| quiz.options).map(|option| (*option, 50));
     // The page numbers the options, so a bare number would read like a key to press.

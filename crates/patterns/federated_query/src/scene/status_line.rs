@@ -6,7 +6,7 @@ use super::{SceneContext, adapters, format, price_chart};
 use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::ENGINE;
-use crate::text::short_duration;
+use crate::text::{short_duration, sub_queries_are};
 
 /// Returns the status line's text and color. `shown` is the result that the portfolio manager sees.
 pub(super) fn verdict<'s>(
@@ -46,8 +46,7 @@ impl<'s> SceneContext<'s> {
         }
         if let Some(timeline) = self.timeline.as_ref().filter(|it| it.answer.is_none()) {
             let done = timeline.sub_queries.iter().filter(|it| it.is_closed()).count();
-            sentences
-                .push(format!("{done} of {} sub-queries are done.", timeline.sub_queries.len()));
+            sentences.push(format!("{} done.", sub_queries_are(done, timeline.sub_queries.len())));
         }
         for (node, _) in self.shot.world.nodes() {
             let name = self.shot.trace.name(node);

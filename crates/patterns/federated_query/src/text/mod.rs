@@ -65,3 +65,10 @@ pub fn replica_in_sentence(source: &str, replica: u16, nodes: u16) -> String {
         _ => format!("replica {replica} of {source}"),
     }
 }
+
+/// Returns a share of the sub-queries with its verb, as in "1 of 4 sub-queries is".
+pub(crate) fn sub_queries_are(count: usize, all: usize) -> String {
+    let noun = if all == 1 { "sub-query" } else { "sub-queries" };
+    let verb = if count == 1 || all == 1 { "is" } else { "are" };
+    format!("{count} of {all} {noun} {verb}")
+}

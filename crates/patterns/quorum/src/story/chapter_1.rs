@@ -3,14 +3,14 @@
 use super::Run;
 use super::facts::{Clinics, Cluster, Request, takes_newest, waits_for_quorums};
 use super::phrases::{
-    all_clinics, back_again, counted, focus_on, form, moved_reader, named, r_and_w, replies,
-    spelled, subject, why_too_few,
+    SLOPPY_CAVEAT, all_clinics, back_again, counted, focus_on, form, moved_reader, named, r_and_w,
+    replies, spelled, subject, why_too_few,
 };
-use crate::Quorum;
 use crate::engine::message::OpKind;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Plot, Question, Telling, ToldPart, label};
 use crate::scene::cue::NO_QUORUMS;
+use crate::{Handoff, Quorum};
 
 /// The most clinics between which the labels of [`NO_QUORUMS`] fit.
 const LABELED_MAX: u16 = 5;
@@ -135,6 +135,12 @@ fn answer(
             "[[Doctor 2]] sees the allergy, although [[Doctor 1]] was told that the write failed. \
              The clinics that received it have kept it.",
         );
+    } else if quorum.quorums_overlap() && quorum.handoff == Handoff::Sloppy {
+        part.say(
+            "[[Doctor 2]] sees the allergy, because this time a clinic takes part in both the \
+             write and the read.",
+        );
+        part.say(SLOPPY_CAVEAT);
     } else if quorum.quorums_overlap() {
         part.say(format!(
             "[[Doctor 2]] sees the allergy. With {}, at least one of the {} clinics takes part in \

@@ -11,10 +11,10 @@ use super::facts::{Clinics, Request, is_original, takes_newest, waits_for_quorum
 use super::phrases::{
     OVERLAP, counted, focus_on, form, r_and_w, setting, spelled, subject, why_too_few,
 };
-use crate::Quorum;
 use crate::engine::message::{Message, OpKind};
 use crate::lesson::telling::Telling;
 use crate::scene::cue::{NO_OVERLAP, TWO_WRITERS, WRITE_BACK};
+use crate::{Handoff, Quorum};
 
 pub(super) const WRITE_BACK_TITLE: &str = "Write back before answering";
 
@@ -61,9 +61,14 @@ pub(super) fn write_back_fixes(quorum: &Quorum) -> String {
         1 => "that clinic".to_string(),
         w => format!("one of those {}", spelled(w)),
     };
+    let effect = if quorum.handoff == Handoff::Sloppy {
+        "Unless stand-ins take their place, the allergy then stays visible.".to_string()
+    } else {
+        format!("The next read must reach {target}, so the allergy stays visible.")
+    };
     format!(
         "The fix is called write-back: a read first stores what it found at {}, and only then \
-         answers. The next read must reach {target}, so the allergy stays visible.",
+         answers. {effect}",
         counted(quorum.w, "clinic")
     )
 }

@@ -40,6 +40,12 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
              has missed."
                 .to_string()
         }
+        Disturbance::Split(_) if run.settings.handoff == Handoff::Sloppy => format!(
+            "A doctor now reaches only her side of the cut. A write needs {} from clinics or \
+             stand-ins, and a read needs {}.",
+            counted(run.settings.w, "ACK"),
+            counted(run.settings.r, "clinic")
+        ),
         Disturbance::Split(_) => format!(
             "A doctor now reaches only the clinics on her side of the cut. A write \
              needs {}, and a read needs {}.",

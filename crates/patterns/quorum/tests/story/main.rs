@@ -116,4 +116,12 @@ const OTHER_RUNS: &[&str] = &[
      note=chapter.3.7",
     // The cause of the failed write is too long for the usual part.
     "r=1&w=1&read_repair=off&seed=2&timeout=1ms&note=chapter.1",
+    "handoff=sloppy&read_repair=off&seed=2&note=chapter.1",
+    "handoff=sloppy&note=chapter.2",
+    "handoff=sloppy&w=2&note=chapter.2",
+    "handoff=sloppy&do=0.split.A,F,G~100ms.heal&note=chapter.2",
+    chapter_3!("read_repair=off&handoff=sloppy&r=4&w=2", ""),
+    write_back!("handoff=sloppy&", ""),
+    "contact=quorum&note=chapter.2",
+    chapter_3!("read_repair=off&contact=quorum", ""),
 ];

@@ -5,6 +5,7 @@ use crate::engine::message::SubId;
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Picture;
 use crate::sim::Span;
+use crate::text::sub_queries_are;
 use crate::text::{money, short_duration};
 
 // The manager.
@@ -94,7 +95,7 @@ pub fn cached(count: usize) -> String {
 }
 
 pub fn progress(done: usize, all: usize) -> String {
-    format!("{done} of {all} sub-queries are back")
+    format!("{} back", sub_queries_are(done, all))
 }
 
 pub const WAITS: &str = "waits";

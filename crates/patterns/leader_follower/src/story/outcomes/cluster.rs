@@ -141,7 +141,8 @@ pub(super) fn followers(run: &Run) -> Outcome {
     let total = usize::from(run.settings.followers());
     let row = |idle: usize, cause: String| {
         let cell = format!("{} of {total}", total - idle);
-        let outcome = Outcome::new(last, format!("In the end, {cell} followers can keep up."));
+        let noun = if total == 1 { "follower" } else { "followers" };
+        let outcome = Outcome::new(last, format!("In the end, {cell} {noun} can keep up."));
         outcome
             .because(cause)
             .row("sync", "Working followers", &cell)

@@ -94,6 +94,12 @@ fn quorum_sizes(run: &Run, story: &mut Telling) {
          usual letters. N is the number of copies, R the number of replies that a read needs, and \
          W the number of ACKs that a write needs.",
     );
+    if run.settings.handoff == Handoff::Sloppy {
+        part.detail(
+            "This quorum is sloppy: a stand-in can store a write for a clinic that does not \
+             answer, and its ACK counts too.",
+        );
+    }
 }
 
 fn choose_quorums(run: &Run, story: &mut Telling) {

@@ -9,12 +9,13 @@ use crate::story::Run;
 use crate::story::chapter_scripts::stale_read_query;
 use crate::story::facts::{Clinics, Cluster, Repair, Request, takes_newest};
 use crate::story::phrases::{
-    OVERLAP, all_clinics, back_again, counted, every, few_lack, focus_on, form, letters,
-    moved_reader, named, ordinal, replies, setting, spelled, subject,
+    OVERLAP, SLOPPY_CAVEAT, all_clinics, back_again, counted, every, few_lack, focus_on, form,
+    letters, moved_reader, named, ordinal, replies, setting, spelled, subject,
 };
 use crate::{Handoff, Quorum};
 
 const COMPARED: &str = "The quorums are compared";
+const STALE_WITH_STAND_INS: &str = "handoff=sloppy&do=0.split.A,F,G~100ms.heal&note=chapter.2";
 
 /// Tells the read from its start to its answer.
 pub(super) fn tell(run: &Run, story: &mut Telling, write: &Request, read: &Request) -> Option<()> {
@@ -196,19 +197,28 @@ pub(super) fn compare_quorums(
     if !write.is_confirmed(run)? {
         return failed_write(run, story, read, &cluster);
     }
+    let is_sloppy = run.settings.handoff == Handoff::Sloppy;
     let shared = write.quorum().among(read.quorum());
     let part = story.part("quorums-overlap", read.end, COMPARED).cues(&[NO_REPAIR]);
     if run.settings.quorums_overlap() {
         part.title = "The quorums overlap";
         part.focus(focus_on(&[], "overlap", shared)).say(format!(
-            "{} {} the write (W), and {} replied to the read (R). There are only {} (N), so at \
-             least one is in [[both]] quorums. This holds whenever {OVERLAP}.",
+            "{} {} the write (W), and {} replied to the read (R).",
             capitalize(&counted(w, "clinic")),
             if cluster.holders.len() == w { "stored" } else { "confirmed" },
             spelled(r),
-            spelled(n)
         ));
-        part.button("See a stale read with R = 1 and W = 1", "r=1&w=1&seed=2");
+        if is_sloppy {
+            part.say("This time, at least one is in [[both]] quorums.").say(SLOPPY_CAVEAT);
+            part.button("See a stale read with stand-ins", STALE_WITH_STAND_INS);
+        } else {
+            part.say(format!(
+                "There are only {} (N), so at least one is in [[both]] quorums. This holds \
+                 whenever {OVERLAP}.",
+                spelled(n)
+            ));
+            part.button("See a stale read with R = 1 and W = 1", "r=1&w=1&seed=2");
+        }
         return Some(());
     }
     if sees_allergy {
@@ -230,7 +240,11 @@ pub(super) fn compare_quorums(
         ));
         part.focus(&["result-0"]);
     }
-    part.say(format!("Only {OVERLAP} guarantees an overlap."));
+    part.say(if is_sloppy {
+        format!("With stand-ins, even {OVERLAP} guarantees no overlap.")
+    } else {
+        format!("Only {OVERLAP} guarantees an overlap.")
+    });
     Some(())
 }
 

@@ -1,7 +1,6 @@
 //! The end of chapter 3: whether the second read still finds the allergy, why, and what helps.
 
 use super::{PLAY_WRITE_BACK, WRITE_BACK_FIRST, WRITE_BACK_QUERY, reply_first};
-use crate::Quorum;
 use crate::engine::message::Message;
 use crate::engine::record::Copy;
 use crate::lesson::telling::{Question, Telling, ToldPart, label};
@@ -14,6 +13,7 @@ use crate::story::phrases::{
     OVERLAP, counted, few_lack, form, r_and_w, replies, setting, spelled, subject,
     why_no_old_quorum,
 };
+use crate::{Handoff, Quorum};
 
 /// The reason for the second read's answer.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -148,6 +148,11 @@ fn why_still_seen(run: &Run, read: &Request, cause: Cause) -> String {
     let r = setting('R', quorum.r);
     let old = read.at_begin(run).old;
     match cause {
+        Cause::Overlap if quorum.handoff == Handoff::Sloppy => format!(
+            "No stand-in has confirmed this write. Only for that reason do {} make every read \
+             find it.",
+            r_and_w(quorum)
+        ),
         Cause::Overlap => format!(
             "With {}, every read quorum includes a clinic that confirmed the write.",
             r_and_w(quorum)

@@ -125,6 +125,10 @@ pub(super) fn why_unwritten(run: &Run, stale: Clinics, all: &[Request], event: u
     });
     let late = Clinics::matching(run, &|id| late.has(id) || (cut.has(id) && underway.has(id)));
     let cut = cut.without(underway);
+    let is_unsent =
+        |id| messages(run, event, &|it, content| it.name.to == id && is_write(content)).is_empty();
+    let unsent = Clinics::matching(run, &|id| unhindered.has(id) && is_unsent(id));
+    let unhindered = unhindered.without(unsent);
     let why = clauses(&[
         (cut, format!("the cut kept the write from {}", named(cut))),
         (lost, format!("the network lost the write to {}", named(lost))),
@@ -132,6 +136,7 @@ pub(super) fn why_unwritten(run: &Run, stale: Clinics, all: &[Request], event: u
         (delayed, format!("the write to {} is delayed", named(delayed))),
         (late, format!("the write to {} is still underway", named(late))),
         (paused, format!("{} paused", subject(paused, "is", "are"))),
+        (unsent, format!("the write was not sent to {}", named(unsent))),
         (unhindered, format!("{} did not keep the write", named(unhindered))),
         (down, format!("{} down during the write", subject(down, "was", "were"))),
     ]);

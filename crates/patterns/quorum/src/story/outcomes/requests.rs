@@ -1,6 +1,7 @@
 //! The result of one write or read, and its cause.
 
 use super::charts::why_unwritten;
+use crate::Contact;
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::Copy;
@@ -161,17 +162,32 @@ fn why_seen(run: &Run, read: &Request) -> String {
     let source = format!("That answer comes from {}.", named(read.quorum()));
     let new = read.new_replies();
     let unheard = read.at_end(run).old.without(read.quorum());
+    let is_luck = unheard.len() >= new.len() && read.writes_back.is_none();
     if !takes_newest(run.settings) && new != read.quorum() {
         "Only the first reply is used, and by luck it has the write.".to_string()
     } else if let Some(why) = why_no_old_quorum(run, read) {
         format!("{source} {why}")
-    } else if unheard.len() >= new.len() && read.writes_back.is_none() {
-        let why = why_silent(run, read, unheard, read.end);
-        format!("{source} That is luck: old charts alone could have answered, but {why}.")
+    } else if is_luck && let Some(why) = why_lucky(run, read, unheard) {
+        format!("{source} That is luck: {why}.")
     } else {
         let needed = replies(run.settings.replies_needed());
         format!("{source} The read needs {needed}.{}", despite(run, read))
     }
+}
+
+/// Returns a clause about why the old charts of `unheard` have not answered `read`, if it is known.
+fn why_lucky(run: &Run, read: &Request, unheard: Clinics) -> Option<String> {
+    let why = why_silent(run, read, unheard, read.end);
+    if !why.is_empty() {
+        return Some(format!("old charts alone could have answered, but {why}"));
+    }
+    (run.settings.contact == Contact::Quorum).then(|| {
+        format!(
+            "the read asks only {}, chosen at random, and {} the write",
+            counted(run.settings.r, "clinic"),
+            subject(read.new_replies(), "has", "have")
+        )
+    })
 }
 
 /// Returns a further sentence about the faults that `request` has withstood, or else nothing.

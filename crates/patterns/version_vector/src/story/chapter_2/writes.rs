@@ -40,10 +40,19 @@ pub(super) fn vector(run: &Run, story: &mut Telling) {
         "Each copy has a {kind}: {count} colored boxes, called entries. Entry A counts Warehouse \
          A's changes that this copy has seen."
     ));
+    part.detail(match run.settings.prune.filter(|most| *most < run.settings.warehouses) {
+        Some(most) => format!(
+            "A full vector has an entry for each copy (replica) that accepts writes. Here it is \
+             pruned to its {} newest entries, so it can forget what a copy has seen.",
+            spelled(usize::from(most))
+        ),
+        None => "A vector has an entry for each copy (replica) that accepts writes, here each \
+                 warehouse. So it grows with the number of replicas."
+            .to_string(),
+    });
     part.detail(
-        "A vector has an entry for each copy (replica) that accepts writes, here each warehouse. \
-         So it grows with the number of replicas. It counts only writes to this record. A classic \
-         vector clock counts every event, including messages.",
+        "It counts only writes to this record. A classic vector clock counts every event, \
+         including messages.",
     );
 }
 

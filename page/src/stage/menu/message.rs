@@ -90,7 +90,7 @@ fn delay_form(menu: &Menu, id: u32, message: &Message) -> Html {
     let flight = end.map(|end| end.since(message.sent));
     html! {
         <DurationForm label="Arrives after" button="Delay" test_id="delay" {submit}
-            suggested={flight.or(suggested_delay(session, message))}
+            suggested={flight.map(doubled).or(suggested_delay(session, message))}
             sent={is_exercise.then_some(message.sent)}>
             if let Some(flight) = flight {
                 { note(&format!("Without this change, it travels for {flight}.")) }
@@ -100,6 +100,12 @@ fn delay_form(menu: &Menu, id: u32, message: &Message) -> Html {
             }
         </DurationForm>
     }
+}
+
+/// Returns the time that an exercise proposes, in whole milliseconds. It delays the message, and is
+/// the same rule in every exercise, so it gives no answer away.
+fn doubled(flight: Span) -> Span {
+    Span((2 * flight.0).next_multiple_of(1_000))
 }
 
 fn on_flight_time(panel: &Panel, id: u32) -> Callback<Span> {

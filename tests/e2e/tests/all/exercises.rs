@@ -184,6 +184,15 @@ fn the_action_bar_leads_to_the_delay_of_a_message() {
 }
 
 #[test]
+fn the_form_proposes_twice_the_usual_time_of_a_message() {
+    let page = open("#/quorum?latency=constant&delay=10ms&goal=break.fresh&may=delay.1&at=2");
+    page.click("[data-test=press-delay]");
+    page.click("[data-test=pick]");
+    page.click("[data-test=delay] .primary");
+    page.wait_until("the new address", r"/\.delay\..*\.20ms/.test(location.hash)");
+}
+
+#[test]
 fn the_fewest_crashes_are_not_given_away() {
     let page = open("#/raft?exercise=majority");
     page.wait_for("[data-test=give-hint]");

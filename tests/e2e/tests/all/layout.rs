@@ -223,3 +223,16 @@ fn modes_and_help_are_reached_on_the_smallest_screen() {
     let (x, _, width, _) = page.rect("[data-test=keys]");
     assert!(x >= 0.0 && x + width <= 360.0);
 }
+
+#[test]
+fn a_stepper_holds_its_buttons_on_a_small_phone_held_sideways() {
+    let overhang =
+        "return Math.max(...[...document.querySelectorAll('.key-settings .stepper')].map(it =>
+        it.lastElementChild.getBoundingClientRect().right - it.getBoundingClientRect().right))";
+    for (link, width) in [("#/quorum", 600), ("#/quorum", 667), ("#/quorum", 740), ("#/raft", 600)]
+    {
+        let page = Page::open_sized(link, width, 375);
+        page.wait_for(".key-settings .stepper");
+        assert!(page.exec(overhang).as_f64().is_some_and(|it| it <= 0.0), "{link} at {width}");
+    }
+}

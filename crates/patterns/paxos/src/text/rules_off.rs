@@ -55,15 +55,15 @@ pub(crate) static RULES_OFF: &[RuleOff] = &[
     RuleOff {
         line: "save-promise",
         title: "An acceptor forgets its promise in a crash",
-        text: "An acceptor keeps its promise only in memory. That does harm only if it crashes and \
-               restarts: it may then accept a ballot that it had closed, so both colors can be \
-               chosen.",
+        text: "An acceptor does not restore its promise from disk. That does harm only if it \
+               crashes and restarts: it may then accept a ballot that it had closed, so both \
+               colors can be chosen.",
     },
     RuleOff {
         line: "save-accepted",
         title: "An acceptor forgets its vote in a crash",
-        text: "An acceptor keeps its accepted color only in memory. That does harm only if it \
-               crashes and restarts: it then reports no color, so a robot can miss the chosen \
+        text: "An acceptor does not restore its accepted color from disk. That does harm only if \
+               it crashes and restarts: it then reports no color, so a robot can miss the chosen \
                one.",
     },
     RuleOff {

@@ -35,6 +35,23 @@ fn rounded(amount: i64) -> String {
     format!("{sign}${magnitude}")
 }
 
+/// Returns alternative labels for the transfers that wait for the bank's lock, longest first.
+fn queue(bank: &Bank) -> Option<Vec<String>> {
+    let (tx, holder) = bank.queue.keys().next().zip(bank.lock)?;
+    let all: Vec<String> = bank.queue.keys().map(ToString::to_string).collect();
+    let wordings = match all.len() {
+        1 => [format!("{tx} waits for {holder}"), format!("{tx} waits")],
+        count => [format!("{} wait for {holder}", all.join(", ")), format!("{count} waiting")],
+    };
+    Some([&wordings[..], &["queue".to_string()]].concat())
+}
+
+/// Returns the labels of the queue, if the participant's [`state`] is about something else.
+pub(super) fn further_queue(ctx: &SceneContext<'_>, id: NodeId) -> Option<Vec<String>> {
+    let queue = queue(&bank_state(ctx.lesson, ctx.shot.world, id))?;
+    (state(ctx, id)?.0 != queue).then_some(queue)
+}
+
 /// Returns a participant's state as alternative labels, longest first, with a color and an icon.
 /// Returns `None` if there is nothing to point out.
 pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
@@ -43,15 +60,7 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
         return Some((plain(&[word]), color, sign));
     }
     let bank = bank_state(ctx.lesson, ctx.shot.world, id);
-    let queued = bank.queue.keys().next().zip(bank.lock);
-    let queued = queued.map(|(tx, holder)| {
-        let all: Vec<String> = bank.queue.keys().map(ToString::to_string).collect();
-        let wordings = match all.len() {
-            1 => [format!("{tx} waits for {holder}"), format!("{tx} waits")],
-            count => [format!("{} wait for {holder}", all.join(", ")), format!("{count} waiting")],
-        };
-        ([&wordings[..], &["queue".to_string()]].concat(), Color::Warn, Sign::Wait)
-    });
+    let queued = queue(&bank).map(|wordings| (wordings, Color::Warn, Sign::Wait));
     // While the coordinator is away, the bank's own doubt explains more than its queue does.
     if queued.is_some() && ctx.shot.has_cue(live::CUE) && ctx.shot.world.is_up(COORDINATOR) {
         return queued;
@@ -155,8 +164,14 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         things::chip("state", center, label, color, Some(sign))
     });
     let taken = chip.as_ref().map_or(0.0, |chip| chip.bounds.width + 4.0);
+    let queue = further_queue(ctx, id).map(|wordings| {
+        let label = text::first_fitting(&wordings, MIN_SIZE, hall.width - 140.0);
+        let label = Shape::text(hall.at(hall.width - 46.0, 24.0), label, MIN_SIZE).bold();
+        Item::of_text("queue", label.anchor(Anchor::End).fill(Color::Warn))
+    });
     item.shapes([title.fill(Color::Soft), balance.fill(balance_color(bank))])
         .children(change)
+        .children(queue)
         .children(bank.lock.map(|_| things::padlock("lock", hall.at(hall.width - 24.0, 28.0), 1.7)))
         .children(banknotes(ctx, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
         .children(log::tail(ctx, id, base.part(10.0, 0.0, base.width - 18.0 - taken, base.height)))
@@ -191,6 +206,14 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     (0..current.max(if_committed)).map(note).collect()
 }
 
+/// Returns alternative labels with both a state and a queue, longest first. The last ones have only
+/// the queue, because the promised change shows the doubt too.
+fn in_one_line(states: &[String], queues: &[String]) -> Vec<String> {
+    let named = &queues[..queues.len() - 1];
+    let both = states.iter().flat_map(|it| named.iter().map(move |queue| format!("{it}, {queue}")));
+    both.chain(queues.iter().cloned()).collect()
+}
+
 /// Draws the compact form of a bank, which has no banknotes and can be as narrow as 66 scene units.
 fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let (heights, size) = match ctx.layout.room {
@@ -208,7 +231,9 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let change = open_change(ctx, bank, max_width).map(|label| {
         Item::of_text("change", Shape::label(line(0.84), label, MIN_SIZE).fill(Color::Warn))
     });
-    let state = state(ctx, id).map(|(wordings, color, _)| {
+    let state = state(ctx, id).map(|(own, color, _)| {
+        let wordings =
+            further_queue(ctx, id).map_or(own.clone(), |queue| in_one_line(&own, &queue));
         let label = text::first_fitting(&wordings, MIN_SIZE, base.width - 6.0);
         let center = base.at(base.width / 2.0, (base.height + 29.0) / 2.0 - 1.0);
         Item::of_text("state", Shape::label(center, label, MIN_SIZE).fill(color))

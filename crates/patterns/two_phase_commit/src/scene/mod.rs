@@ -138,9 +138,11 @@ impl SceneContext<'_> {
         let state = |id: NodeId| {
             let bank = bank_state(self.lesson, self.shot.world, id);
             let lock = if bank.lock.is_some() { ", locked" } else { "" };
-            let state = bank::state(self, id).map(|(labels, ..)| format!(", {}", labels[0]));
+            let state = bank::state(self, id).map(|(labels, ..)| labels);
+            let labels = state.into_iter().chain(bank::further_queue(self, id));
+            let state: String = labels.map(|labels| format!(", {}", labels[0])).collect();
             let (name, account, balance) = (node(id), account(id), money(bank.balance));
-            format!("{name}: account {account} has {balance}{lock}{}.", state.unwrap_or_default())
+            format!("{name}: account {account} has {balance}{lock}{state}.")
         };
         let banks: Vec<String> = self.lesson.banks().map(state).collect();
         let coordinator = coordinator::summary(self);

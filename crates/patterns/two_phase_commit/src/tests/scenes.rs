@@ -1,4 +1,4 @@
-//! Tests what the scene shows of an audit and an overdraft.
+//! Tests what the scene shows of an audit, an overdraft and a waiting transfer.
 
 use super::run;
 use crate::draw::{Color, Geometry, Room, Shape};
@@ -57,5 +57,29 @@ fn only_an_overdrawn_balance_is_red() {
             shapes.filter_map(red_amount).collect::<Vec<_>>()
         });
         assert_eq!(red, [vec![], vec!["−$400"]], "{room:?}");
+    }
+}
+
+#[test]
+fn a_bank_in_doubt_also_shows_the_transfer_that_waits() {
+    for participants in [2, 3, 4, 6] {
+        let trace = run(&format!(
+            "participants={participants}&latency=constant&skip=all\
+             &do=5ms.transfer.C.N1.N2.1000~6ms.transfer.C.N1.N2.500~30ms.crash.C~2s.restart.C"
+        ));
+        let event = trace.event_at(crate::sim::Time(30_000));
+        for room in Room::ALL {
+            let scene = trace.stage().scene(&trace, event, room, &Direction::default()).unwrap();
+            let texts = scene.item("bank-1").unwrap().texts();
+            let shown = texts.iter().map(|it| it.content.as_str()).collect::<Vec<_>>().join("|");
+            let label =
+                if participants == 6 && room == Room::Narrow { "queue" } else { "T2 waits" };
+            assert!(shown.contains(label), "{participants} in {room:?}: {shown}");
+            assert!(shown.contains("doubt") || participants > 2, "{room:?}: {shown}");
+            assert!(scene.summary.contains("in doubt, T2 waits for T1"), "{}", scene.summary);
+            let mut problems = scene.layout_problems();
+            problems.retain(|it| it.contains("bank") && !it.contains("message"));
+            assert_eq!(problems, [""; 0], "{participants} in {room:?}");
+        }
     }
 }

@@ -15,13 +15,14 @@ fn a_subtitle_is_whole_and_large_and_leaves_the_scene_in_place() {
     let page = Page::open("#/");
     for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
         page.set_viewport(width, height);
-        for (link, words) in [
-            ("#/two-phase-commit?at=8", "Node 2 receives COMMIT"),
-            ("#/quorum?at=12", "Clinic A receives the read"),
+        for (link, title, words) in [
+            ("#/two-phase-commit?at=8", "The commit point", "Node 2 receives COMMIT"),
+            ("#/quorum?at=12", "A read asks every clinic", "Clinic A receives the read"),
         ] {
             page.visit(link);
             page.wait_for(TEXT);
-            assert_eq!(page.text(CAPTION), "");
+            // On a phone, the part's own title stands directly below the scene.
+            assert_eq!(page.text(CAPTION), if width > 390 { title } else { "" });
             let scene = page.rect(SCENE);
             page.click(STEP);
             page.wait_text(CAPTION, words);
@@ -69,6 +70,18 @@ fn play_goes_past_parts_and_stops_at_a_question() {
     page.wait_for("[data-test=option]");
     page.wait_event(7);
     page.wait_text("[data-test=play]", "Play");
+}
+
+#[test]
+fn a_long_way_has_subtitles_and_the_status_waits_for_the_picture() {
+    let page = Page::open_animated("#/vector-clock?at=4");
+    page.wait_loaded();
+    let status = page.text("[data-test=live-verdict]");
+    page.click(NEXT);
+    page.wait_text(CAPTION, "Server 1 receives Server 2's copy.");
+    assert_eq!(page.text("[data-test=live-verdict]"), status);
+    page.wait_text(CAPTION, "A copy travels back");
+    assert_ne!(page.text("[data-test=live-verdict]"), status);
 }
 
 #[test]

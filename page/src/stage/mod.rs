@@ -212,9 +212,14 @@ pub fn mechanism_class(session: &Session) -> Option<&'static str> {
     chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
 }
 
-/// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text.
+/// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text, and also
+/// `playing` while a way plays.
 pub fn narrator_class(session: &Session) -> Option<&'static str> {
-    (session.narrator() != Narrator::Part).then_some("stepping")
+    match session.narrator() {
+        Narrator::Part => None,
+        Narrator::Step => Some("stepping"),
+        Narrator::Title => Some("stepping playing"),
+    }
 }
 
 /// Returns the CSS variable that sizes the diagram by its number of lanes.

@@ -6,7 +6,9 @@ use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::sim::time::Time;
 use std::rc::Rc;
-use view::stage::{Camera, Sequence, Transition, frame, rearranged, remove_labels, with_arrivals};
+use view::stage::{
+    Camera, Sequence, Transition, frame, rearranged, remove_labels, with_arrivals, with_past,
+};
 
 pub use super::sentences::{described, reading_ms, sentence};
 
@@ -168,6 +170,7 @@ impl Clip {
 
     fn move_frame(&self, trace: &Trace, from: &Scene, pictures: &Pictures, share: f64) -> Scene {
         let end = &pictures.end;
+        let from = &with_past(from, end, trace, self.from);
         match &self.kind {
             Kind::KeyMoment(sequence) => {
                 let to = with_arrivals(from, end, trace, self.to);

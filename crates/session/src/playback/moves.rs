@@ -9,7 +9,9 @@ use super::viewed::Viewed;
 use crate::draw::{Capsule, CapsuleContent, Form, Scene, Subject};
 use crate::run::trace::RecordKind;
 use std::rc::Rc;
-use view::stage::{Cast, Sequence, Transition, actors, add_landings, show_action, with_arrivals};
+use view::stage::{
+    Cast, Sequence, Transition, actors, add_landings, show_action, with_arrivals, with_past,
+};
 
 /// The time of a move in a run without a scene, and the least time of a still picture.
 pub(super) const PLAIN_MOVE_MS: f64 = 700.0;
@@ -54,6 +56,7 @@ impl Viewed<'_> {
             events.first().is_some_and(|it| !is_intervention(self.trace.record(*it)));
         pictures.waiting =
             (self.direction.clone(), if is_announced { actors.clone() } else { Vec::new() });
+        let before = &with_past(before, &lit, self.trace, from);
         let moment = goal.and_then(|goal| goal.key_moment);
         let arrived = || with_arrivals(before, &pictures.end, self.trace, to);
         if let Some(sequence) = moment.and_then(|it| Sequence::new(it, before, &arrived())) {

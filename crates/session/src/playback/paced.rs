@@ -218,7 +218,7 @@ impl Session {
 
     /// Returns the clip with which a further run begins: it says what differs.
     pub(super) fn opening_clip(&self) -> Option<Clip> {
-        Some(told_layout(self.cursor, self.opening_statement()?, self.own_pictures()))
+        Some(told_layout(self.cursor, &self.opening_statement()?, self.own_pictures()))
     }
 
     /// Returns the pictures of a clip that leads here from whatever is showing.

@@ -103,13 +103,14 @@ impl Session {
     }
 
     /// Returns the words with which a further run begins, if this is its first picture.
-    pub(super) fn opening_statement(&self) -> Option<&'static str> {
+    pub(super) fn opening_statement(&self) -> Option<String> {
         if !self.is_at_entrance() || !self.is_entering_further_run() {
             return None;
         }
         let place = (self.place.chapter_index()?, Some(self.part()?.id));
         let own = self.lesson?.story()?.opening_of(place).filter(|_| !self.is_changed());
-        Some(own.unwrap_or("This is a new run."))
+        let progress = if self.cursor > self.trace.opening { " It is under way." } else { "" };
+        Some([own.unwrap_or("This is a new run."), progress].concat())
     }
 
     /// Returns the scene of the current step, with the halo on whatever acts in it.
@@ -127,7 +128,7 @@ impl Session {
             return sentence;
         }
         if let Some(statement) = self.opening_statement() {
-            return statement.to_string();
+            return statement;
         }
         let Some(previous) = self.cursor.checked_sub(1) else { return sentence };
         let steps = self.steps_from(previous, viewing);

@@ -119,7 +119,9 @@ fn actor<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s It
     let item = node.filter(has_changed).or_else(|| receiver(record, before, after));
     let item = item.or_else(|| sender(record, after));
     let is_new = |item: &&Item| can_act(item) && before.item(&item.key).is_none();
-    let item = item.or_else(|| after.items.iter().find(has_changed)).or(node);
+    let item = item.or_else(|| after.items.iter().find(has_changed));
+    // A lost message never reaches its node.
+    let item = item.or(node.filter(|_| record.kind != RecordKind::Lost));
     item.or_else(|| after.items.iter().find(is_new))
 }
 

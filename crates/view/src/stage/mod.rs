@@ -50,7 +50,7 @@ pub use {
     key_moment::Sequence,
     setting_line::line_in,
     transition::{Cast, Transition, rearranged},
-    wait::{add_landings, with_arrivals},
+    wait::{add_landings, with_arrivals, with_past},
 };
 
 /// Returns the scene after `event`, or `None` if the pattern draws no scene. The items in

@@ -63,6 +63,19 @@ pub fn add_landings(scene: &mut Scene, effects: &[Rc<Effect>]) {
     }
 }
 
+/// Returns `from`, the scene of `event`, with a hidden copy of each message that only `to` draws,
+/// although it had ended by then. In a transition, it then fades in instead of flying again.
+pub fn with_past(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {
+    let mut scene = from.clone();
+    for new in to.visible_capsules().filter(|new| counterpart(from, new).is_none()) {
+        let ending = trace.letters.get(new.flight.id as usize).map(|message| message.ending);
+        if matches!(ending, Some(Ending::Arrived(at) | Ending::Lost(at, _)) if at <= event) {
+            scene.capsules.push(Capsule { opacity: 0.0, ..new.clone() });
+        }
+    }
+    scene
+}
+
 /// Returns `to`, the scene of `event`, with the messages of `from` that have arrived at an earlier
 /// event. In a transition, they then travel into their receivers instead of fading on the way.
 pub fn with_arrivals(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {

@@ -145,6 +145,26 @@ fn the_knob_finds_its_line_all_the_way() {
 }
 
 #[test]
+fn a_message_that_has_ended_does_not_fly_again_after_a_fast_forward() {
+    let mut session = at("idempotency?chapter=3");
+    let mut count = 0;
+    while !session.ends_chapter() {
+        let (clips, arrived) = watch(&session, Action::Onward);
+        for pair in clips.windows(2).filter(|pair| pair[0].is_fast_forwarding()) {
+            let [from, to] = [0, 1].map(|it| pair[it].scene(Room::Wide).unwrap());
+            let frame = pair[1].clip_frame(&from, &to, 0.2);
+            for past in frame.capsules.iter().filter(|it| !it.flight.is_in_transit()) {
+                let resting = to.capsules.iter().find(|it| it.flight.id == past.flight.id);
+                assert_eq!(Some(past.fraction), resting.map(|it| it.fraction));
+                count += 1;
+            }
+        }
+        session = arrived;
+    }
+    assert!(count > 0);
+}
+
+#[test]
 fn a_message_that_a_cut_stops_is_lost_at_the_cut() {
     let session = at("raft?chapter=3&at=182");
     let scene = session.scene(Room::Wide).unwrap();

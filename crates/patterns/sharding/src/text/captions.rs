@@ -171,8 +171,8 @@ fn effect_on_shard(now: &Now<'_>, shard: &Shard, message: &Message) -> String {
             return match shard.expected.len() {
                 1 => " and waits for 1 handoff".to_string(),
                 count => format!(
-                    " and waits for {count} handoffs. Each old owner sends one, even if it has no \
-                     cart to move"
+                    " and waits for {count} handoffs: one from each old owner, even if that has \
+                     no cart to move"
                 ),
             };
         }

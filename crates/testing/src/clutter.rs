@@ -111,11 +111,15 @@ pub fn crossed_labels(scene: &Scene) -> Vec<String> {
     problems
 }
 
-/// Whether two messages use one track, or one passes a slow, gray request on its last stretch.
+/// Whether `message` is a gray request, which stays on its track while newer ones pass.
+fn is_slow(message: &Capsule) -> bool {
+    !message.flight.is_reply && message.content.color == Some(Color::Soft)
+}
+
+/// Whether two messages use one track, or one passes a slow request on its last stretch.
 fn share_track(one: &Capsule, other: &Capsule) -> bool {
     let passes = |message: &Capsule, slow: &Capsule| {
-        let is_slow = !slow.flight.is_reply && slow.content.color == Some(Color::Soft);
-        is_slow && [0.0, 1.0].iter().any(|end| message.track.at(*end) == slow.track.at(1.0))
+        is_slow(slow) && [0.0, 1.0].iter().any(|end| message.track.at(*end) == slow.track.at(1.0))
     };
     one.track == other.track || passes(one, other) || passes(other, one)
 }
@@ -131,7 +135,7 @@ pub fn merged_trails(scene: &Scene) -> Vec<String> {
                     && a[0].distance(b[0]) < MERGED_GAP
             };
             let shared = points.windows(2).filter(|a| others.windows(2).any(|b| opposes(a, b)));
-            let is_passing = capsule.track != other.track && share_track(capsule, other);
+            let is_passing = is_slow(capsule) != is_slow(other);
             if shared.count() as f64 * TRAIL_STEP > MERGED_LENGTH && !is_passing {
                 let labels = (&capsule.content.label, &other.content.label);
                 problems.push(format!("“{}” and “{}” share one line", labels.0, labels.1));

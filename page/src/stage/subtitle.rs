@@ -32,7 +32,8 @@ pub fn subtitle(run: &Run) -> Html {
     };
     let words = match &subtitle {
         Subtitle::Sentence(words) => html! {
-            <span key={words.as_str()}>{ for session.passages(words).into_iter().map(passage) }</span>
+            <span key={words.as_str()}>
+                { for session.passages(words).into_iter().map(passage) }</span>
         },
         Subtitle::FastForward(label) => html! {
             <span class="fast-forward" data-test="fast-forward">{ label }</span>

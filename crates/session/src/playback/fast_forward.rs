@@ -1,5 +1,5 @@
-//! Chooses the passages of a way that are fast-forwarded, and makes their clips. A row of repeats or
-//! of routine traffic always is. If the way is still too long, requests and faults go last.
+//! Chooses the passages of a way that are fast-forwarded, and makes their clips. A row of repeats
+//! or of routine traffic always is. If the way is still too long, requests and faults go last.
 
 use super::clip::{Clip, Kind, Pictures};
 use super::kinds::{is_intervention, is_routine};

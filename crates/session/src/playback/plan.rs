@@ -3,8 +3,8 @@
 //!
 //! Each move gets the time that its messages and changes need. A long way first loses the subtitles
 //! that it can spare, then its waits shrink and its repeats merge, and then passages are
-//! fast-forwarded. Nothing ever flies faster. `passage.rs` groups the events, `subtitles.rs` chooses
-//! the words, and `fast_forward.rs` what to skip.
+//! fast-forwarded. Nothing ever flies faster. `passage.rs` groups the events, `subtitles.rs`
+//! chooses the words, and `fast_forward.rs` what to skip.
 
 use super::clip::{Clip, Kind, Pictures};
 use super::kinds::is_routine;

@@ -1,4 +1,5 @@
-//! Finds a line that the reader can drag in a frame of an animation, so that its knob moves with it.
+//! Finds a line that the reader can drag in a frame of an animation, so that its knob moves with
+//! it.
 
 use super::obstacles::vertices;
 use crate::draw::{Dash, Item, Point, Scene, SettingLine};

@@ -63,13 +63,16 @@ pub fn add_landings(scene: &mut Scene, effects: &[Rc<Effect>]) {
     }
 }
 
-/// Returns `from`, the scene of `event`, with a hidden copy of each message that only `to` draws,
-/// although it had ended by then. In a transition, it then fades in instead of flying again.
+/// Returns `from`, the scene of `event`, with a hidden copy of each earlier message that only `to`
+/// draws: one that had ended by then, or a dot that had left. In a transition, it then fades in
+/// instead of flying again.
 pub fn with_past(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {
     let mut scene = from.clone();
     for new in to.visible_capsules().filter(|new| counterpart(from, new).is_none()) {
-        let ending = trace.letters.get(new.flight.id as usize).map(|message| message.ending);
-        if matches!(ending, Some(Ending::Arrived(at) | Ending::Lost(at, _)) if at <= event) {
+        let Some(message) = trace.letters.get(new.flight.id as usize) else { continue };
+        let has_ended =
+            matches!(message.ending, Ending::Arrived(at) | Ending::Lost(at, _) if at <= event);
+        if has_ended || is_moving_dot(new) && message.sent_by <= event {
             scene.capsules.push(Capsule { opacity: 0.0, ..new.clone() });
         }
     }

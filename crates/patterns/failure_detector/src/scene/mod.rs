@@ -70,8 +70,8 @@ pub(super) mod cue {
     pub(crate) const LONG_TIMEOUT: &str = "long-timeout";
     /// Explains the dots under the curve, and hides φ, which the story has not introduced yet.
     pub(crate) const LEARNING: &str = "learning";
-    /// Marks the silences at which φ is 1 and 2. It takes precedence over `LEARNING`, which its part
-    /// keeps for the way there.
+    /// Marks the silences at which φ is 1 and 2. It takes precedence over `LEARNING`, which its
+    /// part keeps for the way there.
     pub(crate) const SCALE: &str = "scale";
     /// Marks the newest gap, and shows how that gap changed the silence needed for a failover.
     pub(crate) const WIDENED: &str = "widened";

@@ -1,6 +1,6 @@
-//! Draws the messages in flight, with their colors and labels, such as "ACK" or "Write v2". A message
-//! that has outlived its request turns gray, and a reply that counts lands on its slot. The paths
-//! (tracks) from a coordinator to the clinics are drawn only for the most recent request.
+//! Draws the messages in flight, with their colors and labels, such as "ACK" or "Write v2". A
+//! message that has outlived its request turns gray, and a reply that counts lands on its slot. The
+//! paths (tracks) from a coordinator to the clinics are drawn only for the most recent request.
 
 use super::clinic::is_current;
 use super::coordinator::latest_slot;

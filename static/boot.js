@@ -218,7 +218,7 @@
   async function bring(name) {
     if (has(name)) return;
     const parent = name.replace(/-[a-z]+$/, '');
-    const later = name.endsWith('-adaptive') ? [] : ['later'];
+    const later = name.endsWith('-adaptive') || name === 'narration' ? [] : ['later'];
     const shared = isPattern(name) ? ['common'] : ['common', ...later, parent].filter(isChunk);
     if (!isPattern(name) || !isChunk(`${name}-adaptive`)) shared.push('narration');
     await Promise.all([...shared, name].filter((it) => CHUNKS.has(it)).map(chunk));

@@ -24,11 +24,12 @@ pub mod scene_patch;
 mod setting_lines;
 
 use crate::by_address::ByAddress;
+use crate::chunks::{self, Urgency, use_chunks};
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::gesture::{Gestures, Pick};
-use crate::widgets::player::{Layer, Player};
+use crate::widgets::player::{Layer, Player, reduced_motion};
 use crate::widgets::size::use_stage_sizes;
 use crate::widgets::svg;
 use choices::Effect;
@@ -104,7 +105,7 @@ pub fn Stage(props: &Props) -> Html {
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
     let rooms = scene::rooms(undivided, props.text_px);
     let planned = session.clip().and_then(|clip| clip.end()).cloned().map(ByAddress);
-    let style = (planned, session.narrator() == Narrator::Step);
+    let style = (planned, use_motion(), session.narrator() == Narrator::Step);
     let scene = use_memo((moment, style, session.direction(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
     });
@@ -203,6 +204,17 @@ pub fn Stage(props: &Props) -> Html {
         }
         </>
     }
+}
+
+/// Fetches the code for motion, and returns whether it has loaded. With reduced motion, a release
+/// leaves that to the prefetching, which a reader can switch off to save data.
+#[hook]
+fn use_motion() -> bool {
+    let chunk = Session::motion_chunk();
+    let can_wait = cfg!(feature = "chunks") && reduced_motion();
+    let is_loaded = chunks::is_loaded(&chunk);
+    use_chunks(Vec::from_iter((!can_wait).then_some(chunk)), chunks::Place::InView, Urgency::Now);
+    is_loaded
 }
 
 /// Returns the CSS class `no-mechanism` if the current chapter hides the diagram's labels. A

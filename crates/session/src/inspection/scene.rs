@@ -3,6 +3,7 @@
 
 use crate::draw::{Room, Scene, SettingLine};
 use crate::lesson::Direction;
+use crate::playback::on_demand::motion;
 use crate::reducer::on_demand;
 use crate::{Narrator, Session, Viewing};
 use view::{Sheet, TopologyOptions, stage, svg, topology};
@@ -35,11 +36,16 @@ impl Session {
         if let Some(scene) = planned {
             Some(Scene::clone(scene))
         } else if self.narrator() == Narrator::Step && !self.is_at_entrance() {
-            self.step_scene(room)
+            (motion().step_scene)(self, room)
         } else {
-            let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
-            self.viewed(viewing, self.direction()).focused(self.cursor)
+            self.focused_scene(room)
         }
+    }
+
+    /// Returns the scene at the cursor, with the halo on the story's focus.
+    pub(crate) fn focused_scene(&self, room: Room) -> Option<Scene> {
+        let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
+        self.viewed(viewing, self.direction()).focused(self.cursor)
     }
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise

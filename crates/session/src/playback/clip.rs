@@ -1,5 +1,6 @@
 //! A `Clip` is one timed piece of playback, such as a move or a wait. This file draws its frames.
 
+use super::on_demand::{motion, plain_frame};
 use crate::Session;
 use crate::draw::{Color, Scene};
 use crate::lesson::Direction;
@@ -222,10 +223,14 @@ impl Session {
     /// is the picture that was showing when it began, and `target` is this session's scene.
     #[doc(hidden)]
     pub fn clip_frame(&self, start: &Scene, target: &Scene, share: f64) -> Scene {
+        (motion().frame)(self, start, target, share)
+    }
+
+    pub(super) fn planned_frame(&self, start: &Scene, target: &Scene, share: f64) -> Scene {
         let draw = if self.pacing.viewing.reduces_motion { Clip::still_frame } else { Clip::frame };
         let clip = self.clip().filter(|clip| share < 1.0 || clip.kind == Kind::Wait);
-        clip.and_then(|clip| draw(clip, &self.trace, start, share))
-            .unwrap_or_else(|| target.clone())
+        let planned = clip.and_then(|clip| draw(clip, &self.trace, start, share));
+        planned.unwrap_or_else(|| plain_frame(self, start, target, share))
     }
 
     /// Returns the status line above `scene`, this session's scene. It changes only when a move has

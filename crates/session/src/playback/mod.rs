@@ -12,6 +12,7 @@ mod footage;
 mod kinds;
 mod moves;
 pub(crate) mod narrator;
+pub(crate) mod on_demand;
 pub(crate) mod paced;
 mod passage;
 pub(crate) mod plan;

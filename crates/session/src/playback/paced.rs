@@ -5,8 +5,8 @@
 //! The page sends [`Session::action_after_clip`] whenever a clip has ended. `Session::update` alone
 //! keeps its released behavior, with one event for each step and tick.
 
-use super::clip::{Clip, Kind, Pictures};
-use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
+use super::clip::{Clip, Kind};
+use super::on_demand::motion;
 use super::viewed::{Cache, Viewing};
 use crate::rehearsal::Reducer;
 use crate::{Action, Session};
@@ -17,8 +17,6 @@ use std::rc::Rc;
 /// **Play** rests at a part for this long, plus `WORD_MS` for each word.
 const READING_MS: f64 = 1_000.0;
 const WORD_MS: f64 = 250.0;
-/// The least time of the move between two parts at one event.
-const IN_PLACE_MS: f64 = 1_200.0;
 
 /// The state of paced playback.
 #[derive(Clone, Default)]
@@ -167,7 +165,8 @@ impl Session {
         };
         let goes_on = matches!(action, Action::Onward | Action::TogglePlay);
         if self.playing && !is_same_event {
-            self.with_first_picture()
+            let clip = (motion().first_picture)(&self);
+            self.with_clips(vec![clip])
         } else if self.playing {
             self.after_clip()
         } else if goes_on && is_same_event && self.pending_parts < before.pending_parts {
@@ -185,7 +184,7 @@ impl Session {
     pub(super) fn after_clip(mut self) -> Session {
         self.pacing.clips.pop();
         if self.playing && self.pacing.clips.is_empty() {
-            self.pacing.clips = queue(self.coming_way().plan());
+            self.pacing.clips = queue((motion().way)(&self));
         }
         self.at_clip()
     }
@@ -207,35 +206,10 @@ impl Session {
         next.at_clip()
     }
 
-    /// Shows the first picture of another run, which has to be seen before it changes.
-    fn with_first_picture(self) -> Session {
-        let clip = self.opening_clip().unwrap_or_else(|| {
-            let clip = Clip::new(Kind::Layout, self.cursor, self.cursor);
-            Clip { move_ms: PLAIN_MOVE_MS, pictures: self.own_pictures().map(Rc::new), ..clip }
-        });
-        self.with_clips(vec![clip])
-    }
-
-    /// Returns the clip with which a further run begins: it says what differs.
-    pub(super) fn opening_clip(&self) -> Option<Clip> {
-        Some(told_layout(self.cursor, &self.opening_statement()?, self.own_pictures()))
-    }
-
-    /// Returns the pictures of a clip that leads here from whatever is showing.
-    fn own_pictures(&self) -> Option<Pictures> {
-        let picture = self.viewed(self.pacing.viewing, self.direction()).placed(self.cursor)?;
-        Some(Pictures::between(picture.clone(), picture))
-    }
-
     /// Plays the move from `before`, which shows the previous part at the same event.
     pub(super) fn with_move_in_place(self, before: &Session) -> Session {
-        let (run, goal) = (self.viewed(self.pacing.viewing, self.direction()), self.goal());
-        let before = before.resting_picture();
-        let clip = run.move_clip((&[], self.cursor), before.as_ref(), Some(&goal), Novelty::New);
-        let action = clip.pictures.as_ref().and_then(|it| it.action.as_ref());
-        let is_empty = action.is_none_or(|(transition, _)| transition.is_empty());
-        let move_ms = if is_empty { clip.move_ms } else { clip.move_ms.max(IN_PLACE_MS) };
-        self.with_clips(vec![Clip { move_ms, ..clip }])
+        let clip = (motion().move_in_place)(before, &self);
+        self.with_clips(vec![clip])
     }
 
     pub(super) fn with_clips(mut self, clips: Vec<Clip>) -> Session {

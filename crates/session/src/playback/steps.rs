@@ -5,6 +5,7 @@
 use super::clip::Clip;
 use super::kinds::are_alike;
 use super::moves::Novelty;
+use super::on_demand::motion;
 use super::paced::Drive;
 use super::passage::WAIT_MIN_MS;
 use super::plan::CLASSIFIED_MAX;
@@ -61,21 +62,27 @@ impl Session {
         if is_at_end {
             return self;
         }
-        let steps = self.steps_from(self.cursor, viewing);
-        let events = steps.after(self.cursor);
+        let events = self.steps_from(self.cursor, viewing).after(self.cursor);
         let to = events[events.len() - 1];
         let next = self.update(catalog, Action::Go(to)).at_first_part().paced();
+        let clips = (motion().step)(&self, &next, &events);
+        next.driven_by(Drive::Step).with_clips(clips)
+    }
+
+    /// Returns the clips of the step over `events`, which leads to `next`.
+    pub(super) fn step_clips(&self, next: &Session, events: &[u32]) -> Vec<Clip> {
+        let (steps, to) = (self.steps_from(self.cursor, self.pacing.viewing), next.cursor);
         let mut before = self.resting_picture();
         let layout = before.as_ref().and_then(|it| steps.run.layout_clip(self.cursor, it));
         before = layout.as_ref().map_or(before, |clip| clip.end().cloned());
         let clip =
-            steps.run.move_clip((&events, to), before.as_ref(), Some(&next.goal()), Novelty::New);
+            steps.run.move_clip((events, to), before.as_ref(), Some(&next.goal()), Novelty::New);
         let wait_ms: f64 = (self.cursor + 1..=events[0]).map(|it| steps.run.wait_ms(it)).sum();
         let has_wait = wait_ms >= WAIT_MIN_MS && events.len() == 1;
         let wait_ms = if has_wait { wait_ms.min(STEP_WAIT_MAX_MS) } else { 0.0 };
         let clip = Clip { from: self.cursor, wait_ms, ..clip };
         let layout = layout.map(|layout| Clip { to, ..layout });
-        next.driven_by(Drive::Step).with_clips(layout.into_iter().chain([clip]).collect())
+        layout.into_iter().chain([clip]).collect()
     }
 
     fn stepped_back(self, catalog: &Catalog) -> Session {
@@ -114,7 +121,7 @@ impl Session {
     }
 
     /// Returns the scene of the current step, with the halo on whatever acts in it.
-    pub(crate) fn step_scene(&self, room: Room) -> Option<Scene> {
+    pub(super) fn step_scene(&self, room: Room) -> Option<Scene> {
         let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
         let run = self.viewed(viewing, self.direction());
         run.acted(&self.steps_from(self.cursor.saturating_sub(1), viewing).ending_at(self.cursor))

@@ -1,6 +1,10 @@
 //! Divides a session's run into ways, the stretches between its parts, and gives each way what the
-//! story knows about it: its pictures at both ends, its key moment and its repetitions.
+//! story knows about it: its pictures at both ends, its key moment and its repetitions. Also makes
+//! the clips that lead to another part or run without an event.
 
+use super::clip::{Clip, Kind, Pictures};
+use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
+use super::on_demand::motion;
 use super::plan::{Goal, Way};
 use super::viewed::{Viewed, Viewing};
 use crate::Session;
@@ -11,6 +15,8 @@ use std::rc::Rc;
 
 /// Number of events that are planned at a time where no part is ahead.
 const STRETCH: u32 = 40;
+/// The least time of the move between two parts at one event.
+const IN_PLACE_MS: f64 = 1_200.0;
 
 impl Session {
     /// Returns this session's run under `direction`.
@@ -61,6 +67,37 @@ impl Session {
         }
     }
 
+    /// Returns the clip that shows the first picture of another run, which has to be seen before it
+    /// changes.
+    pub(super) fn first_picture(&self) -> Clip {
+        self.opening_clip().unwrap_or_else(|| {
+            let clip = Clip::new(Kind::Layout, self.cursor, self.cursor);
+            Clip { move_ms: PLAIN_MOVE_MS, pictures: self.own_pictures().map(Rc::new), ..clip }
+        })
+    }
+
+    /// Returns the clip with which a further run begins: it says what differs.
+    fn opening_clip(&self) -> Option<Clip> {
+        Some(told_layout(self.cursor, &self.opening_statement()?, self.own_pictures()))
+    }
+
+    /// Returns the pictures of a clip that leads here from whatever is showing.
+    fn own_pictures(&self) -> Option<Pictures> {
+        let picture = self.viewed(self.pacing.viewing, self.direction()).placed(self.cursor)?;
+        Some(Pictures::between(picture.clone(), picture))
+    }
+
+    /// Returns the move to `next`, which shows the next part at the same event.
+    pub(super) fn move_in_place(&self, next: &Session) -> Clip {
+        let (run, goal) = (next.viewed(next.pacing.viewing, next.direction()), next.goal());
+        let before = self.resting_picture();
+        let clip = run.move_clip((&[], next.cursor), before.as_ref(), Some(&goal), Novelty::New);
+        let action = clip.pictures.as_ref().and_then(|it| it.action.as_ref());
+        let is_empty = action.is_none_or(|(transition, _)| transition.is_empty());
+        let move_ms = if is_empty { clip.move_ms } else { clip.move_ms.max(IN_PLACE_MS) };
+        Clip { move_ms, ..clip }
+    }
+
     /// Returns the picture at the cursor while nothing plays.
     pub(super) fn resting_picture(&self) -> Option<Rc<Scene>> {
         self.clone().at_rest().paced().scene(self.pacing.viewing.room?).map(Rc::new)
@@ -106,6 +143,6 @@ impl Session {
     /// do.
     #[doc(hidden)]
     pub fn prepare_way(&self, viewing: Viewing, has_time: &dyn Fn() -> bool) -> bool {
-        self.seen_as(viewing).way_from(self.cursor, viewing).prepare(has_time)
+        (motion().prepare)(self, viewing, has_time)
     }
 }

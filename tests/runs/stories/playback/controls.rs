@@ -2,6 +2,7 @@
 
 use super::*;
 use patternscope::session::{Guess, Narrator, NodeId};
+use patternscope::split::set_probe;
 use patternscope::view::Target;
 
 #[test]
@@ -101,6 +102,24 @@ fn the_result_of_an_exercise_shows_a_retry_twice_and_then_fast_forwards() {
     let (clips, end) = watch(&session, Action::AddAct("crash.N2".to_string()));
     assert!(clips[0].awaits_result() && !end.awaits_result());
     assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 15_700.0);
+}
+
+#[test]
+fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() {
+    let places = |action: &Action| {
+        let mut all = vec![at("quorum?chapter=2")];
+        while let Some(last) = all.last().filter(|it| !it.ends_chapter()) {
+            all.push(watch(last, action.clone()).1);
+        }
+        all.into_iter().map(|it| it.link).collect::<Vec<_>>()
+    };
+    for action in [Action::Onward, Action::Step(1), Action::TogglePlay] {
+        set_probe(|_| true);
+        let expected = places(&action);
+        set_probe(|chunk| chunk != Session::motion_chunk());
+        assert_eq!(places(&action), expected, "{action:?}");
+        assert_eq!(watch(&at("quorum?at=2"), Action::Onward).0.len(), 1);
+    }
 }
 
 #[test]

@@ -1,0 +1,80 @@
+//! The code that plans and draws motion, which a first visit does not wait for. A release keeps
+//! it in the chunk `narration`, and fetches that while the reader reads the first part. Until then,
+//! the controls lead to the same places, with a plain transition.
+
+use super::clip::{Clip, Kind};
+use super::moves::PLAIN_MOVE_MS;
+use super::viewed::Viewing;
+use crate::draw::{Room, Scene};
+use crate::split::Chunk;
+use crate::{Session, chunk};
+use view::stage::frame;
+
+/// The functions behind the split point.
+pub(crate) struct Motion {
+    /// Plans the way from the cursor.
+    pub way: fn(&Session) -> Vec<Clip>,
+    /// Prepares that way, as [`Session::prepare_way`] does.
+    pub prepare: fn(&Session, Viewing, &dyn Fn() -> bool) -> bool,
+    /// Plans the step over these events, from one resting session to the other.
+    pub step: fn(&Session, &Session, &[u32]) -> Vec<Clip>,
+    /// Plans the move from one part to the next at the same event.
+    pub move_in_place: fn(&Session, &Session) -> Clip,
+    /// Plans the change to the first picture of another run.
+    pub first_picture: fn(&Session) -> Clip,
+    /// Draws the scene of the current step.
+    pub step_scene: fn(&Session, Room) -> Option<Scene>,
+    /// Draws a frame of the current clip, as [`Session::clip_frame`] does.
+    pub frame: fn(&Session, &Scene, &Scene, f64) -> Scene,
+}
+
+const MOTION: Chunk<Motion> = chunk!(
+    "narration__motion",
+    Motion,
+    Motion {
+        way: |session| session.coming_way().plan(),
+        prepare: |session, viewing, has_time| {
+            session.seen_as(viewing).way_from(session.cursor, viewing).prepare(has_time)
+        },
+        step: Session::step_clips,
+        move_in_place: Session::move_in_place,
+        first_picture: Session::first_picture,
+        step_scene: Session::step_scene,
+        frame: Session::planned_frame,
+    }
+);
+
+/// The functions that stand in until the chunk has loaded.
+const PLAIN: Motion = Motion {
+    way: |session| {
+        let end = session.way_from(session.cursor, session.pacing.viewing).end;
+        Vec::from_iter((end > session.cursor).then(|| plain_move(session.cursor, end)))
+    },
+    prepare: |_, _, _| true,
+    step: |before, next, _| vec![plain_move(before.cursor, next.cursor)],
+    move_in_place: |_, next| plain_move(next.cursor, next.cursor),
+    first_picture: |session| plain_move(session.cursor, session.cursor),
+    step_scene: Session::focused_scene,
+    frame: plain_frame,
+};
+
+pub(crate) fn motion() -> Motion {
+    MOTION.get().unwrap_or(PLAIN)
+}
+
+fn plain_move(from: u32, to: u32) -> Clip {
+    Clip { move_ms: PLAIN_MOVE_MS, ..Clip::new(Kind::Move, from, to) }
+}
+
+/// Draws a frame of a clip that has no pictures of its own.
+pub(super) fn plain_frame(session: &Session, start: &Scene, target: &Scene, share: f64) -> Scene {
+    frame(start, target, if session.pacing.viewing.reduces_motion { 1.0 } else { share })
+}
+
+impl Session {
+    /// Returns the name of the chunk without which playback has only plain transitions.
+    #[doc(hidden)]
+    pub fn motion_chunk() -> String {
+        MOTION.name()
+    }
+}

@@ -141,8 +141,13 @@ impl Subject {
         let recorded = self.recorded();
         assert!(recorded == *text, "{} differs: run with UPDATE=1, and read it", path.display());
         // `tests/runs/stories/fast_forward.rs` checks that playback reaches these labels.
-        let repetitions = self.lesson().story().expect("a story").repetitions();
-        let mut labels: Vec<&str> = repetitions.iter().map(|(.., label)| *label).collect();
+        let story = self.lesson().story().expect("a story");
+        let mut labels: Vec<&str> = story.repetitions().iter().map(|(.., label)| *label).collect();
+        // `tests/runs/stories/playback/ways.rs` checks that every further run shows its opening.
+        for (index, chapter) in story.chapters().iter().enumerate() {
+            let places = chapter.parts.iter().map(|part| (index, Some(part.id)));
+            labels.extend(places.filter_map(|place| story.opening_of(place)));
+        }
         // The names of values appear in the settings, and in no part.
         let value_names = self.lesson().storyboard().expect("a storyboard").value_names;
         labels.extend(value_names.iter().map(|(_, name)| *name));

@@ -255,8 +255,9 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
     page.wait_event(4);
     page.visit(&format!("#{}", link.replace("seed=7", "seed=8")));
     page.wait_text("[data-test=reproduced]", "differs");
+    // Two further clinics receive the write in one step.
     page.click("[data-test=forward]");
-    page.wait_event(5);
+    page.wait_event(6);
 }
 
 #[test]

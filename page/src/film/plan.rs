@@ -392,7 +392,9 @@ mod tests {
                 film.footage[frame.take].clip().is_some_and(|it| it.to >= sent && it.from < end)
             };
             let ms: u32 = film.frames.iter().filter(is_in_flight).map(|frame| frame.ms).sum();
-            assert!((700..3_000).contains(&ms), "{sent} to {end}: {ms}");
+            // A message rests on its track during the events before its arrival.
+            let longest_ms = 2_000 * (end - sent);
+            assert!((700..longest_ms).contains(&ms), "{sent} to {end}: {ms}");
         }
         assert!((15_000..28_000).contains(&film.ms()), "{}", film.ms());
     }

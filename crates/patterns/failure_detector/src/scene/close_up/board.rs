@@ -9,6 +9,7 @@ use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::layout::Framing;
 use crate::scene::row::{Row, monitor_status};
+use crate::sim::Status;
 
 /// The content of the monitor.
 pub(super) struct Board {
@@ -106,9 +107,11 @@ pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>
     let (margin, headline_size, _) = sizes(fleet);
     let canvas = canvas(fleet);
     let width = canvas.area.width;
+    // A monitor that is down rates no silence, so its curve would be untrue.
+    let lacks_curve = has(cue::CURVE) && fleet.shot.status(MONITOR) == Status::Down;
     let board = if has(cue::ROLES) {
         Some(roles(fleet, canvas))
-    } else if has(cue::TIMELINE) || !fleet.detector.model.is_graded() {
+    } else if has(cue::TIMELINE) || lacks_curve || !fleet.detector.model.is_graded() {
         Some(silence::board(fleet, followed, canvas))
     } else {
         bell::board(fleet, subject, canvas)

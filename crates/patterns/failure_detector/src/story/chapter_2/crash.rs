@@ -5,7 +5,7 @@ use crate::Model;
 use crate::draw::Color;
 use crate::engine::message::{self, GapHandling, Note, Site};
 use crate::lesson::telling::{Obstacle, Telling};
-use crate::scene::cue::{CURVE, OUTAGE, TRAFFIC};
+use crate::scene::cue::{CURVE, OUTAGE, TIMELINE, TRAFFIC};
 use crate::scene::seconds;
 use crate::story::chapters::{MONITOR, THIRD};
 use crate::story::facts::{Alarm, Delay, Facts, Reaction, S3, Takeover};
@@ -78,8 +78,10 @@ fn standby_serves(facts: &Facts, story: &mut Telling, alarm: &Alarm, takeover: &
     } else {
         "The orchestrator has yet to start"
     };
+    // Only the timeline says that a service cannot be replaced.
+    let cues: &[&str] = if restarts { &[TRAFFIC] } else { &[TIMELINE, TRAFFIC] };
     let part = story.part("standby-serves", takeover.at, "The standby takes over");
-    part.focus(&["standby"]).cues(&[TRAFFIC]).lasting().say(format!(
+    part.focus(&["standby"]).cues(cues).lasting().say(format!(
         "The gateway sends the clients of [[Service 3]] to the [[standby]]. They had no answers \
          for {}. {starts} a new instance (a fresh copy) of the service.",
         seconds(takeover.wait),

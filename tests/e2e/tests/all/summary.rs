@@ -53,6 +53,8 @@ fn the_story_tab_returns_to_the_readers_part_or_else_to_chapter_1() {
 fn a_sentence_plays_in_place_of_the_picture_or_below_itself() {
     for (width, height, place) in [(1440, 790, ".summary-picture"), (390, 750, ".sentences")] {
         let page = Page::open_sized("#/quorum?at=end", width, height);
+        // On a phone, the sentence starts out under the pager.
+        page.center("[data-test=sentence-3]");
         page.click("[data-test=sentence-3]");
         page.wait_for(&format!("{place} .show-scene[data-event='13'] svg"));
         assert_eq!(page.link(), "#/quorum?at=end");
@@ -60,6 +62,8 @@ fn a_sentence_plays_in_place_of_the_picture_or_below_itself() {
         page.click("[data-test=sentence-3]");
         page.wait_gone("[data-test=sentence-run]");
         page.click("[data-test=sentence-1]");
+        page.wait_for("[data-test=open-lesson]");
+        page.center("[data-test=open-lesson]");
         page.click("[data-test=open-lesson]");
         page.wait_event(20);
         page.assert_no_console_errors();

@@ -245,6 +245,7 @@ fn a_setting_without_effect_names_the_one_that_it_needs() {
     assert_eq!(stored.declared.values.count("w"), 3);
     assert_eq!(open("phi?timeout=3s").trace.complaints, [], "a hand-in with it is still graded");
     assert_eq!(notices("phi?model=timeout&timeout=3s"), [""; 0]);
+    assert_eq!(notices("phi?workload=empty&period=3s&live=on"), [""; 0], "free play");
     assert_eq!(notices(&open("phi?timeout=3s").share().to_string()), [""; 0]);
 }
 

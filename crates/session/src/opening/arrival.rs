@@ -91,9 +91,10 @@ impl Session {
 
     /// Returns this session with a notice for each setting of `typed`, which has just opened it,
     /// that has no effect. A click may leave such a setting behind, so a shared link gets none.
+    /// Nor does free play, whose address prepares the settings of every variant.
     #[doc(hidden)]
     pub fn with_notices_about(mut self, typed: &Link) -> Session {
-        let is_typed = typed.run.is_none() && self.exercise.is_none();
+        let is_typed = typed.run.is_none() && self.exercise.is_none() && self.live.is_none();
         let Some(lesson) = self.lesson.filter(|_| is_typed) else { return self };
         let prepared = self.place.origin().and_then(|origin| origin.link(lesson));
         let mut own = typed.params.clone();

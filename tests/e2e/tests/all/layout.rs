@@ -94,7 +94,8 @@ fn the_layout_holds_at_200_percent_zoom() {
     page.set_zoomed_viewport(720, 450, 2.0);
     let mut found = check_tabs(&page, "200 %");
     page.click("[data-test=forward]");
-    page.wait_event(15);
+    // The remaining clinics receive the read in one step.
+    page.wait_event(17);
     page.visit("#/");
     page.wait_for("[data-test=start]");
     found.extend(layout_problems(&page, Height::Unlimited, "home at 200 %"));

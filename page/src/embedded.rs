@@ -4,6 +4,7 @@
 //! iframe code.
 
 use crate::lazy::{Lazy, LazyView, lazy, trade_off};
+use crate::panel::Panel;
 use crate::playback_controls::embedded_bar;
 use crate::stage::subtitle::subtitle;
 use crate::stage::{Props, Stage, lanes_style};
@@ -56,10 +57,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                     },
                     Embed::Story => html! {
                         <div class={classes!("column", with_card)}>
-                            if session.starts_over() {
-                                <p class="part-count" data-test="new-run">
-                                    { "A new run starts here" }</p>
-                            }
+                            { story_bar(&panel) }
                             { story::current_part(&panel, &session.page()) }
                             { what_if_card(&panel) }
                         </div>
@@ -69,5 +67,24 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
             </main>
             { embedded_bar(&panel) }
         </div>
+    }
+}
+
+/// The number of the story's part, and the button that leads to the next.
+fn story_bar(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let page = session.page();
+    html! {
+        if session.follows() && page.of > 0 {
+            <div class="story-bar">
+                <p class="part-count">
+                    <span data-test="beat-count">{ story::part_number(panel, &page) }</span>
+                    if session.starts_over() {
+                        <span class="new-run" data-test="new-run">{ "A new run starts here" }</span>
+                    }
+                </p>
+                { story::next_button(panel, "beat-next") }
+            </div>
+        }
     }
 }

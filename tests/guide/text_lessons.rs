@@ -6,11 +6,15 @@ use patternscope::draw::{Capsule, Color, Form, layout_problems};
 use patternscope::guide::text_lessons::pictures::{Pictures, SCENE};
 use patternscope::guide::text_lessons::{Part, all, named};
 use patternscope::patterns::catalog;
-use patternscope::session::trade_offs::{Playback, Side};
+use patternscope::session::trade_offs::{Excerpt, Playback, Side};
 
 fn sides(part: &Part) -> Vec<Side> {
     let (catalog, excerpts) = (catalog(), part.excerpts());
-    excerpts.iter().map(|it| it.side(catalog.run(&it.link).expect("a pattern"))).collect()
+    let side = |excerpt: &Excerpt| {
+        let lesson = catalog.get(&excerpt.link.pattern).expect("a pattern");
+        excerpt.side(lesson, catalog.run(&excerpt.link).expect("a pattern"))
+    };
+    excerpts.iter().map(side).collect()
 }
 
 #[test]

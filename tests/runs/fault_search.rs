@@ -106,7 +106,7 @@ fn a_guarantee_that_is_not_promised_counts_only_on_request() {
 
 /// Returns each rule of a pattern with a link that switches it off. The link has the settings under
 /// which the rule exists and matters, but not the rule's prepared run or its seed.
-fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static Rule, Link)> {
+pub fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static Rule, Link)> {
     let (name, params) = (lesson.about().name, lesson.params());
     let mut rules: Vec<&'static Rule> = Vec::new();
     for story in testing::support::stories(lesson) {

@@ -232,7 +232,7 @@ impl App {
         self.linked = self.linked.next(view.tab.as_deref());
         let mut next = self.as_linked(opened, Link::parse(&text), &view).paced();
         next = crate::example::with_way_back(next, before.as_deref());
-        // The banner of a found run starts its replay.
+        // A found run rests at its failure.
         let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
         let is_moment = origin == Origin::Outside && next.link.at.is_some();
         self.play.is_waiting = has_clock && (is_moment || origin == Origin::LeftPaused);

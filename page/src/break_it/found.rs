@@ -1,6 +1,7 @@
-//! The banner that explains a run that **Break it** found. In free play, it also replays that run
-//! when its link opens.
+//! The box that explains a run that **Break it** found, and offers its remedy. It starts the run's
+//! story when that opens, and appears once the story is told. In free play, it leads to that story.
 
+use super::risk::missing_rules;
 use crate::browser::href;
 use crate::drawer::{Change, use_drawer};
 use crate::panel::Panel;
@@ -8,54 +9,80 @@ use crate::text::prose;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::icon::icon;
 use crate::widgets::player::reduced_motion;
+use crate::widgets::scroll::scroll_into_view;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::Action;
+use patternscope::session::found_run::story_link;
+use patternscope::session::{Action, Time};
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// The banner.
+/// The box.
 #[component]
 pub fn Found(panel: &Panel) -> Html {
     super::add_styles();
     let session = &panel.session;
     let experiment = use_experiment(&session.link);
-    let texts = use_memo((experiment.clone(), session.found_time()), |_| {
+    let content = use_memo((experiment.clone(), session.found_time()), |_| {
         let lesson = catalog().get(&session.link.pattern)?;
-        Some((session.found_run(lesson)?, session.remedy(lesson)))
-    });
-    let replay = {
-        let Panel { session, send } = panel.clone();
-        Callback::from(move |()| {
-            let (start, speed) = session.replay().unzip();
-            send.emit(start.map_or(Action::Home, Action::Seek));
-            send.emit(Action::Speed(speed.unwrap_or(session.speed)));
-            send.emit(Action::TogglePlay);
-        })
-    };
-    let (starts, at_opening) = (session.is_at_finding() && !reduced_motion(), replay.clone());
-    let drawer = use_drawer();
-    use_effect_with(experiment, move |_| {
-        // The search may have started in a drawer that covers this banner.
-        drawer.iter().for_each(|drawer| drawer.dispatch(Change::MoveOn));
-        if starts {
-            at_opening.emit(());
+        let story = session.live.and(session.found_time()).and_then(|time| {
+            let at = Some(time.max(Time(1)).exact().to_string());
+            story_link(lesson, &Link { at, ..session.link.clone() })
+        });
+        let mut run = session.found_run(lesson)?;
+        if let Some(rules) = missing_rules(session).filter(|_| session.found_time().is_some()) {
+            run.text = format!("{} {}", rules.text, run.text);
         }
+        Some((run, session.remedy(lesson), story))
     });
-    let Some((run, remedy)) = &*texts else { return html! {} };
+    use_start(panel, experiment);
+    let is_story = session.tells_finding();
+    let is_due = !is_story || session.has_told_run() && !session.is_settling();
+    use_effect_with(is_due && is_story, |_| scroll_into_view(".column > .found", (0.0, 0.0)));
+    let Some((run, remedy, story)) = (*content).as_ref().filter(|_| is_due) else {
+        return html! {};
+    };
     let plain = Link { notes: Vec::new(), ..session.link.clone() };
     html! {
         <section class="found" aria-label="Result of Break it" data-test="found">
             <div role="status"><h2>{ &run.title }</h2><p>{ prose(&run.text) }</p></div>
-            <button class="button square small bare" aria-label="Dismiss"
-                onclick={panel.on(Action::Open(Box::new(plain)))}>{ icon("cross") }</button>
+            if !is_story {
+                <button class="button square small bare" aria-label="Dismiss"
+                    onclick={panel.on(Action::Open(Box::new(plain)))}>{ icon("cross") }</button>
+            }
             <p class="found-actions">
-                <button class="button small" data-test="play-again"
-                    onclick={replay.reform(|_: MouseEvent| ())}>{ "Play it again" }</button>
+                if let Some(link) = story {
+                    <a class="button small" data-test="play-again" href={href(link)}>
+                        { "Play it from the start" }</a>
+                }
                 if let Some((settings, link)) = remedy {
-                    <a class="button small" data-test="remedy" href={href(link)}>
+                    <a class="button small primary" data-test="remedy" href={href(link)}>
                         { format!("Replay it with {settings}") }</a>
+                }
+                if session.can_branch() {
+                    <a class="button small" data-test="found-play"
+                        href={href(&session.live_until(session.cursor))}>{ "Free play" }</a>
                 }
             </p>
         </section>
     }
+}
+
+/// Plays the story of each found run whose link names no moment. With reduced motion, it shows the
+/// last part instead.
+#[hook]
+fn use_start(panel: &Panel, experiment: Rc<Link>) {
+    let (Panel { session, send }, drawer) = (panel.clone(), use_drawer());
+    use_effect_with(experiment, move |_| {
+        let is_unmoved = session.link.at.is_none() && !session.is_running();
+        let starts = session.tells_finding() && is_unmoved;
+        // The search may have started in the drawer.
+        let change = if starts { Change::Close } else { Change::MoveOn };
+        if let Some(drawer) = drawer {
+            drawer.dispatch(change);
+        }
+        if let Some(last) = session.stops().last().filter(|_| starts) {
+            send.emit(if reduced_motion() { Action::Go(last.at) } else { Action::TogglePlay });
+        }
+    });
 }

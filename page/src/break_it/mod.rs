@@ -12,6 +12,7 @@ use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
 use crate::trade_offs::Part;
 use patternscope::lesson::algorithm::Line;
+use patternscope::run::trace::PropertyStatus;
 use patternscope::session::Session;
 use yew::prelude::*;
 
@@ -20,8 +21,19 @@ use yew::prelude::*;
 pub fn risk_line(panel: &Panel) -> Html {
     let session = &panel.session;
     let is_told = session.found_verdict().is_some() || session.hides_story();
-    let is_shown = !is_told && !session.has_changed_setting() && warning(session).is_some();
-    html! { if is_shown { { trade_off(Part::Card, panel) } } }
+    // In free play, only the past counts.
+    let until = if session.live.is_some() { session.cursor } else { session.trace.last() };
+    let is_open = !is_told && !session.has_changed_setting() && !breaks_by(session, &[], until);
+    html! { if is_open && warning(session).is_some() { { trade_off(Part::Card, panel) } } }
+}
+
+/// Whether the run breaks one of `guarantees` by the event `until`, or any if none is named.
+/// **Break it** has nothing to add then.
+pub fn breaks_by(session: &Session, guarantees: &[String], until: u32) -> bool {
+    session.trace.verdicts.iter().any(|verdict| {
+        let is_meant = guarantees.is_empty() || guarantees.iter().any(|name| name == verdict.name);
+        is_meant && matches!(verdict.standing, PropertyStatus::Broken(event, _) if event <= until)
+    })
 }
 
 /// The card about the settings, if one has just changed.

@@ -8,7 +8,7 @@ use patternscope::lesson::Group;
 use patternscope::lesson::algorithm::Line;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::{PropertyStatus, Verdict};
+use patternscope::run::trace::Verdict;
 use patternscope::session::Session;
 
 pub struct Risk {
@@ -31,10 +31,7 @@ fn lost_guarantees(session: &Session, before: Option<&Link>) -> Option<Risk> {
     let lesson = catalog().get(&session.link.pattern)?;
     let default = Link::of(&session.link.pattern);
     let earlier = [&default].into_iter().chain(before);
-    let mut lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
-    if before.is_none() && session.experiment().is_some() {
-        lost.retain(|verdict| is_broken(session, verdict.name));
-    }
+    let lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
     let text = not_guaranteed(lesson.statements().most_important(lost.iter())?);
     let guarantees = lost.iter().map(|verdict| verdict.name.to_string()).collect();
     Some(Risk { guarantees, text })
@@ -50,14 +47,9 @@ fn not_guaranteed(verdict: &Verdict) -> String {
     format!("Not guaranteed here: “{}”.", verdict.title.trim_end_matches('.'))
 }
 
-fn is_broken(session: &Session, guarantee: &str) -> bool {
-    let mut verdicts = session.trace.verdicts.iter();
-    verdicts.any(|it| it.name == guarantee && matches!(it.standing, PropertyStatus::Broken(..)))
-}
-
 /// The guarantee that a switched-off rule protects stays promised, so that its violation is blamed
 /// on the rule.
-fn missing_rules(session: &Session) -> Option<Risk> {
+pub(super) fn missing_rules(session: &Session) -> Option<Risk> {
     let lines = rules_off(session);
     lines.iter().find(|line| line.rule.is_some())?;
     let mut names: Vec<String> = lines.iter().map(|line| rule_name(session, line)).collect();

@@ -1,5 +1,5 @@
 //! The **Break it** button, with the progress and the result of its search. A worker runs the
-//! search, and the run that it finds opens as a link.
+//! search, and the run that it finds opens as a short story.
 //!
 //! The search limits its work, but not its time. So the page stops one that has found nothing
 //! after a few seconds, and offers to repeat it without that limit.
@@ -13,6 +13,7 @@ use patternscope::fault_search::{Finding, RUNS, Searched, link_to_search};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
+use patternscope::session::found_run::story_link;
 use patternscope::session::jobs::{Report, Request};
 use yew::prelude::*;
 
@@ -124,7 +125,10 @@ impl BreakIt {
         self.timers.clear();
         let searched = self.searched.get_or_insert_default();
         searched.found = searched.found.take().or(self.fallback.take());
-        if let Some(found) = &searched.found {
+        if let Some(found) = &mut searched.found {
+            let story =
+                catalog().get(&found.link.pattern).and_then(|it| story_link(it, &found.link));
+            found.link = story.unwrap_or(found.link.clone());
             navigate(&found.link);
         }
     }

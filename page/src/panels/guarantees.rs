@@ -67,6 +67,7 @@ pub(super) fn guarantees(panel: &Panel) -> Html {
     let session = &panel.session;
     let may_fail = |verdict: &&Verdict| verdict.promised.is_err() && verdict.when != "sometimes";
     let (allowed, promised): (Vec<_>, Vec<_>) = session.trace.verdicts.iter().partition(may_fail);
+    let is_broken = |verdict: &&Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
     html! {
         <>
             <section class="allowed" data-test="not-promised">
@@ -81,7 +82,9 @@ pub(super) fn guarantees(panel: &Panel) -> Html {
                 <section class="guarantees" data-test="promised">
                     <div class="with-search">
                         <h2>{ "Promised by your settings" }</h2>
-                        { search(session, Vec::new()) }
+                        if !promised.iter().any(is_broken) {
+                            { search(session, Vec::new()) }
+                        }
                     </div>
                     <ul>{ for promised.iter().map(|verdict| item(panel, verdict)) }</ul>
                 </section>
@@ -119,8 +122,8 @@ fn allowed_item(panel: &Panel, verdict: &Verdict) -> Html {
                     <b>{ icon("cross") }{ "It fails in this run" }</b>
                 } else {
                     <span>{ &status.words }</span>
+                    { search(&panel.session, vec![verdict.name.to_string()]) }
                 }
-                { search(&panel.session, vec![verdict.name.to_string()]) }
             </div>
             if is_broken {
                 <p class="hint">{ status_text(panel, &status) }</p>

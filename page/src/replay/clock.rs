@@ -3,6 +3,7 @@
 use super::Shared;
 use crate::browser::window;
 use crate::widgets::player::reduced_motion;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
@@ -26,6 +27,7 @@ pub enum Msg {
     Replay,
     /// Pause at this position.
     Seek(f64),
+    /// Play the next step, and pause.
     Next,
     Previous,
     /// A presenter's "next": play, or skip to the outcomes.
@@ -37,6 +39,7 @@ pub enum Msg {
 pub struct Clock {
     pub playback: Shared,
     pub position: f64,
+    /// Whether it plays on its own, and not for a single step.
     pub is_playing: bool,
     /// In percent.
     pub speed: u16,
@@ -48,39 +51,61 @@ struct State {
     position: f64,
     /// The position at which it pauses, while it plays.
     target: Option<f64>,
+    /// Whether that is the end of a single step.
+    is_step: bool,
     last_frame_ms: Option<f64>,
 }
 
 impl State {
     fn new(playback: &Shared, opening: Opening) -> State {
         let playback = playback.clone();
-        let mut state = State { playback, position: 0.0, target: None, last_frame_ms: None };
+        let mut state =
+            State { playback, position: 0.0, target: None, is_step: false, last_frame_ms: None };
         state.update(Msg::Open(opening));
         state
+    }
+
+    /// Goes on with `playback`, which has the same runs in other pictures.
+    fn restage(&mut self, playback: &Shared) {
+        let earlier = std::mem::replace(&mut self.playback, playback.clone());
+        let like = |position: f64| playback.0.position_like(&earlier.0, position);
+        (self.position, self.target) = (like(self.position), self.target.map(like));
     }
 
     fn update(&mut self, msg: Msg) {
         let playback = &*self.playback.0;
         let (position, is_over) = (self.position, self.position >= playback.end);
         let goal = if position < playback.stop { playback.stop } else { playback.end };
-        (self.position, self.target) = match (msg, self.target) {
-            (Msg::Frame(now_ms, speed), target) => {
+        let playing = self.target.filter(|_| !self.is_step);
+        let stepping = self.target.filter(|_| self.is_step);
+        if !matches!(msg, Msg::Frame(..)) {
+            self.is_step = matches!(msg, Msg::Next);
+        }
+        // Only a playback that starts by itself waits for its title to be read.
+        let start = position.max(playback.opening());
+        (self.position, self.target) = match (msg, playing) {
+            (Msg::Frame(now_ms, speed), _) => {
+                let target = self.target;
                 let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms - 16.0);
                 let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
                 let next = position + elapsed_ms * f64::from(speed) / 100.0;
                 (target.map_or(position, |it| it.min(next)), target.filter(|it| next < *it))
             }
             (Msg::Open(Opening::Start), _) => (0.0, None),
-            (Msg::Open(Opening::Playing), _) if !reduced_motion() => {
-                (playback.opening(), Some(playback.stop))
-            }
+            (Msg::Open(Opening::Playing), _) if !reduced_motion() => (0.0, Some(playback.stop)),
             (Msg::Open(_), _) => (playback.stop, None),
             (Msg::Toggle, Some(_)) => (position, None),
             (Msg::Onward, Some(target)) => (target, None),
-            (Msg::Toggle | Msg::Onward, None) if !is_over => (position, Some(goal)),
-            (Msg::Toggle | Msg::Onward | Msg::Replay, _) => (0.0, Some(playback.stop)),
+            (Msg::Toggle | Msg::Onward, None) if !is_over => (start, Some(goal)),
+            (Msg::Toggle | Msg::Onward | Msg::Replay, _) => {
+                (playback.opening(), Some(playback.stop))
+            }
             (Msg::Seek(position), _) => (position.clamp(0.0, playback.end), None),
-            (Msg::Next, _) => (playback.next(position), None),
+            (Msg::Next, _) if reduced_motion() => (playback.next(position), None),
+            (Msg::Next, _) => {
+                let from = stepping.unwrap_or(start);
+                (from, Some(playback.next(from)))
+            }
             (Msg::Previous, _) => (playback.previous(position), None),
         };
         if self.target.is_none() {
@@ -89,14 +114,18 @@ impl State {
     }
 }
 
-/// Returns the clock of `playback`. Each new playback begins at `opening`.
+/// Returns the clock of `playback`. Each new demonstration begins at `opening`. `speed` is in
+/// percent.
 #[hook]
 pub fn use_clock(playback: &Shared, opening: Opening, speed: u16) -> Clock {
     let state = use_mut_ref(|| State::new(playback, opening));
-    if state.borrow().playback != *playback {
+    if !Rc::ptr_eq(&state.borrow().playback.0.shown, &playback.0.shown) {
         state.replace(State::new(playback, opening));
+    } else if state.borrow().playback != *playback {
+        state.borrow_mut().restage(playback);
     }
-    let (position, is_playing) = (state.borrow().position, state.borrow().target.is_some());
+    let (position, is_moving) = (state.borrow().position, state.borrow().target.is_some());
+    let is_playing = is_moving && !state.borrow().is_step;
     let redraw = use_force_update();
     let send = use_callback((), move |msg, ()| {
         state.borrow_mut().update(msg);
@@ -108,7 +137,7 @@ pub fn use_clock(playback: &Shared, opening: Opening, speed: u16) -> Clock {
     });
     use_effect(move || {
         let request = || window().request_animation_frame((*on_frame).as_ref().unchecked_ref());
-        let pending = is_playing.then(request).and_then(Result::ok);
+        let pending = is_moving.then(request).and_then(Result::ok);
         move || {
             let _ = pending.map(|id| window().cancel_animation_frame(id));
             drop(on_frame);

@@ -1,14 +1,15 @@
-//! Plays one run, or two on one clock, outside the session. **Show me**, the text lessons and the
+//! Plays one run, or two side by side, outside the session. **Show me**, the text lessons and the
 //! interview use it.
 //!
-//! `load.rs` derives the runs of links, and `clock.rs` moves through them. `sides.rs` lays out the
-//! scenes of `scene.rs`, and `transport.rs` has the controls.
+//! `load.rs` derives the runs of links, `staging.rs` plans them for their box, and `clock.rs` moves
+//! through them. `sides.rs` lays out the scenes of `scene.rs`, and `transport.rs` has the controls.
 
 pub mod clock;
 mod load;
 pub mod scene;
 pub mod sides;
-mod transport;
+pub mod staging;
+pub mod transport;
 
 use crate::browser::adopt_styles;
 use crate::by_address::ByAddress;
@@ -19,6 +20,7 @@ use patternscope::link::Link;
 use patternscope::session::Action;
 use patternscope::session::trade_offs::{Excerpt, Phase, Playback};
 use sides::Sides;
+use staging::use_staged;
 use yew::prelude::*;
 
 /// A playback, which equals only itself.
@@ -46,8 +48,7 @@ pub struct Props {
 /// Plays the run of `link` in a box of its own.
 pub fn single(context: &AppContext, link: &Link) -> Html {
     let excerpts = vec![Excerpt { link: link.clone(), ..Excerpt::default() }];
-    let view: Option<scene::View> =
-        link.clocks.is_some().then(|| Callback::from(scene::with_event_clocks));
+    let view = link.clocks.is_some().then(scene::event_clocks);
     html! {
         <div class="run-player" data-test="replay">
             <Replay context={context.clone()} {excerpts} {view} /></div>
@@ -84,9 +85,10 @@ fn Loaded(LoadedProps { playback, speed, phase, on_phase, view }: &LoadedProps) 
         Phase::Playing => Opening::Playing,
         Phase::Stopped => Opening::Stop,
     };
-    let clock = use_clock(playback, opening, **speed);
+    let staged = use_staged(playback, view);
+    let clock = use_clock(&staged.playback, opening, **speed);
     let reached = match clock.position {
-        position if position >= playback.0.stop => Phase::Stopped,
+        position if position >= clock.playback.0.stop => Phase::Stopped,
         position if position > 0.0 => Phase::Playing,
         _ => Phase::Waiting,
     };
@@ -105,7 +107,7 @@ fn Loaded(LoadedProps { playback, speed, phase, on_phase, view }: &LoadedProps) 
         move || drop(keys)
     });
     let transport = transport::transport(&clock, speed.setter());
-    html! { <><Sides {clock} view={view.clone()} />{ transport }</> }
+    html! { <><Sides {clock} {staged} />{ transport }</> }
 }
 
 /// Translates the shortcut of a story's playback.

@@ -1,100 +1,58 @@
-//! The scene of one side. A run without a scene of that size gets the ring of cards.
+//! The picture of one side. A run without a scene gets the ring of cards.
 
 use super::Shared;
 use crate::lazy::{Lazy, LazyView};
-use crate::stage::TEXT_PX;
 use crate::stage::animation::Animation;
 use crate::stage::ring::Ring;
-use crate::stage::scene::{Fitted, rooms};
+use crate::stage::scene::Fitted;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::picture;
-use patternscope::draw::{Rect, Room, Scene};
+use patternscope::draw::{Rect, Scene};
 use patternscope::guide::event_clocks;
-use patternscope::lesson::Direction;
-use patternscope::run::Trace;
-use patternscope::session::Time;
-use patternscope::session::trade_offs::{PlaybackKind, Side};
-use patternscope::view::{TopologyOptions, number, stage};
+use patternscope::session::trade_offs::{OwnPicture, Side};
+use patternscope::view::{TopologyOptions, number};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// A scene is enlarged as for a projector, if there is room.
 const LARGE_TEXT_PX: f64 = 20.0;
 
-/// A replacement for `SideView`. It is passed in, so that its code stays in its own chunk.
-pub type View = Callback<Props, Html>;
+/// Another picture than the pattern's scene. It is passed in, so that its code stays in its own
+/// chunk.
+#[derive(Clone, PartialEq)]
+pub struct View {
+    /// Returns the picture that the playback moves for a side, unless that is the pattern's scene.
+    pub picture: Callback<Side, Option<OwnPicture>>,
+    /// Takes the place of `SideView`.
+    pub show: Callback<Props, Html>,
+}
 
-#[derive(Properties, Clone)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub playback: Shared,
     pub index: usize,
-    /// Whether it has the whole width.
-    pub is_alone: bool,
-    pub moment: (u32, Time),
-    /// How long the transition to this moment takes.
-    pub duration_ms: f64,
-}
-
-/// The duration matters only when the moment changes.
-impl PartialEq for Props {
-    fn eq(&self, other: &Props) -> bool {
-        (&self.playback, self.index, self.moment) == (&other.playback, other.index, other.moment)
-    }
-}
-
-pub fn scene(trace: &Trace, (event, now): (u32, Time), room: Room) -> Option<Scene> {
-    match trace.live() {
-        Some(_) => trace.live_scene(event, now, room).map(|mut scene| {
-            // Nothing can be clicked here.
-            scene.items.retain(|item| !item.key.starts_with("repair-node-"));
-            stage::with_faults(scene, trace, event)
-        }),
-        None => stage::scene(trace, event, room, &Direction::default()),
-    }
-}
-
-/// Whether a side has a wide scene, but too many nodes for a narrow one.
-pub(super) fn needs_width(side: &Side) -> bool {
-    let has = |room| scene(&side.trace, (side.outcome.event, side.time()), room).is_some();
-    !has(Room::Narrow) && has(Room::Wide)
+    /// The latest event that it has shown.
+    pub event: u32,
+    /// The current frame, if the side has a scene.
+    pub scene: Option<Rc<Scene>>,
 }
 
 #[component]
-pub fn SideView(Props { playback, index, is_alone, moment, duration_ms }: &Props) -> Html {
+pub fn SideView(Props { playback, index, event, scene }: &Props) -> Html {
     let container = use_node_ref();
     let size @ (width, height) = use_size(&container);
-    let (trace, event) = (&playback.0.shown.sides[*index].trace, moment.0);
-    let rooms = match playback.0.kind {
-        _ if *is_alone => rooms(size, TEXT_PX),
-        PlaybackKind::Change => [vec![Room::Narrow], rooms(size, TEXT_PX)].concat(),
-        PlaybackKind::Excerpts => Room::fitting(width, height, TEXT_PX),
-    };
+    let trace = &playback.0.shown.sides[*index].trace;
     let redraw = use_force_update();
     let on_ring_loaded = use_callback((), move |(), ()| redraw.force_update());
-    let is_measured = width > 0.0 && height > 0.0;
-    let found = rooms.iter().filter(|_| is_measured).find_map(|room| scene(trace, *moment, *room));
-    let mut label =
-        found.as_ref().map_or(&trace.record(event).text, |scene| &scene.summary).clone();
-    let drawing = match found {
-        Some(scene) => {
-            let Fitted { scene, frame, .. } = Fitted::new(Rc::new(scene), size, LARGE_TEXT_PX);
-            let view_box = [frame.x, frame.y, frame.width, frame.height].map(number).join(" ");
-            // A live scene is drawn anew for every frame.
-            let duration_ms = if trace.live().is_some() { 0.0 } else { *duration_ms };
-            html! {
-                // Keyed, so that a new run does not grow out of the old one's last scene.
-                <><svg key={Rc::as_ptr(&playback.0) as usize} class="scene" viewBox={view_box}>
-                    <Animation {scene} handles={Rc::default()} position={(event, 0)}
-                        {duration_ms} />
-                </svg></>
-            }
-        }
-        None if !is_measured => html! {},
+    let mut label = scene.as_ref().map_or(&trace.record(*event).text, |it| &it.summary).clone();
+    let drawing = match scene {
+        _ if width == 0.0 || height == 0.0 => html! {},
+        Some(scene) => svg(scene, Fitted::new(scene.clone(), size, LARGE_TEXT_PX).frame, None),
         None => match Ring::get() {
             Some(ring) => {
                 let compact = width < 460.0 || height < 230.0;
                 let options = TopologyOptions { width, height, compact, ..Default::default() };
-                let cards = (ring.topology)(trace, event, &options);
+                let cards = (ring.topology)(trace, *event, &options);
                 label.clone_from(&cards.label);
                 picture(&cards)
             }
@@ -107,26 +65,46 @@ pub fn SideView(Props { playback, index, is_alone, moment, duration_ms }: &Props
     }
 }
 
-/// Shows `area` of a scene whose layout does not depend on the size of its box.
-pub fn fixed_picture(class: &'static str, scene: Scene, area: Rect, side: &Props) -> Html {
+/// The change of a picture that the playback does not move itself.
+#[derive(Copy, Clone)]
+pub struct Fade {
+    /// The event that it leads to.
+    pub event: u32,
+    pub ms: f64,
+}
+
+/// Shows `area` of `scene`.
+fn svg(scene: &Rc<Scene>, area: Rect, fade: Option<Fade>) -> Html {
     let view_box = [area.x, area.y, area.width, area.height].map(number).join(" ");
-    let label = scene.summary.clone();
+    let Fade { event, ms } = fade.unwrap_or(Fade { event: 0, ms: 0.0 });
     html! {
-        <div {class} role="img" aria-label={label}>
-            // Keyed, so that a resize is not animated.
-            <div inert=true><svg key={view_box.clone()} class="scene" viewBox={view_box.clone()}>
-                <Animation scene={Rc::new(scene)} handles={Rc::default()}
-                    position={(side.moment.0, 0)} duration_ms={side.duration_ms} />
-            </svg></div>
-        </div>
+        // Keyed, so that a resize is not animated.
+        <><svg key={view_box.clone()} class="scene" viewBox={view_box.clone()}>
+            <Animation scene={scene.clone()} handles={Rc::default()} position={(event, 0)}
+                duration_ms={ms} />
+        </svg></>
     }
 }
 
-/// Shows a side's events with their vector clocks, or else the pattern's own scene.
-pub(super) fn with_event_clocks(side: Props) -> Html {
-    let trace = &side.playback.0.shown.sides[side.index].trace;
-    match event_clocks::scene(trace, side.moment.0) {
-        Some(scene) => fixed_picture("show-scene", scene, event_clocks::AREA, &side),
-        None => html! { <SideView ..side /> },
+/// Shows `area` of a scene whose layout does not depend on the size of its box.
+pub fn fixed_picture(
+    class: &'static str,
+    scene: &Rc<Scene>,
+    area: Rect,
+    fade: Option<Fade>,
+) -> Html {
+    html! {
+        <div {class} role="img" aria-label={scene.summary.clone()}>
+            <div inert=true>{ svg(scene, area, fade) }</div></div>
     }
+}
+
+/// Returns the view of a side's events with their vector clocks.
+pub(super) fn event_clocks() -> View {
+    let picture = Callback::from(|Side { trace, .. }: Side| {
+        event_clocks::scene(&trace, 0)?;
+        let painter = Rc::new(move |event| event_clocks::scene(&trace, event));
+        Some(OwnPicture { painter, rewording: None })
+    });
+    View { picture, show: Callback::from(|side: Props| html! { <SideView ..side /> }) }
 }

@@ -1,112 +1,146 @@
-//! The sides of a playback, each with its label, its scene and its outcome. A narrow window shows
-//! one side with a switch, and so does a run that needs the whole width.
+//! The sides of a playback, each with its label, its scene and its outcome, and their subtitle. A
+//! narrow window shows one side with a switch, and so does a run that needs the whole width. The
+//! switch follows the side that acts.
 
 use super::clock::Clock;
-use super::scene::{self, SideView, needs_width};
+use super::scene::{self, SideView};
+use super::staging::Staged;
 use crate::browser::href;
+use crate::text::prose;
 use crate::widgets::icon::icon;
-use patternscope::session::clip::described;
-use patternscope::session::trade_offs::{PlaybackKind, SIDES, Side};
+use patternscope::session::trade_offs::{Playback, PlaybackKind, SIDES, Side};
 use yew::prelude::*;
-
-/// The length of a scene's transition in ms: the most while it plays, and after a step.
-const PLAYING_MS: f64 = 1_600.0;
-const STEP_MS: f64 = 700.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub clock: Clock,
-    #[prop_or_default]
-    pub view: Option<scene::View>,
+    pub staged: Staged,
 }
 
 #[component]
-pub fn Sides(Props { clock, view }: &Props) -> Html {
+pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
     let (playback, position) = (&*clock.playback.0, clock.position);
     let sides = || playback.shown.sides.iter().enumerate();
-    let (has_outcomes, is_pair) = (position >= playback.stop, sides().len() > 1);
+    let (has_ended, is_pair) = (position >= playback.stop, sides().len() > 1);
     let is_change = playback.kind == PlaybackKind::Change;
-    let is_alone =
-        *use_memo(clock.playback.clone(), |_| !is_pair || sides().any(|it| needs_width(it.1)));
+    let actor = playback.actor(position);
+    // The reader's choice holds until another side acts.
+    let occasion = (clock.playback.clone(), actor);
     let switched = use_state(|| None);
     let chosen = match &*switched {
-        Some((of, index)) if *of == clock.playback => *index,
-        _ if is_change => sides().len() - 1,
-        _ => 0,
-    };
-    let name = |index: usize| match playback.kind {
-        PlaybackKind::Change if is_pair => Some(SIDES[index]),
-        PlaybackKind::Change => Some("One of the counted runs"),
-        PlaybackKind::Excerpts => None,
-    };
-    let side = |(index, side): (usize, &Side)| {
-        let rest = playback.rest(index, position).filter(|_| clock.is_playing);
-        let rest = rest.map_or(STEP_MS, |ms| ms.min(PLAYING_MS));
-        let moment = playback.moment(index, position);
-        let duration_ms = rest * 100.0 / f64::from(clock.speed);
-        let props =
-            scene::Props { playback: clock.playback.clone(), index, is_alone, moment, duration_ms };
-        let picture = match view {
-            Some(view) => view.emit(props),
-            None => html! { <SideView ..props /> },
-        };
-        let class = classes!(
-            "show-side",
-            (is_change && index == 1).then_some("now"),
-            (index == chosen).then_some("chosen"),
-            has_outcomes.then_some("ended"),
-            side.is_worse.then_some("worse"),
-        );
-        html! {
-            <section {class} data-test={format!("show-side-{index}")}>
-                if let Some(name) = name(index) {
-                    <h3>
-                        <span>{ name }</span>{ " " }<b>{ &side.label }</b>
-                        if playback.is_held(index, position) {
-                            <small>{ " at " }{ playback.text(playback.outcomes[index]) }</small>
-                        }
-                    </h3>
-                } else if !side.label.is_empty() {
-                    <h3><b>{ &side.label }</b>{ open_link(side, moment.0) }</h3>
-                }
-                { picture }
-                if is_pair && !is_change && !has_outcomes {
-                    <p class="show-event">{ described(side.trace.record(moment.0)) }</p>
-                } else if !side.outcome.text.is_empty() {
-                    <p class="show-outcome" data-test={format!("show-outcome-{index}")}>
-                        <span>{ &side.outcome.text }</span></p>
-                }
-            </section>
-        }
+        Some((of, index)) if *of == occasion => *index,
+        _ => actor.unwrap_or(if is_change && has_ended { sides().len() - 1 } else { 0 }),
     };
     let option = |(index, side): (usize, &Side)| {
-        let (switched, of) = (switched.setter(), clock.playback.clone());
+        let (switched, occasion) = (switched.setter(), occasion.clone());
         let ending = if is_change { &side.outcome.mark } else { &side.outcome.text };
         html! {
             <button aria-pressed={(index == chosen).to_string()}
                 data-test={format!("show-switch-{index}")}
-                onclick={move |_: MouseEvent| switched.set(Some((of.clone(), index)))}>
-                <span>{ name(index) }{ " " }<b>{ &side.label }</b></span>
-                if has_outcomes { <small>{ ending }</small> }
+                onclick={move |_: MouseEvent| switched.set(Some((occasion.clone(), index)))}>
+                <span>{ name(playback, index) }{ " " }<b>{ &side.label }</b></span>
+                if playback.has_outcome(index, position) { <small>{ ending }</small> }
             </button>
         }
     };
     let told = |(index, side): (usize, &Side)| {
-        let name = name(index).map_or_else(String::new, |name| format!("{name}, "));
+        let name = name(playback, index).map_or_else(String::new, |name| format!("{name}, "));
         format!("{name}{}: {} ", side.label, side.outcome.text)
     };
-    let ended = sides().filter(|(_, side)| has_outcomes && !side.outcome.text.is_empty());
+    let ended = sides().filter(|(_, side)| has_ended && !side.outcome.text.is_empty());
+    let class = classes!("show-sides", (is_pair && staged.is_alone).then_some("switched"));
     html! {
         <>
-            <div class={classes!("show-sides", (is_pair && is_alone).then_some("switched"))}>
-                { for sides().map(side) }</div>
+            <div {class} ref={staged.area.clone()}>
+                { for sides().map(|(index, _)| side(props, index, chosen)) }</div>
             if is_pair {
                 <div class="show-switch" role="group" aria-label="Side">
                     { for sides().map(option) }</div>
             }
+            { subtitle(clock) }
             <p class="hidden" role="status" data-test="show-status">
                 { ended.map(told).collect::<String>() }</p>
         </>
+    }
+}
+
+/// Returns the words before the label of a side.
+fn name(playback: &Playback, index: usize) -> Option<&'static str> {
+    match playback.kind {
+        PlaybackKind::Change if playback.shown.sides.len() > 1 => Some(SIDES[index]),
+        PlaybackKind::Change => Some("One of the counted runs"),
+        PlaybackKind::Excerpts => None,
+    }
+}
+
+/// The side with this `index`. `chosen` is the one that shows if there is no room for both.
+fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
+    let (playback, position) = (&*clock.playback.0, clock.position);
+    let side = &playback.shown.sides[index];
+    let (event, _) = playback.moment(index, position);
+    let scene = playback.picture(index, position);
+    let props = scene::Props { playback: clock.playback.clone(), index, event, scene };
+    let picture = match &staged.view {
+        _ if !staged.is_measured => html! { <div class="show-scene"></div> },
+        Some(view) => view.show.emit(props),
+        None => html! { <SideView ..props /> },
+    };
+    let is_idle = playback.is_idle(index, position);
+    let is_acting = playback.shown.sides.len() > 1 && playback.is_idle(1 - index, position);
+    let class = classes!(
+        "show-side",
+        (playback.kind == PlaybackKind::Change && index == 1).then_some("now"),
+        (index == chosen).then_some("chosen"),
+        is_idle.then_some("idle"),
+        is_acting.then_some("acting"),
+        playback.has_outcome(index, position).then_some("arrived"),
+        (position >= playback.stop).then_some("ended"),
+        side.is_worse.then_some("worse"),
+    );
+    html! {
+        <section {class} data-test={format!("show-side-{index}")}>
+            if let Some(name) = name(playback, index) {
+                <h3>
+                    <span>{ name }</span>{ " " }<b>{ &side.label }</b>
+                    if let Some(time) = playback.own_time(index, position) {
+                        <small>{ " at " }{ playback.text(time) }</small>
+                    }
+                </h3>
+            } else if !side.label.is_empty() {
+                <h3><b>{ &side.label }</b>{ open_link(side, event) }</h3>
+            }
+            { picture }
+            if !side.outcome.text.is_empty() {
+                <p class="show-outcome" data-test={format!("show-outcome-{index}")}>
+                    <span>{ &side.outcome.text }</span></p>
+            }
+        </section>
+    }
+}
+
+/// Returns the words about the current move.
+pub fn words(Clock { playback, position, is_playing, .. }: &Clock) -> &str {
+    let read = if *is_playing { Playback::subtitle } else { Playback::sentence };
+    read(&playback.0, *position).unwrap_or_default()
+}
+
+/// The subtitle below the sides. It names the side that it is about, unless it is about both.
+fn subtitle(clock: &Clock) -> Html {
+    let (playback, words) = (&*clock.playback.0, words(clock));
+    let actor = playback.actor(clock.position).filter(|_| !words.is_empty());
+    let speaker =
+        actor.map(|index| name(playback, index).unwrap_or(&playback.shown.sides[index].label));
+    let is_resting = clock.position == 0.0 || clock.position >= playback.end;
+    html! {
+        <section class={classes!("show-words", is_resting.then_some("resting"))}
+            aria-label="What happened">
+            <p>
+                if let Some(speaker) = speaker {
+                    <b data-test="speaker">{ speaker }</b>{ " " }
+                }
+                <span data-test="caption">{ prose(words) }</span>
+            </p>
+        </section>
     }
 }
 

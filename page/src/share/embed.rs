@@ -35,11 +35,12 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn EmbedCode(Props { shared, on_copied }: &Props) -> Html {
-    let chosen = use_state(|| Embed::Run);
     let trace = &shared.session.trace;
+    let has_story = shared.session.live.is_none();
+    let chosen = use_state(|| if has_story { Embed::Story } else { Embed::Run });
     let offered = [
+        (Embed::Story, "Story", has_story),
         (Embed::Run, "Diagram", true),
-        (Embed::Story, "Story", true),
         (Embed::Code, "Algorithm", !trace.algorithm.rows.is_empty()),
         (Embed::Chart, "Chart", !trace.charts.is_empty()),
     ];

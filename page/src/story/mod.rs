@@ -32,7 +32,7 @@ use yew::prelude::*;
 
 pub use current_part::{current_part, more_detail};
 pub use notes::{announcement, notes};
-pub use progress_bar::progress;
+pub use progress_bar::{part_number, progress};
 pub use step_buttons::next_button;
 pub use try_it_yourself::end;
 
@@ -70,7 +70,6 @@ fn Story(panel: &Panel) -> Html {
                 if is_experiment {
                     <experiments::ExperimentsFold count={session.declared.presets.len()} />
                 }
-                { found_banner(panel) }
                 { notices::notices(panel) }
                 if session.exercise.is_none() && !session.hides_story() {
                     <Memo panel={panel.clone()}
@@ -92,10 +91,11 @@ fn Story(panel: &Panel) -> Html {
                     if is_told {
                         { ways_on(session) }
                     }
-                    if is_over && session.detour_origin().is_none() {
+                    if is_over && session.detour_origin().is_none() && !session.tells_finding() {
                         { lazy(LazyView::End, panel) }
                     }
                 }
+                { found_banner(panel) }
                 { change_card(panel) }
             </div>
             if session.exercise.is_none() {

@@ -57,8 +57,9 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     }
 }
 
-fn count(panel: &Panel, page: &Page) -> Html {
-    let text = match (page.number, page.of) {
+/// Returns the place in the story: "Part 2 of 5".
+pub fn part_number(panel: &Panel, page: &Page) -> String {
+    match (page.number, page.of) {
         (0, all) => pluralize(all as u64, "part"),
         (number, all) if panel.session.is_heading_for(page) => {
             format!("On the way to part {number} of {all}")
@@ -67,10 +68,13 @@ fn count(panel: &Panel, page: &Page) -> Html {
             format!("After part {number} of {all}")
         }
         (number, all) => format!("Part {number} of {all}"),
-    };
+    }
+}
+
+fn count(panel: &Panel, page: &Page) -> Html {
     html! {
         <>
-            <span class="number">{ text }</span>
+            <span class="number">{ part_number(panel, page) }</span>
             if let Some(link) = chapters::problem_link(&panel.session) {
                 { link }
             } else if panel.session.starts_over() {

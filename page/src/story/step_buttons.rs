@@ -9,6 +9,9 @@ use crate::widgets::icon::icon;
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
+/// The label after the last part. An embedded story has no summary.
+const SUMMARY: &str = "Summary";
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub panel: Panel,
@@ -60,31 +63,38 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let next = session.next_stop();
     let is_note = session.notes().iter().any(|note| note.at == next && note.stops);
     let more = !session.hides_story() && session.stops().iter().any(|stop| stop.at == next);
+    let plays_again =
+        is_at_end && !is_under_way && (session.hides_story() || session.tells_finding());
     let label = match question {
         Some(_) => "Skip question",
         None if is_under_way => "Skip the wait",
         None if session.after_detour().is_some() => session.way_back_label(),
         None if session.next_chapter().is_some() => "Next chapter",
-        None if session.ends_chapter() => "Summary",
+        None if session.ends_chapter() => SUMMARY,
         None if session.has_another_part_here() => "Next part",
         None if session.has_next_part_elsewhere() => "Next part",
-        None if is_at_end && session.hides_story() => "Play again",
-        None if is_at_end => "Summary",
+        None if plays_again => "Play again",
+        None if is_at_end => SUMMARY,
         None if session.guide_reason().is_some_and(|it| it.event == next) => "See it happen",
         None if more => "Next part",
         None if is_note => "Next note",
         None if next == last => "Play to the end",
         None => "See the answer",
     };
+    if label == SUMMARY && session.embedded() {
+        return html! {};
+    }
     let action = match question {
         Some((part, _)) if !is_under_way => Action::Guess(part.name, Guess::Skipped),
-        _ if is_at_end && session.hides_story() => Action::TogglePlay,
+        _ if plays_again => Action::TogglePlay,
         _ => Action::Onward,
     };
-    let class = classes!("button", "next", question.is_none().then_some("primary"));
+    // After a found run, its remedy is the way on.
+    let is_primary = question.is_none() && !(plays_again && session.tells_finding());
+    let class = classes!("button", "next", is_primary.then_some("primary"));
     let reading = session.is_reading().then(|| format!("--reading:{}ms", session.clip_ms() as u32));
     html! {
         <button {class} style={reading} data-test={test} onclick={panel.on(action)}>
-            { label }{ if question.is_none() { icon("right") } else { html! {} } }</button>
+            { label }{ if is_primary { icon("right") } else { html! {} } }</button>
     }
 }

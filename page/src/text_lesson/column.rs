@@ -57,7 +57,7 @@ pub(super) fn telling(reader: &Reader, part: &Part) -> Html {
         let option = |index| (text(index), reader.on(move |reader| reader.choose(index)));
         match reader.phase() {
             Phase::Stopped => verdict(it.question, text(it.answer), chosen, html! {}),
-            Phase::Playing if chosen.is_none() => html! {},
+            _ if chosen.is_none() && !reader.has_open_question() => html! {},
             _ => prediction(it.question, chosen, (0..it.options.len()).map(option).collect()),
         }
     });
@@ -88,13 +88,14 @@ pub(super) fn next_button(reader: &Reader, part: &Part) -> Html {
         return button;
     }
     let label = match (reader.phase(), reader.lesson.part(part.number + 1)) {
-        (Phase::Waiting, _) => "Skip question",
+        (Phase::Waiting, _) if reader.has_open_question() => "Skip question",
+        (Phase::Waiting, _) => "Play the runs",
         (Phase::Playing, _) => "Skip the wait",
         (_, Some(next)) if next.chapter == part.chapter => "Next part",
         (_, Some(_)) => "Next chapter",
         (_, None) => "What you have seen",
     };
-    let is_primary = reader.phase() != Phase::Waiting;
+    let is_primary = !reader.has_open_question();
     html! {
         <button class={classes!("button", "next", is_primary.then_some("primary"))}
             data-test="beat-next" onclick={reader.on(Reader::next)}>

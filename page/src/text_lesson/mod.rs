@@ -65,7 +65,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
     let player = |part: &'static Part| {
         let reader = reader.clone();
         let phase = reader.phase();
-        let on_phase = Callback::from(move |phase| reader.change(|it| it.advanced(part, phase)));
+        let on_phase = Callback::from(move |phase| reader.advance(phase));
         html! {
             <Replay context={context.clone()} excerpts={part.excerpts()} {phase} {on_phase}
                 view={Some(pictures::of(part))} />

@@ -5,6 +5,7 @@ use crate::app::{navigate, reopen};
 use crate::browser::{href, read_in_tab, write_in_tab};
 use crate::owner::tab;
 use crate::shortcuts::{intercept, use_keys};
+use crate::widgets::player::reduced_motion;
 use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::worksheet::Position;
 use patternscope::guide::text_lessons::{Part, TextLesson};
@@ -18,6 +19,8 @@ pub(super) struct Reader {
     /// The number of the part. The closing page follows the last one.
     pub number: usize,
     pub reading: UseStateHandle<Reading>,
+    /// The number of the part whose runs the reader has started, or 0.
+    started: UseStateHandle<usize>,
 }
 
 fn storage_key(lesson: &TextLesson) -> String {
@@ -27,7 +30,7 @@ fn storage_key(lesson: &TextLesson) -> String {
 #[hook]
 pub(super) fn use_reader(lesson: &'static TextLesson, number: usize) -> Reader {
     let reading = use_state_eq(|| Reading::read(&read_in_tab(&storage_key(lesson)), lesson));
-    let reader = Reader { lesson, number, reading };
+    let reader = Reader { lesson, number, reading, started: use_state_eq(|| 0) };
     use_effect_with(reader.clone(), |reader| {
         let reader = reader.clone();
         let listener = intercept(Callback::from(move |shortcut| {
@@ -55,8 +58,25 @@ impl Reader {
         self.lesson.part(self.number)
     }
 
+    /// Returns how far the part has played. Its runs wait until the reader has read its setup and
+    /// starts them, unless reduced motion shows their outcome at once.
     pub fn phase(&self) -> Phase {
-        self.part().map_or(Phase::Stopped, |part| self.reading.phase(part))
+        match self.part().map_or(Phase::Stopped, |part| self.reading.phase(part)) {
+            Phase::Playing if *self.started != self.number && !reduced_motion() => Phase::Waiting,
+            phase => phase,
+        }
+    }
+
+    pub fn has_open_question(&self) -> bool {
+        self.part().is_some_and(|part| self.reading.phase(part) == Phase::Waiting)
+    }
+
+    /// Moves the part on to `phase`, which skips an open question.
+    pub fn advance(&self, phase: Phase) {
+        if let Some(part) = self.part() {
+            self.started.set(self.number);
+            self.change(|reading| reading.advanced(part, phase));
+        }
     }
 
     pub fn position(&self) -> Position {
@@ -84,17 +104,20 @@ impl Reader {
 
     pub fn choose(&self, option: usize) {
         if let Some(part) = self.part() {
+            self.started.set(self.number);
             self.change(|reading| reading.guessed(part, Guess::Chose(option)));
         }
     }
 
-    /// Skips the question or the wait, or else opens the next part.
+    /// Starts the runs or skips the wait, or else opens the next part.
     pub fn next(&self) {
-        let Some(part) = self.part() else { return };
+        if self.part().is_none() {
+            return;
+        }
         let link = self.lesson.link(self.number + 1);
         match self.phase() {
-            Phase::Waiting => self.change(|reading| reading.advanced(part, Phase::Playing)),
-            Phase::Playing => self.change(|reading| reading.advanced(part, Phase::Stopped)),
+            Phase::Waiting => self.advance(Phase::Playing),
+            Phase::Playing => self.advance(Phase::Stopped),
             Phase::Stopped if self.number == self.lesson.parts.len() => navigate(&link),
             Phase::Stopped => reopen(&href(&link)),
         }

@@ -3,6 +3,7 @@
 //! `break_it/mod.rs` decides when it is shown. Until a change has rested, the card only names it.
 
 use crate::app::address::cover;
+use crate::break_it::breaks_by;
 use crate::break_it::risk::Risk;
 use crate::break_it::search::button;
 use crate::browser::{adopt_styles, href, is_phone};
@@ -291,7 +292,7 @@ fn last_row(panel: &Panel, Content { risk, pictured, .. }: &Content) -> Html {
                 <button class="quiet effect-all" data-test="open-values"
                     onclick={on_all_values(panel, name)}>
                     { icon("chart") }{ "All values" }</button>
-                { for risk.as_ref().map(|risk| button(session, risk.guarantees.clone())) }
+                { for risk.as_ref().map(|risk| search(session, risk)) }
             </div>
         },
     }
@@ -305,7 +306,12 @@ fn on_all_values(panel: &Panel, name: &'static str) -> Callback<MouseEvent> {
 }
 
 fn at_risk(session: &Session, risk: &Risk) -> Html {
-    html! { <><p>{ prose(&risk.text) }</p>{ button(session, risk.guarantees.clone()) }</> }
+    html! { <><p>{ prose(&risk.text) }</p>{ search(session, risk) }</> }
+}
+
+fn search(session: &Session, Risk { guarantees, .. }: &Risk) -> Html {
+    let is_broken = breaks_by(session, guarantees, session.cursor);
+    html! { if !is_broken { { button(session, guarantees.clone()) } } }
 }
 
 /// A sentence in which `**` encloses the words that matter most.

@@ -9,7 +9,7 @@ use crate::guide::urls::{LAB, UrlContext};
 use crate::guide::write::sources;
 use crate::guide::{self, Page, header, pictures, recap, search, summary};
 use crate::lesson::{About, Catalog, Direction};
-use crate::session::trade_offs::Side;
+use crate::session::trade_offs::{Excerpt, Side};
 use crate::view::icons::icon;
 use maud::{DOCTYPE, Markup, html};
 
@@ -94,7 +94,9 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
 fn text_lesson(catalog: &Catalog, lesson: &TextLesson) -> Markup {
     let context = UrlContext::Document;
     let sides = |part: &Part| -> Vec<Side> {
-        part.sides.iter().filter_map(|(it, _)| Some(it.side(catalog.run(&it.link)?))).collect()
+        let side =
+            |it: &Excerpt| Some(it.side(catalog.get(&it.link.pattern)?, catalog.run(&it.link)?));
+        part.sides.iter().filter_map(|(it, _)| side(it)).collect()
     };
     html! {
         article.guide data-page=(lesson.name) {

@@ -1,6 +1,7 @@
 //! The narrator that all patterns share. It adds the story parts that a pattern's own story leaves
 //! out. It reads only the trace, so it reports what happened and never names a cause.
 
+mod counterexample;
 mod ending;
 mod faults;
 mod outcomes;
@@ -9,6 +10,8 @@ mod unrepaired;
 use crate::run::trace::{NarratedPart, Trace};
 use crate::sim::sorted::sort_by_key;
 
+#[doc(hidden)]
+pub use counterexample::counterexample;
 pub use ending::failures;
 pub use faults::faults;
 pub use outcomes::outcomes;

@@ -32,7 +32,7 @@ fn flagged(record: &Record) -> impl Iterator<Item = &Announcement> {
 }
 
 /// Continues `caption` with the notes of `record`.
-fn report(caption: &str, record: &Record) -> String {
+pub(super) fn report(caption: &str, record: &Record) -> String {
     record.notes.iter().fold(caption.to_string(), |text, note| format!("{text} {}", note.text))
 }
 
@@ -96,20 +96,32 @@ fn part_at<'p>(
 /// Tells the last request, if no part tells anything that followed from it. A story skips a request
 /// that ends like an earlier one, but a run is usually about its last.
 fn last_request(trace: &Trace) -> Option<NarratedPart> {
-    let request = trace.records.iter().rposition(|record| record.kind == RecordKind::Command)?;
-    let mut follows = vec![false; trace.records.len()];
-    for (event, record) in trace.records.iter().enumerate().skip(request) {
-        follows[event] = event == request || record.cause.is_some_and(|it| follows[it as usize]);
-    }
+    let request = (0..=trace.last()).rfind(|at| trace.record(*at).kind == RecordKind::Command)?;
+    let follows = consequences(trace, request);
     let own_parts = trace.beats.iter().filter(|part| part.name != ENDING);
     if own_parts.filter_map(|part| part.at).any(|event| follows[event as usize]) {
         return None;
     }
-    let asked = &trace.records[request];
-    let outcome = (request + 1..follows.len()).filter(|event| follows[*event]).find(|event| {
-        let record = &trace.records[*event];
-        record.node == asked.node && flagged(record).next().is_some()
-    })?;
-    let text = report(&asked.text, &trace.records[outcome]);
-    Some(part("last-request", "The last request", text, outcome as u32))
+    let outcome = outcome_of(trace, request)?;
+    let text = report(&trace.record(request).text, trace.record(outcome));
+    Some(part("last-request", "The last request", text, outcome))
+}
+
+/// Returns, for each event, whether it is `request` or follows from it.
+fn consequences(trace: &Trace, request: u32) -> Vec<bool> {
+    let mut follows = vec![false; trace.records.len()];
+    for event in request..=trace.last() {
+        let has_cause = trace.record(event).cause.is_some_and(|it| follows[it as usize]);
+        follows[event as usize] = event == request || has_cause;
+    }
+    follows
+}
+
+/// Returns the event at which the node that got `request` reports its outcome.
+pub(super) fn outcome_of(trace: &Trace, request: u32) -> Option<u32> {
+    let follows = consequences(trace, request);
+    (request + 1..=trace.last()).filter(|event| follows[*event as usize]).find(|event| {
+        let record = trace.record(*event);
+        record.node == trace.record(request).node && flagged(record).next().is_some()
+    })
 }

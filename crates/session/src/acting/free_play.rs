@@ -70,10 +70,7 @@ impl Session {
         }
         let paused = || Session { playing: false, ..self.clone() };
         Some(match action {
-            Action::Advance(time) if self.playing => match self.finding_until(*time) {
-                Some(found) => paused().at_time(found),
-                None => self.clone().at_time((*time).max(clock.now)),
-            },
+            Action::Advance(time) if self.playing => self.clone().at_time((*time).max(clock.now)),
             Action::Seek(time) => paused().at_time((*time).min(clock.present)),
             Action::Home => paused().at_time(self.live_start()),
             Action::End => self.clone().at_time(clock.present),

@@ -53,7 +53,7 @@ impl Session {
     /// Whether the story reports violations in its own words, as an unchanged chapter does.
     #[doc(hidden)]
     pub fn tells_violations(&self) -> bool {
-        self.part().is_some() && !self.is_changed()
+        self.part().is_some() && !self.is_changed() || self.tells_finding()
     }
 
     /// Returns the most important guarantee that is broken at the cursor, preferring one that

@@ -1,19 +1,19 @@
 //! The explanation of a run that **Break it** found, and the settings under which that run is safe.
-//! Such a link names the broken guarantee in a note, as in `note=breaks.fresh`.
+//! Such a link names the broken guarantee in a note, as in `note=breaks.fresh`. Outside free play,
+//! the run is told as a short story, by `crates/export/src/narrator/counterexample.rs`.
 
+use crate::Session;
 use crate::kit::words::listed;
 use crate::lesson::text::capitalize;
 use crate::lesson::{AnyLesson, Group, Param};
 use crate::link::Link;
-use crate::link::intervention::split_time;
-use crate::live::{FaultName, FeedItem, Style};
+use crate::live::{FaultName, FeedItem, MODE, Style, is_live, shown_time};
+use crate::run::Trace;
 use crate::run::trace::{PropertyStatus, Source, Verdict};
 use crate::sim::time::Time;
-use crate::{SPEEDS, Session};
+use crate::story::place::StoryPlace;
+use crate::teaching::notes::is_reserved;
 use fault_search::{FOUND, Scenario, keeps_every_rule, promised_by};
-
-/// The preferred length of a replay on the screen, in milliseconds.
-const REPLAY_MS: u64 = 12_000;
 
 /// The explanation of a found run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,19 +24,55 @@ pub struct FoundRun {
     pub text: String,
 }
 
+/// Returns the name of the guarantee that `link` says it breaks.
+fn finding(link: &Link) -> Option<&str> {
+    link.notes.iter().find_map(|note| note.strip_prefix(FOUND))
+}
+
+/// Like [`finding`], if the link's story is about that guarantee.
+pub(crate) fn told_finding(link: &Link) -> Option<&str> {
+    let is_exercise = link.exercise.is_some() || link.goal.is_some();
+    let has_story = !is_live(link) && !is_exercise && !link.notes.iter().any(|it| is_reserved(it));
+    finding(link).filter(|_| has_story && link.pattern != challenges::PATTERN)
+}
+
+/// Returns the link that tells the run of `link`, which shows a found violation, from its start.
+/// Returns `None` if that run needs free play, as after the learner has switched Traffic on.
+pub fn story_link(lesson: &dyn AnyLesson, link: &Link) -> Option<Link> {
+    let story = Link { at: None, run: None, select: None, with: None, ..link.clone() };
+    if !is_live(link) {
+        return Some(story);
+    }
+    let (name, time) = finding(link).zip(shown_time(link))?;
+    let story = story.with_param(MODE.0, None);
+    // Unlike free play, a recorded run ends soon after its last intervention.
+    let mut prolonged = story.clone();
+    prolonged.acts.push(format!("{}.heal", Time(time.0 + 1).exact()));
+    [story, prolonged].into_iter().find(|link| {
+        let trace = lesson.run(link);
+        // A live link cannot name the time 0.
+        let own_time = violation_time(&trace, name).map(|it| it.max(Time(1)));
+        trace.complaints.is_empty() && own_time == Some(time)
+    })
+}
+
+fn violation_time(trace: &Trace, name: &str) -> Option<Time> {
+    match trace.verdicts.iter().find(|verdict| verdict.name == name)?.standing {
+        PropertyStatus::Broken(event, _) => Some(trace.record(event).time),
+        _ => None,
+    }
+}
+
 impl Session {
     /// Returns the verdict of the guarantee that the link says it breaks.
     pub fn found_verdict(&self) -> Option<&Verdict> {
-        let name = self.link.notes.iter().find_map(|note| note.strip_prefix(FOUND))?;
+        let name = finding(&self.link)?;
         self.trace.verdicts.iter().find(|verdict| verdict.name == name)
     }
 
     /// Returns the time at which the run breaks that guarantee.
     pub fn found_time(&self) -> Option<Time> {
-        match self.found_verdict()?.standing {
-            PropertyStatus::Broken(event, _) => Some(self.trace.record(event).time),
-            _ => None,
-        }
+        violation_time(&self.trace, finding(&self.link)?)
     }
 
     /// Whether free play shows the moment of that violation, at which a found link opens.
@@ -45,11 +81,9 @@ impl Session {
         both.is_some_and(|(clock, time)| clock.now == time.max(Time(1)))
     }
 
-    /// Returns the time of that violation, if playback reaches it on its way to `time`. A challenge
-    /// chooses its own stop.
-    pub(crate) fn finding_until(&self, time: Time) -> Option<Time> {
-        let found = self.found_time().filter(|_| self.link.pattern != challenges::PATTERN)?;
-        (self.live?.now < found && found <= time).then_some(found)
+    /// Whether the reader follows the short story of a found run.
+    pub fn tells_finding(&self) -> bool {
+        matches!(self.place, StoryPlace::Found) && self.follows()
     }
 
     /// Takes the actions before the violation off the learner: a user made the requests, and the
@@ -113,18 +147,6 @@ impl Session {
         Some(FoundRun { title, text })
     }
 
-    /// Returns the start of the replay of a found run in free play, and a speed at which it is
-    /// easy to follow.
-    pub fn replay(&self) -> Option<(Time, u16)> {
-        let setup = self.trace.live()?.setup;
-        let times = || self.link.acts.iter().filter_map(|text| Some(split_time(text)?.0));
-        let end = self.found_time().or(times().max())?;
-        let start = times().chain([setup.opens_at, end]).min()?;
-        let percent = end.since(start).0 * 100 / setup.screen_ms(REPLAY_MS).0;
-        let speed = SPEEDS.into_iter().find(|speed| u64::from(*speed) >= percent);
-        Some((Time(start.0.saturating_sub(1)), speed.unwrap_or(SPEEDS[SPEEDS.len() - 1])))
-    }
-
     /// Returns the same run with the fewest settings reset that make it keep its guarantee, and
     /// those settings as text: "W = 3".
     pub fn remedy(&self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
@@ -136,7 +158,7 @@ impl Session {
         let own: Vec<&Param> = self.declared.params.iter().filter(is_own).collect();
         let pairs = (0..own.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
         let singles = own.iter().map(|param| vec![*param]);
-        let at = self.live.map(|_| time.max(Time(1)).exact().to_string()).or(self.link.at.clone());
+        let at = self.live.map(|_| time.max(Time(1)).exact().to_string());
         let attempt = |reset: Vec<&Param>| {
             let start = Link { at: at.clone(), run: None, ..self.link.clone() };
             let link = reset.iter().fold(start, |link, it| link.with_param(it.name, None));

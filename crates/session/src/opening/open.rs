@@ -176,10 +176,7 @@ fn tell(
         Some(Origin::Experiment(preset)) => {
             Some((narration().experiment)(lesson, preset, link, trace))
         }
-        None => {
-            (narration().add_narrator)(trace);
-            Some(StoryPlace::Outside)
-        }
+        None => Some((narration().outside)(lesson, link, trace)),
     }
 }
 

@@ -210,7 +210,8 @@ impl Clip {
 
     fn waited(&self, trace: &Trace, start: &Scene, event: u32, now: Time) -> Option<Scene> {
         let (direction, lit) = &self.pictures.as_ref()?.waiting;
-        let mut scene = Camera { trace, room: start.room, direction }.waiting(start, event, now)?;
+        let camera = Camera { trace, room: start.room, direction, painter: None };
+        let mut scene = camera.waiting(start, event, now)?;
         for key in lit {
             scene.highlight(key);
         }

@@ -2,7 +2,7 @@
 //! or of routine traffic always is. If the way is still too long, requests and faults go last.
 
 use super::clip::{Clip, Kind, Pictures};
-use super::kinds::{is_intervention, is_routine};
+use super::kinds::{are_alike, is_intervention, is_routine};
 use super::passage::Passage;
 use super::plan::Way;
 use super::sentences::reading_ms;
@@ -25,7 +25,23 @@ impl Way<'_> {
             let is_inside = |(from, to)| events.start <= from && to <= events.end;
             skip_rows(passages, &|it| it.span().is_some_and(is_inside));
         }
-        skip_rows(passages, &|it| self.is_stale(it));
+        if self.goal.as_ref().is_some_and(|goal| goal.needs_examples) {
+            self.mark_examples(passages);
+        }
+        skip_rows(passages, &|it| self.is_stale(it) && !self.has_key_event(it));
+    }
+
+    /// Marks the passages of each kind that goes on repeating. Only the first two are not stale.
+    fn mark_examples(&self, passages: &mut [Passage]) {
+        let trace = self.run.trace;
+        let repeats = passages.iter().filter(|passage| passage.earlier == STALE_MAX);
+        let repeats: Vec<u32> = repeats.filter_map(Passage::step).collect();
+        for passage in passages {
+            let Some(step) = passage.step().filter(|step| !is_routine(trace, *step)) else {
+                continue;
+            };
+            passage.is_example = repeats.iter().any(|repeat| are_alike(trace, step, *repeat));
+        }
     }
 
     /// Whether the reader has seen its kind twice. Routine traffic is stale at once, unless the way
@@ -46,7 +62,9 @@ impl Way<'_> {
             let passage = &passages[index];
             let is_cause =
                 passage.step().is_some_and(|it| is_intervention(self.run.trace.record(it)));
-            index == 0 || index == last || is_cause && passage.earlier == 0
+            let is_end = index == 0 || index == last;
+            let is_kept = passage.is_example || self.has_key_event(passage);
+            is_end || is_kept || is_cause && passage.earlier == 0
         };
         let worth = |&index: &usize| {
             let is_apart = [index - 1, index + 1].iter().all(|it| passages[*it].skipped.is_none());
@@ -57,7 +75,8 @@ impl Way<'_> {
             let is_new = passages[index].earlier == 0;
             (is_needed(index), is_first, is_apart, last - before - after, is_new)
         };
-        let played = (1..last).filter(|index| passages[*index].skipped.is_none());
+        let can_go = |it: &Passage| it.skipped.is_none() && !self.has_key_event(it);
+        let played = (1..last).filter(|index| can_go(&passages[*index]));
         let Some(index) = played.min_by_key(worth) else { return false };
         skip(passages, index..index + 1);
         true

@@ -4,7 +4,7 @@
 //!
 //! In the page, playback follows the picture. Start at `paced.rs`, its reducer. `way.rs` finds the
 //! stretch to play, `plan.rs` times it without a session, `clip.rs` draws the frames, and
-//! `narrator.rs` picks the text.
+//! `narrator.rs` picks the text. `side_by_side/` plays runs outside a session by the same plan.
 
 pub mod clip;
 mod fast_forward;
@@ -18,6 +18,7 @@ mod passage;
 pub(crate) mod plan;
 pub(crate) mod result_playback;
 mod sentences;
+pub(crate) mod side_by_side;
 mod steps;
 mod subtitles;
 pub(crate) mod viewed;
@@ -69,6 +70,10 @@ impl Session {
                 let beat = beat.name;
                 self.guesses.insert(beat, Guess::Skipped);
             }
+            if self.tells_finding() && self.has_told_run() {
+                let opening = self.opening();
+                return self.with_cursor(opening);
+            }
             if self.cursor == self.trace.last() {
                 return self.with_cursor(0);
             }
@@ -97,9 +102,9 @@ impl Session {
         if chosen { self.speed } else { next.speed }
     }
 
-    /// Returns the speed unless the reader chooses one. A paced story shortens its ways instead.
+    /// Returns the speed unless the reader chooses one. A paced run shortens its ways instead.
     fn usual_speed(&self) -> u16 {
-        if self.pacing.is_on && self.follows() { 100 } else { self.pace.speed(&self.trace) }
+        if self.pacing.is_on && self.lesson.is_some() { 100 } else { self.pace.speed(&self.trace) }
     }
 
     /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the link

@@ -25,6 +25,8 @@ pub(super) struct Passage {
     pub waits: Vec<Clip>,
     /// Number of earlier passages of its kind on this way.
     pub earlier: usize,
+    /// Whether it shows what a fast-forward later repeats, so that it has to stay.
+    pub is_example: bool,
 }
 
 impl Passage {
@@ -51,10 +53,11 @@ impl Way<'_> {
         let mut all = vec![Passage::default()];
         let mut waits = Vec::new();
         for event in self.start + 1..=self.end {
-            if unclassified.contains(&event) {
-                if event == unclassified.start {
-                    waits.clear();
-                    all.push(Passage::fast_forward(event - 1, unclassified.end - 1));
+            if unclassified.contains(&event) && !self.is_key(event) {
+                waits.clear();
+                match all.last_mut().and_then(|last| last.skipped.as_mut()) {
+                    Some((_, to)) => *to = event,
+                    None => all.push(Passage::fast_forward(event - 1, event)),
                 }
                 continue;
             }
@@ -62,7 +65,7 @@ impl Way<'_> {
             if wait_ms > 0.0 {
                 waits.push(Clip { wait_ms, ..Clip::new(Kind::Wait, event - 1, event) });
             }
-            if self.has_move(event) || event == self.end {
+            if self.has_move(event) || self.is_key(event) || event == self.end {
                 if waits.iter().map(Clip::ms).sum::<f64>() < WAIT_MIN_MS {
                     waits.clear();
                 }
@@ -83,6 +86,10 @@ impl Way<'_> {
         change.is_step()
     }
 
+    pub(super) fn has_key_event(&self, passage: &Passage) -> bool {
+        passage.step().is_some_and(|step| self.is_key(step))
+    }
+
     /// Adds the step `event`, and the `waits` before it.
     fn add_step(&self, all: &mut Vec<Passage>, event: u32, waits: Vec<Clip>) {
         let trace = self.run.trace;
@@ -91,7 +98,8 @@ impl Way<'_> {
         let Some(last) = all.last_mut() else { return };
         last.waits = waits;
         let is_goal = event == self.end && self.goal.is_some();
-        if is_like(last) && last.waits.is_empty() && !is_goal {
+        let is_key = self.is_key(event) || self.has_key_event(last);
+        if is_like(last) && last.waits.is_empty() && !is_goal && !is_key {
             // The first step of a new kind plays alone.
             let is_alone = last.moves.len() == 1 && last.earlier == 0 && !is_routine(trace, event);
             if is_alone {

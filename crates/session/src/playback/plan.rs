@@ -18,8 +18,10 @@ use crate::lesson::telling::{KeyMoment, Repetition};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The limit for a way with a goal.
+/// The usual limit for a way with a goal.
 const WAY_MAX_MS: f64 = 14_900.0;
+/// A way that cannot keep its limit is shortened only as far as that saves this much time.
+const SAVING_MIN_MS: f64 = 2_000.0;
 /// More moves than this would not fit into a way, so their scenes are not even drawn.
 const MOVES_MAX: usize = 12;
 /// The least time of the move that a part is about, and of the only move of a way.
@@ -48,6 +50,10 @@ pub(crate) struct Way<'r> {
     pub opening_ms: f64,
     /// The words that follow its last move, such as a broken guarantee.
     pub closing: Option<String>,
+    /// The events that always get a move of their own, each with its subtitle.
+    pub key_events: Vec<(u32, String)>,
+    /// Its limit if it has a goal.
+    pub max_ms: f64,
 }
 
 /// The place at which playback comes to rest.
@@ -58,12 +64,33 @@ pub(crate) struct Goal {
     pub key_moment: Option<&'static KeyMoment>,
     /// The events before it that the story calls repeats.
     pub repetition: Option<&'static Repetition>,
+    /// Whether no text explains its repeats, so that the reader has to see each kind twice.
+    pub needs_examples: bool,
 }
 
 impl<'r> Way<'r> {
     /// Creates a way without a goal.
     pub fn new(run: Viewed<'r>, start: u32, end: u32) -> Way<'r> {
-        Way { run, start, end, before: None, goal: None, opening_ms: 0.0, closing: None }
+        Way {
+            run,
+            start,
+            end,
+            before: None,
+            goal: None,
+            opening_ms: 0.0,
+            closing: None,
+            key_events: Vec::new(),
+            max_ms: WAY_MAX_MS,
+        }
+    }
+
+    /// Returns the subtitle of `event`, if it is a key event.
+    fn key_words(&self, event: u32) -> Option<&str> {
+        self.key_events.iter().find(|(key, _)| *key == event).map(|(_, words)| words.as_str())
+    }
+
+    pub(super) fn is_key(&self, event: u32) -> bool {
+        self.key_words(event).is_some()
     }
 
     /// Returns the clips that play this way, in order.
@@ -72,14 +99,17 @@ impl<'r> Way<'r> {
             return Vec::new();
         }
         let mut passages = self.outline();
-        let budget_ms = WAY_MAX_MS - self.opening_ms;
+        let budget_ms = self.max_ms - self.opening_ms;
         let is_too_long = |takes: &[Take]| self.goal.is_some() && total_ms(takes) > budget_ms;
         let mut takes = self.takes(&passages, WAITS_MAX_MS);
         if is_too_long(&takes) {
             takes = self.takes(&passages, SHORT_WAITS_MAX_MS);
         }
         while is_too_long(&takes) && self.shorten(&mut passages) {
-            takes = self.takes(&passages, SHORT_WAITS_MAX_MS);
+            let shorter = self.takes(&passages, SHORT_WAITS_MAX_MS);
+            if !is_too_long(&shorter) || total_ms(&shorter) + SAVING_MIN_MS < total_ms(&takes) {
+                takes = shorter;
+            }
         }
         subtitles::add_spare(&mut takes, budget_ms);
         let mut clips: Vec<Clip> = takes.into_iter().flat_map(Take::into_clips).collect();
@@ -123,7 +153,8 @@ impl<'r> Way<'r> {
         if self.goal.is_some() {
             self.skip_repeats(&mut passages);
             let moves = |all: &[Passage]| all.iter().map(|it| it.moves.len()).sum::<usize>();
-            while moves(&passages) > MOVES_MAX && self.shorten(&mut passages) {}
+            let most = MOVES_MAX + self.key_events.len();
+            while moves(&passages) > most && self.shorten(&mut passages) {}
         }
         passages
     }
@@ -195,6 +226,10 @@ impl<'r> Way<'r> {
             picture = clip.end().cloned();
             clips.push(clip);
         }
+        if let Some(words) = passage.step().and_then(|step| self.key_words(step)) {
+            clips[0].subtitle = Some(words.into());
+            return Take::told(clips);
+        }
         let step = passage.step().filter(|step| self.has_move(*step));
         let count = passage.moves.iter().map(Vec::len).sum();
         Take::of(clips, step.map(|step| (self.run.trace.record(step), count)), is_new)
@@ -204,7 +239,8 @@ impl<'r> Way<'r> {
     /// goal's own picture and text take its place.
     fn dwell_on_goal(&self, takes: &mut [Take]) {
         let is_single = takes.iter().map(|take| take.clips.len()).sum::<usize>() == 1;
-        let Some(take) = takes.last_mut().filter(|_| self.goal.is_some()) else { return };
+        let dwells = self.goal.is_some() && !self.is_key(self.end);
+        let Some(take) = takes.last_mut().filter(|_| dwells) else { return };
         let Some(clip) = take.clips.last_mut().filter(|clip| clip.kind == Kind::Move) else {
             return;
         };

@@ -1,6 +1,7 @@
 //! The playback around an intervention in a recorded run. A menu holds the playback while it is
 //! open. In an exercise, an intervention plays its result, and the verdict waits for that result.
 
+use crate::run::trace::Source;
 use crate::{Action, Session};
 use view::Target;
 
@@ -10,6 +11,15 @@ impl Session {
     #[doc(hidden)]
     pub fn awaits_result(&self) -> bool {
         self.awaits_result
+    }
+
+    /// Whether the events after `start` lead from the learner's interventions in an exercise to
+    /// their result.
+    pub(super) fn plays_result_from(&self, start: u32) -> bool {
+        let own = self.trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
+        let latest = own.filter_map(|act| act.event).max();
+        let has_acted = self.awaits_result || latest.is_some_and(|event| event <= start);
+        self.exercise.is_some() && has_acted && start < self.result_event()
     }
 
     /// Returns this session, which `action` made of `before`, with its playback held or resumed.

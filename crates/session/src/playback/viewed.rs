@@ -8,7 +8,7 @@ use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::stage::{Camera, Change, Effect, show_action};
+use view::stage::{Camera, Change, Effect, Painter, show_action};
 
 /// Screen time from which a wait with a single change would look frozen.
 const LONG_GAP_MS: u64 = 500;
@@ -48,6 +48,7 @@ struct Classified {
 }
 
 /// A run as a player shows it. It needs no session.
+#[derive(Clone)]
 pub(crate) struct Viewed<'r> {
     pub trace: &'r Trace,
     /// The pattern. An imported log has none.
@@ -55,12 +56,14 @@ pub(crate) struct Viewed<'r> {
     pub viewing: Viewing,
     /// The scene's display options.
     pub direction: Direction,
+    /// Draws other scenes than the pattern's. They do not follow the time between events.
+    pub painter: Option<Painter>,
     pub cache: &'r RefCell<Cache>,
 }
 
 impl Cache {
     /// Returns the index of the view of `camera`, and adds it if it is new.
-    fn view(&mut self, Camera { trace, room, direction }: Camera) -> usize {
+    fn view(&mut self, Camera { trace, room, direction, .. }: Camera) -> usize {
         let found = self.views.iter().position(|it| it.room == room && it.direction == *direction);
         found.unwrap_or_else(|| {
             let (changes, effects) = (vec![None; trace.records.len()], Vec::new());
@@ -113,7 +116,8 @@ impl Cache {
 
 impl Viewed<'_> {
     pub fn camera(&self) -> Option<Camera<'_>> {
-        Some(Camera { trace: self.trace, room: self.viewing.room?, direction: &self.direction })
+        let Viewed { trace, direction, painter, .. } = self;
+        Some(Camera { trace, room: self.viewing.room?, direction, painter: painter.as_ref() })
     }
 
     pub fn change(&self, event: u32) -> Change {
@@ -160,7 +164,7 @@ impl Viewed<'_> {
     /// Returns the screen time between `event` and the one before it, at the pace of free play. It
     /// is zero unless something in the picture follows that time.
     pub fn wait_ms(&self, event: u32) -> f64 {
-        let Some(lesson) = self.lesson else { return 0.0 };
+        let Some(lesson) = self.lesson.filter(|_| self.painter.is_none()) else { return 0.0 };
         if self.viewing.reduces_motion || !self.change(event).follows_time {
             return 0.0;
         }

@@ -6,6 +6,7 @@ use super::clip::{Clip, Kind, Pictures};
 use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
 use super::on_demand::motion;
 use super::plan::{Goal, Way};
+use super::sentences::first_sentence;
 use super::viewed::{Viewed, Viewing};
 use crate::Session;
 use crate::draw::Scene;
@@ -22,12 +23,12 @@ impl Session {
     /// Returns this session's run under `direction`.
     pub(crate) fn viewed(&self, viewing: Viewing, direction: Direction) -> Viewed<'_> {
         let (trace, cache) = (&*self.trace, &*self.pacing.cache);
-        Viewed { trace, lesson: self.lesson, viewing, direction, cache }
+        Viewed { trace, lesson: self.lesson, viewing, direction, painter: None, cache }
     }
 
     /// Returns the way from the event `start` to the next part or note, without its pictures. An
     /// exercise, in which the learner acts while the run plays, has short stretches instead, until
-    /// it plays the result of an intervention.
+    /// it plays the result of their interventions.
     pub(super) fn way_from(&self, start: u32, viewing: Viewing) -> Way<'_> {
         let here = self.under_way_at(start);
         let has_parts = self.exercise.is_none() && !self.hides_story();
@@ -35,11 +36,12 @@ impl Session {
         for note in self.notes.iter().filter(|note| note.at > start) {
             end = end.min(note.at);
         }
-        if self.awaits_result && start < self.result_event() {
+        let plays_result = self.plays_result_from(start);
+        if plays_result {
             end = end.min(self.result_event());
         }
         let has_goal = self.follows()
-            || self.awaits_result
+            || plays_result
             || has_parts && self.stops_at(end)
             || self.exercise.is_none() && self.has_stopping_note(end);
         if !has_goal {
@@ -50,7 +52,13 @@ impl Session {
         // A part's own cues may apply only at its event.
         let inside = if start + 1 < end { self.under_way_at(start + 1) } else { here };
         let run = self.viewed(viewing, inside.direction());
-        Way { goal: has_goal.then(Goal::default), ..Way::new(run, start, end) }
+        let goal = has_goal.then(|| Goal { needs_examples: plays_result, ..Goal::default() });
+        let mut way = Way { goal, ..Way::new(run, start, end) };
+        if has_goal && !plays_result && !self.follows() && !self.has_text_at(end) {
+            // Playback goes straight on from here, so even a short way needs words.
+            way.key_events.push((end, first_sentence(&self.trace.record(end).text).to_string()));
+        }
+        way
     }
 
     /// Returns the way from the cursor, ready to be played.
@@ -60,7 +68,10 @@ impl Session {
         let is_midway = way.goal.is_none() && way.end < self.trace.last();
         Way {
             before: self.resting_picture(),
-            goal: way.goal.as_ref().map(|_| arrived.goal()),
+            goal: way
+                .goal
+                .as_ref()
+                .map(|it| Goal { needs_examples: it.needs_examples, ..arrived.goal() }),
             closing: arrived.violation_headline().filter(|_| is_midway),
             opening_ms: self.opening_clip().map_or(0.0, |clip| clip.ms()),
             ..way
@@ -109,6 +120,7 @@ impl Session {
             picture: self.resting_picture(),
             key_moment: self.key_moment(),
             repetition: self.repetition(),
+            needs_examples: false,
         }
     }
 

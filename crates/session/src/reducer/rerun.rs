@@ -6,6 +6,7 @@ use super::left::Left;
 use super::on_demand;
 use crate::link::Link;
 use crate::live;
+use crate::measure::found_run::told_finding;
 use crate::opening::target_text;
 use crate::settings::chosen;
 use crate::{Action, Authorship, Session};
@@ -143,7 +144,9 @@ impl Session {
 
     /// Opens another link of this pattern, after the address was edited or Back was pressed.
     pub(crate) fn opened(&self, catalog: &Catalog, link: Link) -> Session {
-        let is_same_story = link.same_experiment(&self.link) && link.origin() == self.link.origin();
+        let is_same_story = link.same_experiment(&self.link)
+            && link.origin() == self.link.origin()
+            && told_finding(&link) == told_finding(&self.link);
         if is_same_story && link.run == self.link.run {
             let exercise = catalog.exercise(&link).map(Rc::new);
             let is_same = exercise == self.exercise;

@@ -148,7 +148,8 @@ impl Session {
     }
 
     pub(crate) fn declared_stops(&self) -> &[NarratedPart] {
-        if matches!(self.place, StoryPlace::WithStops { .. }) { &self.trace.beats } else { &[] }
+        let has_stops = matches!(self.place, StoryPlace::WithStops { .. } | StoryPlace::Found);
+        if has_stops { &self.trace.beats } else { &[] }
     }
 }
 

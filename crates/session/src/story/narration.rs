@@ -7,7 +7,10 @@ use super::origin::Origin;
 use super::place::StoryPlace;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
+use crate::link::intervention::split_time;
+use crate::measure::found_run::told_finding;
 use crate::run::Trace;
+use crate::run::trace::{PlannedIntervention, Source};
 use crate::split::Chunk;
 use crate::{Session, chunk};
 use course::catalog::Catalog;
@@ -17,6 +20,7 @@ use what_if::PartWriters;
 /// The session's functions in the chunk `narration`.
 pub(crate) struct Narration {
     pub add_narrator: fn(&mut Trace),
+    pub outside: fn(&dyn AnyLesson, &Link, &mut Trace) -> StoryPlace,
     pub experiment: fn(&dyn AnyLesson, &'static Preset, &Link, &mut Trace) -> StoryPlace,
     pub part_writers: PartWriters,
     pub as_main_chapter: fn(&Session, &Catalog, &Link) -> Option<Session>,
@@ -27,6 +31,7 @@ const NARRATION: Chunk<Narration> = chunk!(
     Narration,
     Narration {
         add_narrator,
+        outside,
         experiment,
         part_writers: PartWriters::ALL,
         as_main_chapter: Session::as_main_chapter,
@@ -41,6 +46,30 @@ pub(crate) fn narration() -> Narration {
 /// Whether the code has loaded that tells any run of `lesson`.
 pub(crate) fn can_narrate(lesson: &dyn AnyLesson) -> bool {
     lesson.has_loaded_adaptive_story() && NARRATION.get().is_some()
+}
+
+/// Tells `trace`, the run of `link`, which belongs to no chapter or experiment, and returns its
+/// place.
+fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace {
+    let name = told_finding(link);
+    let Some(verdict) = trace.verdicts.iter().find(|verdict| Some(verdict.name) == name) else {
+        add_narrator(trace);
+        return StoryPlace::Outside;
+    };
+    trace.beats = narrator::counterexample(trace, verdict, &faulty_commands(lesson, link, trace));
+    let first = trace.beats.iter().find_map(|part| part.at).unwrap_or_default();
+    trace.opening = trace.opening.min(first.saturating_sub(1));
+    StoryPlace::Found
+}
+
+/// Returns the events of the commands in `link` that are faults, such as a damaged disk.
+fn faulty_commands(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Vec<u32> {
+    let event = |act: &PlannedIntervention| {
+        let Source::Link(index) = act.source else { return None };
+        let verb = split_time(link.acts.get(index as usize)?)?.1.split('.').next()?;
+        act.event.filter(|_| lesson.fault_commands().iter().any(|(own, _)| *own == verb))
+    };
+    trace.acts.iter().filter_map(event).collect()
 }
 
 /// Tells `trace`, the run of `link`, as the experiment `preset`, and returns its place.

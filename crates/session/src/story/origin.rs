@@ -12,6 +12,7 @@ use crate::lesson::storyboard::Part;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
 use crate::live::is_live;
+use crate::measure::found_run::told_finding;
 use crate::teaching::notes;
 use what_if::scripts::{Place, own_link};
 
@@ -24,6 +25,9 @@ pub(crate) enum Origin {
 
 impl Origin {
     pub fn of(lesson: &dyn AnyLesson, link: &Link) -> Option<Origin> {
+        if told_finding(link).is_some() {
+            return None;
+        }
         Origin::named(lesson, link).or_else(|| Origin::matching(lesson, link))
     }
 

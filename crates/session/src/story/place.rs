@@ -13,6 +13,8 @@ use what_if::Edits;
 pub(crate) enum StoryPlace {
     /// A run of no chapter or experiment.
     Outside,
+    /// A run that **Break it** has found, which is told as a short story.
+    Found,
     Experiment(&'static Preset),
     /// An experiment that declares its stops. Its adaptive story would begin at `first_told`.
     WithStops {
@@ -48,7 +50,7 @@ impl StoryPlace {
     /// Returns the prepared run that this is, or that the reader has changed into this run.
     pub fn origin(&self) -> Option<Origin> {
         match self {
-            Self::Outside => None,
+            Self::Outside | Self::Found => None,
             Self::Experiment(preset)
             | Self::WithStops { preset, .. }
             | Self::ChangedExperiment(preset) => Some(Origin::Experiment(preset)),
@@ -63,9 +65,11 @@ impl StoryPlace {
     /// Whether the run differs from that of its origin.
     pub fn is_changed(&self) -> bool {
         match self {
-            Self::Outside | Self::Experiment(_) | Self::WithStops { .. } | Self::Further(..) => {
-                false
-            }
+            Self::Outside
+            | Self::Found
+            | Self::Experiment(_)
+            | Self::WithStops { .. }
+            | Self::Further(..) => false,
             Self::ChangedExperiment(_) | Self::ChangedFurther { .. } => true,
             Self::Chapter(chapter) => chapter.changed_run.is_some(),
         }
@@ -75,6 +79,7 @@ impl StoryPlace {
     pub fn chapter(&self) -> Option<(usize, &Telling)> {
         match self {
             Self::Outside
+            | Self::Found
             | Self::Experiment(_)
             | Self::WithStops { .. }
             | Self::ChangedExperiment(_) => None,

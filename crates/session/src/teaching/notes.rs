@@ -122,7 +122,11 @@ impl Session {
     /// Replaces the session's notes, and drops its reason.
     pub(crate) fn with_notes(mut self, notes: &[Note]) -> Session {
         let origin = self.link.origin().map(String::from);
-        self.link.notes.retain(|text| text == NO_STORY || Some(text) == origin.as_ref());
+        let is_found = self.tells_finding();
+        self.link.notes.retain(|text| {
+            let names_finding = is_found && text.starts_with(fault_search::FOUND);
+            text == NO_STORY || Some(text) == origin.as_ref() || names_finding
+        });
         self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
         self.notes = parse(&self.link.narrating_notes(), self.trace.last()).0;
         self

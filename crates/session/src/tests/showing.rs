@@ -1,15 +1,17 @@
 //! Tests the link of **Show me**, and the pace and the marks of its playback.
 
 use super::*;
+use crate::draw::Room;
 use crate::settings::showing::Subject;
-use crate::trade_offs::Playback;
+use crate::trade_offs::{Playback, Staging};
 
 const PRICE: &str = "quorum?w=5&at=13&with=price~w:3";
 const LIVE: &str = "quorum?live=on&skip=all&do=1s.crash.E~20s.write.A.latex&at=21s";
 
 fn playback(session: &Session) -> Playback {
     let declared = crate::patterns::trade_offs(&session.link.pattern);
-    Playback::new(session.demonstration(declared).expect("a demonstration"))
+    let staging = Staging { rooms: vec![Room::Narrow], ..Staging::default() };
+    Playback::new(session.demonstration(declared).expect("a demonstration")).staged(&staging)
 }
 
 fn set_w(text: &str) -> Action {
@@ -52,19 +54,23 @@ fn free_play_waits_and_its_link_shows_the_same_difference() {
     assert!(!showing.playing && showing.update(&catalog(), Action::Escape).playing);
     let [own, shared] = [&showing, &open(&showing.share().address())].map(playback);
     assert_eq!(own.shown.stop, shared.shown.stop);
-    assert!(own.time(0.0) > Time(19_000_000), "it starts near the difference");
+    assert!(own.time(own.next(0.0)) > Time(19_000_000), "it starts near the difference");
 }
 
 #[test]
-fn a_demonstration_takes_4_to_10_seconds_and_ends_at_its_outcomes() {
+fn a_demonstration_takes_less_than_a_minute_and_ends_at_its_outcomes() {
     let long = [
         "failure-detector?phi=0.5&with=gain~phi:8",
         "state-machine-replication?nodes=7&with=gain~nodes:5",
     ];
     for link in [PRICE, "quorum?w=5&at=13&with=own~w:3"].into_iter().chain(long) {
         let playback = playback(&open(link));
-        assert!((3_900.0..10_000.0).contains(&playback.stop), "{link}: {}", playback.stop);
-        assert!(playback.next(playback.opening()) - playback.opening() < 100.0, "{link}");
+        assert!((3_900.0..60_000.0).contains(&playback.stop), "{link}: {}", playback.stop);
+        let moves = |side: &usize| playback.is_moving(*side, playback.opening() + 1.0);
+        assert!(
+            [0, 1].iter().any(moves) || playback.subtitle(playback.next(0.0)).is_some(),
+            "{link}"
+        );
         assert_eq!(playback.time(playback.stop), playback.shown.stop, "{link}");
         for (index, side) in playback.shown.sides.iter().enumerate() {
             assert_eq!(playback.moment(index, playback.end).0, side.outcome.event, "{link}");

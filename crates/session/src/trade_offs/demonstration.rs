@@ -4,13 +4,14 @@ use super::claim::judge;
 use super::{Assumed, Claim, Outcome, Pair, Played, Role, TradeOffs, named_value};
 use crate::Session;
 use crate::kit::words::listed;
+use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::settings::showing::{Showing, Subject};
 use crate::sim::time::Time;
 use std::rc::Rc;
 
-/// Two runs on one clock, before and now, or a single counted run.
+/// Two runs, before and now, or a single counted run.
 #[derive(Clone)]
 pub struct Demonstration {
     /// The sentence above the scenes.
@@ -29,6 +30,7 @@ pub struct Demonstration {
 pub struct Side {
     /// Its settings: "W = 3".
     pub label: String,
+    pub lesson: &'static dyn AnyLesson,
     pub link: Link,
     pub trace: Rc<Trace>,
     pub outcome: Outcome,
@@ -55,7 +57,7 @@ impl Pair {
             let values = &self.params.resolve(&link.params).0;
             let outcome = (effect.tell)(&Played { trace: &trace, values, figure: &effect.figure });
             let is_worse = (side == 1) == (role == Role::Price);
-            Side { label: self.label(side), link, trace, outcome, is_worse }
+            Side { label: self.label(side), lesson: self.lesson, link, trace, outcome, is_worse }
         });
         let [before, now] = sides.each_ref().map(Side::time);
         Some(Demonstration {
@@ -118,7 +120,7 @@ impl Session {
         let outcome = (failure.tell)(&Played { trace: &trace, values, figure });
         let label = |(name, _): &(String, String)| named_value(lesson, params, name, values);
         let label = listed(&showing.settings.iter().filter_map(label).collect::<Vec<_>>());
-        let side = Side { label, link, trace, outcome, is_worse: true };
+        let side = Side { label, lesson, link, trace, outcome, is_worse: true };
         let title = failure.title.clone();
         let (stop, sides) = (side.time(), vec![side]);
         Some(Demonstration { title, sides, stop, is_same_script: false, is_example: false })

@@ -1,7 +1,8 @@
 //! Plays the runs of ordinary links, each up to its own `at`.
 
 use super::playback::PlaybackKind;
-use super::{Demonstration, Outcome, Playback, Side, Unit};
+use super::{Demonstration, Outcome, Playback, Side, Staging, Unit};
+use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::RecordKind;
@@ -31,8 +32,8 @@ pub struct Excerpt {
 }
 
 impl Excerpt {
-    /// Returns the side that plays `trace`, which is the run of the link.
-    pub fn side(&self, trace: Trace) -> Side {
+    /// Returns the side that plays `trace`, which is the run of the link in `lesson`.
+    pub fn side(&self, lesson: &'static dyn AnyLesson, trace: Trace) -> Side {
         let at = self.link.at.as_deref().and_then(|at| at.split('.').next()?.parse().ok());
         let event = at.unwrap_or(u32::MAX).min(trace.last());
         let metrics = trace.metrics.iter().map(|metric| (metric.name, metric.value));
@@ -43,6 +44,7 @@ impl Excerpt {
         }
         Side {
             label: self.label.to_string(),
+            lesson,
             link: self.link.clone(),
             trace: Rc::new(trace),
             outcome: Outcome::new(event, "", text),
@@ -62,6 +64,6 @@ impl Playback {
         let stop = sides.iter().map(Side::time).max().unwrap_or_default();
         let title = String::new();
         let shown = Demonstration { title, sides, stop, is_same_script: false, is_example: false };
-        Playback::of(shown, PlaybackKind::Excerpts)
+        Playback::of(Rc::new(shown), PlaybackKind::Excerpts, &Staging::default())
     }
 }

@@ -2,8 +2,8 @@
 //! gain and the price of a change, `own_run.rs` its effect on the learner's run, and
 //! `demonstration.rs` the runs of **Show me**. `sheet.rs` lists the runs of **All values**, and
 //! `measurements.rs` holds their results.
-//! `playback.rs` paces a demonstration, and `timeline.rs` marks it. `excerpt.rs` makes one from
-//! ordinary links.
+//! `staging.rs` says what a demonstration plays, `playback.rs` shows it, and `timeline.rs` marks
+//! it. `excerpt.rs` makes one from ordinary links.
 //!
 //! The page loads all this on demand, so nothing else in the crate may call it.
 
@@ -16,6 +16,7 @@ mod own_run;
 mod playback;
 mod same_results;
 mod sheet;
+mod staging;
 mod timeline;
 
 pub use crate::kit::trade_offs::*;
@@ -26,6 +27,7 @@ pub use measurements::{Measurements, Probe, Reading};
 pub use own_run::OwnRun;
 pub use playback::{Playback, PlaybackKind};
 pub use sheet::{Assumed, Cell, Control, Offer, Sheet};
+pub use staging::{OwnPicture, Staging};
 pub use timeline::{Mark, MarkKind, SIDES};
 
 use crate::Session;

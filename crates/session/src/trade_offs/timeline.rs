@@ -1,6 +1,6 @@
 //! The marks on the timeline of a demonstration, and the places of their labels.
 
-use super::playback::interventions;
+use super::staging::interventions;
 use super::{Playback, Side};
 use crate::lesson::CommandSpec;
 use crate::lesson::text::capitalize;
@@ -78,31 +78,40 @@ impl Mark {
 }
 
 impl Playback {
-    /// Returns the marks of a timeline that is `width` pixels long, from left to right. The
-    /// interventions are those of the last side.
+    /// Returns the marks of a timeline that is `width` pixels long, from left to right.
     pub fn marks(&self, commands: &[CommandSpec], width: f64) -> Vec<Mark> {
         let sides = &self.shown.sides;
-        let place = |time| Some(self.position(time)? / self.end * width);
+        let place = |position: f64| position / self.end * width;
+        let mut given: Vec<Mark> = Vec::new();
+        for (index, side) in sides.iter().enumerate() {
+            for event in interventions(&side.trace) {
+                let Some((position, is_own)) = self.position(index, event) else { continue };
+                if is_own || index == 0 {
+                    let x = place(position);
+                    given.push(intervention((side, event), commands, &self.shown.title, x));
+                }
+            }
+        }
+        sort_by_key(&mut given, |mark| mark.x as u64);
         let mut groups: Vec<Vec<Mark>> = Vec::new();
-        let side = &sides[sides.len() - 1];
-        for event in interventions(&side.trace) {
-            let Some(x) = place(side.trace.record(event).time) else { continue };
-            let mark = intervention((side, event), commands, &self.shown.title, x);
-            match groups.last_mut().filter(|group| x - group[0].x < MARK_PX) {
+        for mark in given {
+            match groups.last_mut().filter(|group| mark.x - group[0].x < MARK_PX) {
                 Some(group) => group.push(mark),
                 None => groups.push(vec![mark]),
             }
         }
         let mut marks: Vec<Mark> = groups.iter().map(|group| merged(group)).collect();
-        let ends = sides.iter().zip(SIDES).zip(&self.outcomes);
-        for ((side, name), time) in ends.filter(|((side, _), _)| !side.outcome.mark.is_empty()) {
+        let ends = sides.iter().zip(SIDES).zip(0..);
+        for ((side, name), index) in ends.filter(|((side, _), _)| !side.outcome.mark.is_empty()) {
             let label = match side.outcome.mark.as_str() {
                 _ if width < SHORT_PX => String::new(),
                 words if sides.len() == 1 => capitalize(words),
                 words => format!("{name}: {words}"),
             };
             let kind = if side.is_worse { MarkKind::Worse } else { MarkKind::Outcome };
-            marks.extend(place(*time).map(|x| Mark::new(kind, x, label.clone(), label)));
+            if let Some((position, _)) = self.position(index, side.outcome.event) {
+                marks.push(Mark::new(kind, place(position), label.clone(), label));
+            }
         }
         sort_by_key(&mut marks, |mark| mark.x as u64);
         while let Some(index) = spread(&mut marks, width) {

@@ -9,6 +9,7 @@ use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
 use crate::sim::time::{Span, Time};
+use std::rc::Rc;
 
 /// The size of the area around the end of a track in which its receiver is looked for.
 const REACH: f64 = 16.0;
@@ -48,23 +49,35 @@ pub struct Effect {
     pub(super) arrival: Option<Capsule>,
 }
 
+/// Draws the scene after an event in place of the pattern's own, with its messages placed.
+pub type Painter = Rc<dyn Fn(u32) -> Option<Scene>>;
+
 /// Draws a run in one room and under one direction, without placing its messages.
 #[derive(Copy, Clone)]
 pub struct Camera<'c> {
     pub trace: &'c Trace,
     pub room: Room,
     pub direction: &'c Direction,
+    pub painter: Option<&'c Painter>,
 }
 
 impl Camera<'_> {
     /// Returns the state after `event` as it looks at the time `now`.
     pub(super) fn at(self, event: u32, now: Time) -> Option<Scene> {
-        self.trace.stage().scene_at(self.trace, (event, now), self.room, self.direction)
+        match self.painter {
+            Some(paint) => paint(event),
+            None => {
+                self.trace.stage().scene_at(self.trace, (event, now), self.room, self.direction)
+            }
+        }
     }
 
     /// Returns the scene right after `event`.
     pub fn after(self, event: u32) -> Option<Scene> {
-        self.trace.stage().scene(self.trace, event, self.room, self.direction)
+        match self.painter {
+            Some(paint) => paint(event),
+            None => self.trace.stage().scene(self.trace, event, self.room, self.direction),
+        }
     }
 
     fn before(self, event: u32) -> Option<Scene> {

@@ -56,7 +56,7 @@ pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
     if actors.is_empty() && rings.is_empty() {
         return;
     }
-    scene.items.retain(|item| !is_halo(item) && !is_mark(item));
+    remove_halos(scene);
     scene.items.splice(0..0, rings);
     let mut values: Vec<Rect> = Vec::new();
     for key in &actors {
@@ -68,6 +68,11 @@ pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
         values.extend(latest.values.iter().filter(|it| texts.iter().any(|t| t.bounds() == **it)));
     }
     scene.items.extend(values.into_iter().map(mark));
+}
+
+/// Removes the halos of `scene`, and the marks of its changed values.
+pub fn remove_halos(scene: &mut Scene) {
+    scene.items.retain(|item| !is_halo(item) && !is_mark(item));
 }
 
 /// Returns the halo of a message.

@@ -45,8 +45,8 @@ pub use paused::label_messages;
 pub use placement::{menu_position, sides_of_line};
 #[doc(hidden)]
 pub use {
-    change::{Camera, Change, Effect},
-    halo::{actors, show_action},
+    change::{Camera, Change, Effect, Painter},
+    halo::{actors, remove_halos, show_action},
     key_moment::Sequence,
     setting_line::line_in,
     transition::{Cast, Transition, rearranged},
@@ -58,7 +58,7 @@ pub use {
 /// is highlighted instead.
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
     let event = event.min(trace.last());
-    let camera = Camera { trace, room, direction };
+    let camera = Camera { trace, room, direction, painter: None };
     let mut scene = camera.placed(event)?;
     camera.show_focus(&mut scene, event);
     Some(scene)
@@ -67,6 +67,9 @@ pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Op
 impl Camera<'_> {
     /// Like [`scene`], but without any highlight.
     pub fn placed(self, event: u32) -> Option<Scene> {
+        if let Some(paint) = self.painter {
+            return paint(event);
+        }
         let scene = with_placed_messages(self.after(event)?, self.trace, event, self.direction);
         Some(with_faults(scene, self.trace, event))
     }

@@ -12,7 +12,6 @@ use crate::browser::adopt_styles;
 use crate::by_address::ByAddress;
 use crate::panel::Panel;
 use crate::replay::adopt_player_styles;
-use crate::replay::scene::scene;
 use crate::stage::key_settings::key_settings;
 use crate::widgets::icon::icon;
 use patternscope::draw::{Color, Room};
@@ -73,11 +72,8 @@ pub fn ShowMe(panel: &Panel) -> Html {
 /// Returns the line beside the settings, if it is about them and not about one run's events.
 fn verdict(session: &Session, playback: &Playback) -> Option<(String, Color)> {
     let own = session.scene(Room::Narrow)?.verdict;
-    let index = playback.shown.sides.len() - 1;
-    let is_same = |position: &f64| {
-        let (trace, moment) =
-            (&playback.shown.sides[index].trace, playback.moment(index, *position));
-        scene(trace, moment, Room::Narrow).is_some_and(|scene| scene.verdict == own)
-    };
-    [0.0, playback.end].iter().all(is_same).then_some(own)?
+    let side = playback.shown.sides.last()?;
+    let is_same =
+        |event: &u32| side.scene(*event, Room::Narrow).is_some_and(|it| it.verdict == own);
+    [0, side.outcome.event].iter().all(is_same).then_some(own)?
 }

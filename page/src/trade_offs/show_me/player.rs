@@ -4,6 +4,7 @@ use super::timeline::Timeline;
 use crate::replay::Shared;
 use crate::replay::clock::{Msg, Opening, use_clock};
 use crate::replay::sides::Sides;
+use crate::replay::staging::use_staged;
 use crate::shortcuts::{Listener, capture, is_inside, unclaimed_key};
 use patternscope::session::Session;
 use std::rc::Rc;
@@ -19,8 +20,9 @@ pub(super) struct Props {
 #[component]
 pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
     let speed = use_state(|| 100);
-    let clock = use_clock(playback, Opening::Playing, *speed);
-    let is_over = clock.position >= playback.0.end && !clock.is_playing;
+    let staged = use_staged(playback, &None);
+    let clock = use_clock(&staged.playback, Opening::Playing, *speed);
+    let is_over = clock.position >= clock.playback.0.end && !clock.is_playing;
     let latest = use_mut_ref(|| is_over);
     latest.replace(is_over);
     use_effect_with((clock.send.clone(), close.clone()), move |(send, close)| {
@@ -42,7 +44,7 @@ pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
                 <p class="show-same" data-test="show-same">
                     { "Both sides get the same requests and faults." }</p>
             }
-            <Sides clock={clock.clone()} />
+            <Sides clock={clock.clone()} {staged} />
             <Timeline {clock} session={session.clone()} set_speed={speed.setter()} />
         </>
     }

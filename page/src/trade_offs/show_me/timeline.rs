@@ -1,6 +1,7 @@
-//! The controls of a demonstration: play, speed, the position with its marks, and the time.
+//! The controls of a demonstration: play, step, speed, the position with its marks, and the time.
 
 use crate::replay::clock::{Clock, Msg};
+use crate::replay::transport::step_buttons;
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
 use patternscope::session::Session;
@@ -56,6 +57,7 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
         <div class="show-timeline" role="group" aria-label="Transport">
             <button class="round big" aria-label={label} title={label} data-test="show-play"
                 onclick={send.reform(|_| Msg::Toggle)}>{ sign }</button>
+            { step_buttons(clock) }
             <select class="speed" aria-label="Speed" data-test="show-speed" {onchange}>
                 { for SPEEDS.map(option) }</select>
             <div class="show-track" ref={track}>

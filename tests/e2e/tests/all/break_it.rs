@@ -17,7 +17,8 @@ fn an_unsafe_setting_leads_to_a_failing_run_and_its_remedy() {
     page.wait_text("[data-test=found]", "a doctor saw an outdated chart");
     let link = page.link();
     assert!(link.contains("w=2") && link.contains("note=breaks.fresh"), "{link}");
-    page.wait_text("[data-test=feed]", "A doctor saw an outdated chart.");
+    page.wait_text("[data-test=story] h2", "The failure");
+    page.wait_for("[data-test=found-play]");
     page.reload();
     page.click("[data-test=remedy]");
     page.wait_text("[data-test=found]", "Now it holds");
@@ -126,7 +127,40 @@ fn the_card_of_a_threshold_leads_to_a_false_alarm() {
     page.wait_text("[data-test=found]", "suspected a live service");
     panels::open(&page, "guarantees");
     page.wait_text("[data-test=not-promised]", "No false alarm");
-    page.click("[aria-label*=accuracy] [data-test=break-it]");
-    page.wait_text("[data-test=found-shown]", "In this run");
-    assert_eq!(page.count("[data-test=show-found]"), 0);
+    page.wait_text("[aria-label*=accuracy]", "It fails in this run");
+    assert_eq!(page.count("[aria-label*=accuracy] [data-test=break-it]"), 0);
+}
+
+#[test]
+fn a_counterexample_closes_the_drawer_and_plays_from_its_start() {
+    let page = Page::open_animated("#/two-phase-commit?chapter=2&tab=guarantees");
+    page.click("[aria-label*=termination] [data-test=break-it]");
+    page.wait_text("[data-test=beat-count]", "On the way to part 1");
+    page.wait_gone(".drawer");
+    assert_eq!(page.count("[data-test=found]"), 0);
+    page.wait_text("[data-test=found]", "A known limit, not a bug");
+    page.click("[data-test=found-play]");
+    page.wait_for("[data-test=feed]");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_found_run_of_free_play_opens_at_its_failure_and_leads_to_its_story() {
+    let page = Page::open(
+        "#/quorum?r=2&w=2&latency=constant&live=on&skip=all&note=breaks.fresh\
+         &do=1ms.split.A,B~2ms.write.A.latex~100ms.read.D&at=200ms",
+    );
+    page.wait_text("[data-test=feed]", "A doctor saw an outdated chart.");
+    page.click("[data-test=play-again]");
+    page.wait_text("[data-test=story] h2", "The failure");
+}
+
+#[test]
+fn a_run_that_already_breaks_offers_no_search() {
+    let page = Page::open(
+        "#/leader-follower?replication=semi&latency=constant&off=fence&skip=all&at=28\
+         &do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm~200ms.save.Ben.pine",
+    );
+    page.wait_for("[data-test=broken]");
+    assert_eq!(page.count("[data-test=risk], [data-test=break-it]"), 0);
 }

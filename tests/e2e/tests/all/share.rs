@@ -138,14 +138,24 @@ fn the_embed_code_is_a_frame_of_the_right_size() {
     assert_eq!(frame[0], "IFRAME");
     assert_eq!((&frame[1], &frame[2]), (&"800".into(), &"640".into()));
     assert!(frame[3].as_str().is_some_and(|title| title.contains("Quorum")), "{frame}");
-    assert_eq!(frame[4], "#/quorum?n=4&note=chapter.2&at=6&embed=1");
+    assert_eq!(frame[4], "#/quorum?n=4&note=chapter.2&at=6&embed=story");
     page.visit("#/quorum");
     page.wait_for("[data-test=stage] .node");
     page.exec(CAPTURE_OUTPUT);
     page.click("[data-test=share]");
     page.click("[data-test=embed-fold]");
-    page.click("[data-test=embed-story]");
-    assert!(copied(&page, "copy-embed").contains("#/quorum?embed=story\""));
+    page.click("[data-test=embed-1]");
+    assert!(copied(&page, "copy-embed").contains("#/quorum?embed=1\""));
+}
+
+#[test]
+fn an_embedded_story_numbers_its_parts_and_leads_to_the_next() {
+    let page = Page::open("#/quorum?embed=story");
+    page.wait_text("[data-test=beat-count]", "Part 1 of");
+    page.wait_text("[data-test=beat-next]", "Next part");
+    page.click("[data-test=beat-next]");
+    page.wait_text("[data-test=beat-count]", "Part 2 of");
+    assert_eq!(page.axe(), [""; 0]);
 }
 
 #[test]

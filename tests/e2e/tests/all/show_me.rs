@@ -43,6 +43,17 @@ fn the_outcomes_appear_when_the_scenes_have_played() {
 }
 
 #[test]
+fn a_step_has_a_subtitle_that_names_the_side_that_acts() {
+    let page = Page::open(PRICE);
+    page.wait_text("[data-test=speaker]", "Now");
+    page.press(Key::Home);
+    page.wait_gone("[data-test=speaker]");
+    page.click("[data-test=forward]");
+    page.wait_text("[data-test=caption]", "crashes");
+    page.wait_count(".show-side [data-key^=focus-]", 2);
+}
+
+#[test]
 fn a_shared_demonstration_is_accessible_and_a_phone_switches_its_sides() {
     let page = Page::open(PRICE);
     page.wait_for(SCENE);

@@ -31,6 +31,17 @@ fn a_prediction_precedes_the_runs_and_outlasts_a_visit_to_their_pattern() {
 }
 
 #[test]
+fn the_runs_wait_until_the_reader_starts_them() {
+    let page = Page::open_animated("#/consistency?part=3");
+    page.wait_for(SCENE);
+    page.wait_text(NEXT, "Play the runs");
+    assert_eq!(page.text("[data-test=caption]"), "");
+    page.click(NEXT);
+    page.wait_text("[data-test=caption]", "Ana");
+    page.wait_text(NEXT, "Skip the wait");
+}
+
+#[test]
 fn the_address_and_the_progress_follow_the_parts() {
     let page = Page::open("#/consistency?part=99");
     page.wait_text("[data-test=complaints]", "between 1 and 14");

@@ -1,11 +1,14 @@
 //! Checks the page's playback, which follows the picture, in every chapter and in samples of
-//! changed runs, faults and experiments.
+//! changed runs, faults and experiments, and the other playbacks that share its plan.
 
 mod controls;
+mod found_runs;
 mod key_moments;
+mod other_modes;
 mod rules;
 mod scenarios;
 mod sentences;
+mod side_by_side;
 mod steps;
 mod ways;
 

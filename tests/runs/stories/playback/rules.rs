@@ -22,13 +22,22 @@ pub struct Frame {
 
 /// Returns the rules that `frames` break.
 pub fn broken_rules(frames: &[Frame]) -> Vec<String> {
+    let mut faults = pace_faults(frames);
+    faults.extend(standstill(frames));
+    faults
+}
+
+/// Returns the faults in the speed of messages and in the time for reading.
+pub fn pace_faults(frames: &[Frame]) -> Vec<String> {
     let mut faults: Vec<String> = frames.windows(2).flat_map(flight_faults).collect();
     faults.extend(reading_faults(frames));
-    let (start_ms, still_ms) = longest_still(frames);
-    if still_ms > STILL_MAX_MS {
-        faults.push(format!("stands still for {still_ms:.0} ms after {start_ms:.0} ms"));
-    }
     faults
+}
+
+pub fn standstill(frames: &[Frame]) -> Option<String> {
+    let (start_ms, still_ms) = longest_still(frames);
+    let fault = format!("stands still for {still_ms:.0} ms after {start_ms:.0} ms");
+    (still_ms > STILL_MAX_MS).then_some(fault)
 }
 
 /// Returns the labeled messages that are not fading.

@@ -85,7 +85,7 @@ fn move_faults(clips: &[Session], frames: &[Frame]) -> Vec<String> {
     faults
 }
 
-fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
+pub fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
     let room = viewing.room.unwrap();
     let mut session = open(link.clone());
     let mut faults = Vec::new();

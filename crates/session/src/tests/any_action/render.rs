@@ -4,7 +4,7 @@ use super::input::Input;
 use crate::draw::Room;
 use crate::opening::target_text;
 use crate::reducer::stale_ids::exists;
-use crate::trade_offs::Playback;
+use crate::trade_offs::{Playback, Staging};
 use crate::{Guess, Session};
 use view::{Ghost, Point, SpacetimeOptions, Target, TopologyOptions};
 
@@ -52,7 +52,7 @@ fn story(session: &Session) {
     let _ = (session.change(), session.own_settings());
     let _ = (session.experiment_result(), session.attempt(), session.hint(), session.gap_ms());
     let _ = (session.shown_handler(), session.handler_heading(), session.share());
-    let _ = (session.feed(30), session.news(), session.previous_stop(), session.replay());
+    let _ = (session.feed(30), session.news(), session.previous_stop());
     for verdict in &session.trace.verdicts {
         session.guarantee_status(verdict);
     }
@@ -122,11 +122,13 @@ fn inspector(input: &mut Input<'_>) {
 fn show_me(input: &mut Input<'_>) {
     let declared = crate::patterns::trade_offs(&input.session.link.pattern);
     let Some(shown) = input.session.demonstration(declared) else { return };
-    let playback = Playback::new(shown);
+    let staging = Staging { rooms: vec![Room::Narrow], ..Staging::default() };
+    let playback = Playback::new(shown).staged(&staging);
     let position = input.coordinate().clamp(0.0, playback.end);
     let _ = (playback.time(position), playback.next(position), playback.previous(position));
     for (index, side) in playback.shown.sides.iter().enumerate() {
         let (event, _) = playback.moment(index, position);
+        playback.picture(index, position);
         assert!(exists(&side.trace, Target::Event(event)));
     }
 }

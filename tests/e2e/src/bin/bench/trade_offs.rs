@@ -28,14 +28,14 @@ pub fn measure(table: &Table) {
 /// Each repetition loads the page again, so that it includes starting the workers. A picture
 /// can take as few as 40 frames, so the missed frames are counted over all repetitions.
 fn measure_change(page: &Page, (name, link): (&str, &str)) -> [Row; 4] {
-    let [mut moved, mut first, mut last, mut gaps] = [const { Vec::new() }; 4];
+    let [mut drawn, mut first, mut last, mut gaps] = [const { Vec::new() }; 4];
     for _ in 0..REPEATS {
         eprintln!("trade-offs, {name}");
         page.visit(link);
         page.click("[data-test=show-back]");
         page.wait_gone("[data-test=demonstration]");
         page.wait_for("[data-test=price] [data-test=show-me]");
-        moved.extend(page.exec("return watch.showMe()").as_f64());
+        drawn.extend(page.exec("return watch.showMe()").as_f64());
         page.click("[data-test=show-back]");
         page.wait_gone("[data-test=demonstration]");
         page.wait_for("[data-test=open-values]");
@@ -46,7 +46,7 @@ fn measure_change(page: &Page, (name, link): (&str, &str)) -> [Row; 4] {
     }
     let missed = vec![percent_missed(&gaps)];
     [
-        Row::new(&format!("Show me, {name}: until both scenes move"), "ms", moved).at_most(200.0),
+        Row::new(&format!("Show me, {name}: until both scenes show"), "ms", drawn).at_most(200.0),
         Row::new(&format!("All values, {name}: first figures"), "ms", first).at_most(500.0),
         Row::new(&format!("All values, {name}: final figures"), "ms", last).at_most(3_000.0),
         Row::new(&format!("All values, {name}: frames missed"), "%", missed).at_most(2.0),

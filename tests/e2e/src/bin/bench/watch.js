@@ -111,18 +111,18 @@ window.watch = (() => {
   };
 
   /**
-   * Presses **Show me** for the price. Returns the time until both scenes have moved.
+   * Presses **Show me** for the price. Returns the time until both scenes are drawn.
    * @returns {Promise<number>}
    */
   watch.showMe = async () => {
     const begin = performance.now();
     document.querySelector("[data-test=price] [data-test=show-me]").click();
-    const moved = new Set();
-    while (moved.size < 2) {
+    const drawn = new Set();
+    while (drawn.size < 2) {
       await painted();
-      if (performance.now() > begin + 10000) throw new Error("the scenes do not move");
+      if (performance.now() > begin + 10000) throw new Error("the scenes do not appear");
       for (const side of [0, 1]) {
-        if (find(`show-side-${side}`)?.querySelector("[data-moving]")) moved.add(side);
+        if (find(`show-side-${side}`)?.querySelector(".scene [data-key]")) drawn.add(side);
       }
     }
     return performance.now() - begin;

@@ -1,0 +1,34 @@
+//! Makes the clip with which a second run moves along with a clip of the first.
+
+use crate::draw::Scene;
+use crate::playback::clip::{Clip, Kind, Pictures};
+use crate::playback::moves::Novelty;
+use crate::playback::viewed::Viewed;
+use std::rc::Rc;
+
+impl Viewed<'_> {
+    /// Returns a clip of the same kind as `model`. It shows the events after `from`, up to and
+    /// including `to`, and sets out from the picture `before`. Returns `None` if there are none.
+    pub(super) fn twin(
+        &self,
+        model: &Clip,
+        (from, to): (u32, u32),
+        before: Option<&Rc<Scene>>,
+    ) -> Option<Clip> {
+        if from == to {
+            return None;
+        }
+        if model.kind == Kind::Move {
+            let events: Vec<u32> =
+                (from + 1..=to).filter(|it| self.change(*it).is_step()).collect();
+            let own = self.move_clip((&events, to), before, None, Novelty::Repeat);
+            return Some(Clip { from, is_continuation: model.is_continuation, ..own });
+        }
+        let end = if model.kind == Kind::Wait { before.cloned() } else { self.glimpse(to) };
+        let waiting = (self.direction.clone(), Vec::new());
+        let pictures = before.zip(end).map(|(before, end)| {
+            Rc::new(Pictures { waiting, ..Pictures::between(before.clone(), end) })
+        });
+        Some(Clip { from, to, pictures, ..model.clone() })
+    }
+}

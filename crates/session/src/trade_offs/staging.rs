@@ -1,0 +1,129 @@
+//! Prepares the sides of a demonstration for the plan in `playback/side_by_side`: the scenes in
+//! which each is drawn, and the events that it plays.
+
+use super::{Demonstration, Side};
+use crate::draw::{Room, Scene};
+use crate::lesson::Direction;
+use crate::playback::side_by_side::{Detail, Stretch};
+use crate::playback::viewed::{Cache, Viewed, Viewing};
+use crate::run::Trace;
+use crate::run::trace::{RecordKind, Source};
+use crate::sim::time::Time;
+use std::cell::RefCell;
+use std::rc::Rc;
+use view::stage::{self, Painter};
+
+/// A live run starts this long before its difference, in ms on the screen of free play.
+const LIVE_MS: u64 = 4_000;
+
+/// Rewrites a text about an event.
+pub type Rewording = Rc<dyn Fn(u32, &str) -> String>;
+
+/// A picture that takes the place of the pattern's scene.
+#[derive(Clone)]
+pub struct OwnPicture {
+    pub painter: Painter,
+    /// Puts the picture's names into a subtitle, if they are not the pattern's.
+    pub rewording: Option<Rewording>,
+}
+
+/// The way in which the page draws the sides.
+#[derive(Clone, Default)]
+pub struct Staging {
+    /// The rooms to try, best first. A side with a scene in none of them has no picture.
+    pub rooms: Vec<Room>,
+    /// The picture of each side that has one of its own.
+    pub pictures: Vec<Option<OwnPicture>>,
+    /// Whether the reader prefers reduced motion.
+    pub reduces_motion: bool,
+}
+
+impl Side {
+    /// Returns the pattern's scene after `event`.
+    pub fn scene(&self, event: u32, room: Room) -> Option<Scene> {
+        stage::scene(&self.trace, event, room, &self.direction())
+    }
+
+    /// Whether the pattern draws its outcome in `room`.
+    pub fn fits(&self, room: Room) -> bool {
+        self.scene(self.outcome.event, room).is_some()
+    }
+
+    fn direction(&self) -> Direction {
+        let cues = Vec::from_iter(self.trace.live().map(|_| crate::live::CUE));
+        Direction { cues, ..Direction::default() }
+    }
+}
+
+impl Staging {
+    pub(super) fn picture(&self, side: usize) -> Option<&OwnPicture> {
+        self.pictures.get(side)?.as_ref()
+    }
+
+    /// Returns the events that the side with this index plays.
+    pub(super) fn stretch<'r>(
+        &self,
+        shown: &'r Demonstration,
+        index: usize,
+        cache: &'r RefCell<Cache>,
+    ) -> Stretch<'r> {
+        let side = &shown.sides[index];
+        let trace = &*side.trace;
+        let painter = self.picture(index).map(|picture| picture.painter.clone());
+        let room = match painter {
+            Some(_) => Some(Room::Narrow),
+            None => self.rooms.iter().copied().find(|room| side.fits(*room)),
+        };
+        let viewing = Viewing { room, shows_events: false, reduces_motion: self.reduces_motion };
+        let lesson = Some(side.lesson);
+        let run = Viewed { trace, lesson, viewing, direction: side.direction(), painter, cache };
+        let first = shown.sides.iter().map(Side::time).fold(opening(shown), Time::min);
+        let earlier = trace.records.partition_point(|record| record.time < first);
+        let at_stop = trace.event_at(shown.stop);
+        // A fault that follows the outcome's event may be what makes it final.
+        let is_fault = |event: &u32| trace.record(*event).kind == RecordKind::Fault;
+        let late_fault = (side.outcome.event..=at_stop).rfind(is_fault);
+        let end = late_fault.filter(|_| shown.is_same_script).unwrap_or(side.outcome.event);
+        let is_comparison = shown.sides.len() > 1 && !shown.title.is_empty();
+        Stretch {
+            run,
+            start: earlier.saturating_sub(1) as u32,
+            stop: end.min(at_stop),
+            end,
+            detail: if is_comparison { Detail::Brief } else { Detail::Full },
+            // The reports quote version vectors, which a picture of event clocks does not show.
+            shows_reports: side.link.clocks.is_none(),
+        }
+    }
+}
+
+/// Returns the events of requests and faults, without the requests of Traffic.
+pub(super) fn interventions(trace: &Trace) -> impl Iterator<Item = u32> {
+    (0..=trace.last()).filter(|at| {
+        let record = trace.record(*at);
+        let source = record.act.map(|act| trace.acts[act as usize].source);
+        match record.kind {
+            RecordKind::Fault | RecordKind::Fate => true,
+            RecordKind::Command => {
+                trace.live().is_none() || matches!(source, Some(Source::Link(_)))
+            }
+            _ => false,
+        }
+    })
+}
+
+/// Returns the time at which the part to play begins.
+fn opening(shown: &Demonstration) -> Time {
+    let mut given: Vec<Time> = Vec::new();
+    for Side { trace, .. } in &shown.sides {
+        given.extend(interventions(trace).map(|at| trace.record(at).time));
+    }
+    let given = given.into_iter().filter(|time| *time < shown.stop);
+    let Some(run) = shown.sides.iter().find_map(|side| side.trace.live()) else {
+        return given.min().unwrap_or_default();
+    };
+    let before = |ms| Time(shown.stop.0.saturating_sub(run.setup.screen_ms(ms).0));
+    let recent = given.clone().filter(|time| *time >= before(LIVE_MS)).min();
+    let earlier = given.filter(|time| *time >= before(3 * LIVE_MS)).max();
+    recent.or(earlier).unwrap_or(before(LIVE_MS))
+}

@@ -1,0 +1,75 @@
+//! Watches the short story in which **Break it** tells its counterexample.
+
+use super::*;
+use crate::runs::fault_search::without_each_rule;
+use patternscope::fault_search::Search;
+use patternscope::run::trace::{PropertyStatus, RecordKind};
+use patternscope::session::found_run::story_link;
+
+/// Number of random runs in a search. It is enough for most rules and guarantees.
+const RUNS: u32 = 200;
+
+/// Returns links that the search finds with a rule off, or for a guarantee that may fail.
+fn findings(lesson: &dyn AnyLesson) -> Vec<Link> {
+    let default = Link::of(lesson.about().name);
+    let verdicts = lesson.run(&default).verdicts;
+    let allowed = verdicts.iter().filter(|it| it.promised.is_err() && it.when != "sometimes");
+    let mut searches: Vec<_> = allowed.map(|it| (default.clone(), vec![it.name.into()])).collect();
+    searches.extend(without_each_rule(lesson).into_iter().map(|(_, link)| (link, Vec::new())));
+    let search = |(link, wanted): &(Link, Vec<String>)| {
+        Some(Search::new(lesson, link, wanted, RUNS).finish().found?.link)
+    };
+    let found: Vec<Link> =
+        searches.iter().filter_map(search).take(effort::by_level(1, 6, 99)).collect();
+    assert!(!found.is_empty(), "nothing found in {default}");
+    found
+}
+
+fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
+    let start = open(story_link(lesson, &found).unwrap_or_else(|| panic!("{found} has no story")));
+    let (clips, end) = watch(&start, Action::TogglePlay);
+    let PropertyStatus::Broken(failure, _) = end.found_verdict().unwrap().standing else {
+        panic!("{} holds", start.link)
+    };
+    assert_eq!(end.cursor, failure, "{}", start.link);
+    assert_eq!(end.found_time(), open(found).found_time());
+    assert!(clips.iter().all(|session| session.question().is_none()));
+    let read = clips.iter().filter(|it| it.is_reading()).map(|it| it.cursor);
+    let stops: Vec<u32> = start.stops().iter().map(|stop| stop.at).collect();
+    assert!(read.chain([failure]).eq(stops), "{} does not rest at each part", start.link);
+    ways::faults(LAPTOP, &start.link)
+}
+
+#[test]
+fn a_counterexample_plays_from_its_start_to_the_failure_by_the_rules_of_motion() {
+    check_patterns(|lesson| {
+        findings(lesson).into_iter().flat_map(|found| check_story(lesson, found)).collect()
+    });
+}
+
+#[test]
+fn the_story_has_a_sentence_at_the_fault_each_request_and_the_failure() {
+    let link = "quorum?r=2&w=2&latency=constant&skip=all&note=breaks.fresh\
+                &do=1ms.split.A,B~2ms.write.A.latex~100ms.read.D";
+    let session = at(link);
+    let parts = &session.trace.beats;
+    let titles: Vec<_> = parts.iter().map(|part| part.title).collect();
+    assert_eq!(titles, ["The network splits", "A request", "A request", "The failure"]);
+    assert!(parts[1].text.contains("latex") && parts[1].text.contains("is saved"), "{parts:?}");
+    assert_eq!(session.trace.record(parts[2].at.unwrap()).kind, RecordKind::Command);
+    let (_, end) = watch(&session, Action::TogglePlay);
+    assert_eq!(press(&end, Action::TogglePlay).cursor, session.cursor, "Play starts over");
+    let (settings, remedy) = end.remedy(catalog().get("quorum").unwrap()).unwrap_or_default();
+    assert!(settings.contains("= 3"), "{settings}");
+    let (_, kept) = watch(&open(remedy), Action::TogglePlay);
+    assert!(kept.tells_finding() && kept.has_told_run() && kept.found_time().is_none());
+}
+
+#[test]
+fn a_chapter_that_breaks_is_told_as_a_counterexample_and_again_as_the_chapter() {
+    let chapter = at("quorum?chapter=1");
+    let noted = Link { notes: vec!["breaks.fresh".into()], ..chapter.link.clone() };
+    let told = press(&chapter, Action::Open(Box::new(noted)));
+    assert!(told.tells_finding() && told.chapter().is_none());
+    assert!(press(&told, Action::Open(Box::new(chapter.link))).chapter().is_some());
+}

@@ -1,0 +1,62 @@
+//! Watches **Play** in embeds and exercises, which have no parts to rest at.
+
+use super::rules::pace_faults;
+use super::ways::{frames, words};
+use super::*;
+use patternscope::exercise;
+use patternscope::session::clip::Kind;
+
+/// Only the beginning of a longer run is watched.
+const CLIPS_MAX: usize = 40;
+
+fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
+    let start = open(link.clone());
+    let mut clips = vec![press_in(viewing, &start, Action::TogglePlay)];
+    while let Some(last) = clips.last().filter(|it| it.clip().is_some()) {
+        let next = press_in(viewing, last, last.action_after_clip());
+        if clips.len() >= CLIPS_MAX && words(&next) != words(last) {
+            break;
+        }
+        clips.push(next);
+    }
+    clips.retain(|session| session.clip().is_some());
+    let frames = frames(&start, &clips, Room::Wide).unwrap_or_default();
+    if frames.len() < 2 {
+        return Vec::new();
+    }
+    pace_faults(&frames).into_iter().map(|fault| format!("{link}: {fault}")).collect()
+}
+
+#[test]
+fn an_embed_and_an_exercise_keep_the_rules_of_speed_and_reading_time() {
+    check_patterns(|lesson| {
+        let name = lesson.about().name;
+        let embed = Link::parse(&format!("{name}?embed=1"));
+        let mut all = faults(Viewing { shows_events: true, ..LAPTOP }, &embed);
+        for exercise in effort::thin(1, exercise::declared(name, lesson.exercises())) {
+            let link = Link { exercise: Some(exercise.id), ..Link::of(name) };
+            all.extend(faults(LAPTOP, &link));
+        }
+        all
+    });
+}
+
+#[test]
+fn an_exercise_shows_two_lost_retries_each_time_that_its_result_plays() {
+    let mut session = at("two-phase-commit?exercise=blocked");
+    for _ in 0..5 {
+        session = watch(&session, Action::Step(1)).1;
+    }
+    let (first_time, end) = watch(&session, Action::AddAct("crash.N2".into()));
+    let crash = end.trace.acts.iter().filter_map(|act| act.event).max().unwrap();
+    let (second_time, _) = watch(&press(&end, Action::Go(crash)), Action::TogglePlay);
+    for clips in [first_time, second_time] {
+        let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);
+        let losses = moves.filter(|clip| {
+            let text = &end.trace.record(clip.to).text;
+            clip.to < end.cursor && text.contains("COMMIT") && text.contains("lost")
+        });
+        assert_eq!(losses.count(), 2);
+        assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 15_700.0);
+    }
+}

@@ -1,0 +1,207 @@
+//! Watches **Show me**, the text lessons and the interview's sentences frame by frame. They keep
+//! the stories' rules of motion, and two runs never go their own ways at the same time.
+
+use super::rules::{FRAME_MS, Frame, pace_faults, standstill};
+use super::*;
+use patternscope::guide::text_lessons::pictures::Pictures;
+use patternscope::guide::text_lessons::{self, Part};
+use patternscope::run::trace::RecordKind;
+use patternscope::session::trade_offs::{Excerpt, Playback, PlaybackKind, Side, Staging};
+use testing::trade_offs::Subject;
+
+const FORK: &str = "Here the two runs begin to differ.";
+/// The limits for a whole playback of Show me, and for one that tells each request and outcome.
+const COMPARISON_MAX_MS: f64 = 60_000.0;
+const EXCERPTS_MAX_MS: f64 = 80_000.0;
+
+fn in_rooms(playback: Playback, rooms: &[Room]) -> Playback {
+    playback.staged(&Staging { rooms: rooms.to_vec(), ..Staging::default() })
+}
+
+fn show_me(link: &str) -> Playback {
+    let session = at(link);
+    let shown = session.demonstration(test_catalog::trade_offs(&session.link.pattern)).unwrap();
+    in_rooms(Playback::new(shown), &[Room::Narrow])
+}
+
+fn excerpts(excerpts: &[Excerpt]) -> Playback {
+    let side = |excerpt: &Excerpt| {
+        let link = catalog().normalize(excerpt.link.clone());
+        let lesson = catalog().get(&link.pattern).unwrap();
+        excerpt.side(lesson, lesson.run(&link))
+    };
+    Playback::of_excerpts(excerpts.iter().map(side).collect())
+}
+
+fn lesson_part(part: &'static Part) -> Playback {
+    let playback = excerpts(&part.excerpts());
+    let picture = |side: &Side| Some(Pictures::of(side, part)?.played());
+    let pictures = playback.shown.sides.iter().map(picture).collect();
+    playback.staged(&Staging { rooms: vec![Room::Narrow], pictures, reduces_motion: false })
+}
+
+/// Returns positions from the opening to the end, with each at which a subtitle ends.
+fn positions(playback: &Playback) -> Vec<f64> {
+    let words = |position: f64| (playback.subtitle(position), playback.actor(position));
+    let mut all = vec![playback.opening()];
+    while let Some(last) = all.last().copied().filter(|last| *last < playback.end) {
+        let own = words(last + 0.01);
+        let (mut inside, mut next) = (last, playback.next(last).min(last + FRAME_MS));
+        while words(next) != own && next - inside > 0.001 {
+            let middle = (inside + next) / 2.0;
+            if words(middle) == own { inside = middle } else { next = middle }
+        }
+        all.push(if words(next) == own { next } else { inside.max(last + 0.01) });
+    }
+    all
+}
+
+/// Returns the subtitles in order, each with the side that it is about.
+fn subtitles(playback: &Playback) -> Vec<(Option<usize>, &str)> {
+    let told = |position| Some((playback.actor(position), playback.subtitle(position)?));
+    let mut all: Vec<_> = positions(playback).into_iter().filter_map(told).collect();
+    all.dedup();
+    all
+}
+
+fn has_halo(scene: &Scene) -> bool {
+    scene.items.iter().any(|item| item.key.starts_with("focus-"))
+}
+
+fn faults(playback: &Playback) -> Vec<String> {
+    let positions = positions(playback);
+    let mut faults = Vec::new();
+    for (index, side) in playback.shown.sides.iter().enumerate() {
+        let frame = |ms: &f64| {
+            let scene = Scene::clone(&*playback.picture(index, *ms)?);
+            Some(Frame { ms: *ms, scene, words: playback.subtitle(*ms).map(String::from) })
+        };
+        let Some(frames) = positions.iter().map(frame).collect::<Option<Vec<_>>>() else {
+            continue;
+        };
+        faults.extend(pace_faults(&frames));
+        let acts = |frame: &Frame| {
+            let leads = playback.actor(frame.ms).unwrap_or(0) == index;
+            leads && playback.is_moving(index, frame.ms - 0.1)
+        };
+        let ways = frames.chunk_by(|one, next| acts(one) == acts(next));
+        faults.extend(ways.filter(|way| acts(&way[0])).filter_map(standstill));
+        let is_idle = |frame: &&Frame| playback.is_idle(index, frame.ms);
+        if frames.iter().filter(is_idle).any(|it| acts(it) || has_halo(&it.scene)) {
+            faults.push(format!("side {index} draws the eye while the other plays"));
+        }
+        if playback.moment(index, playback.end).0 < side.outcome.event {
+            faults.push(format!("side {index} misses its outcome"));
+        }
+    }
+    let is_change = playback.kind == PlaybackKind::Change;
+    if playback.stop > if is_change { COMPARISON_MAX_MS } else { EXCERPTS_MAX_MS } {
+        faults.push(format!("takes {:.0} ms", playback.stop));
+    }
+    faults
+}
+
+fn named_faults(name: &str, playback: &Playback) -> Vec<String> {
+    faults(playback).into_iter().map(|fault| format!("{name}: {fault}")).collect()
+}
+
+#[test]
+fn every_example_of_show_me_keeps_the_rules_of_motion() {
+    check_patterns(|lesson| {
+        let declared = test_catalog::trade_offs(lesson.about().name);
+        let lesson = catalog().get(lesson.about().name).unwrap();
+        let subject = Subject { lesson, declared };
+        let (mut seen, mut faults) = (Vec::new(), Vec::new());
+        for setting in effort::thin(1, declared.settings) {
+            let query = subject.query_for(&Link::of(lesson.about().name), setting.name);
+            let Some(query) = query else { continue };
+            for (from, to) in effort::thin(2, subject.changes(&query, setting.name)) {
+                let pair = subject.pair(&query, setting.name, &from, &to);
+                for claim in pair.claims() {
+                    let Some((_, effect)) = &claim.shown else { continue };
+                    let example = (setting.name, effect.id, claim.role);
+                    let Some(shown) = pair.demonstration(&claim) else { continue };
+                    if !seen.contains(&example) {
+                        let name = format!("{} {example:?} {from} → {to}", lesson.about().name);
+                        let playback = in_rooms(Playback::new(shown), &[Room::Narrow, Room::Wide]);
+                        faults.extend(named_faults(&name, &playback));
+                        seen.push(example);
+                    }
+                }
+            }
+        }
+        faults
+    });
+}
+
+#[test]
+fn every_part_of_a_text_lesson_keeps_the_rules_of_motion_and_plays_each_request() {
+    for part in text_lessons::all().iter().flat_map(|lesson| &lesson.parts) {
+        let playback = lesson_part(part);
+        assert_eq!(named_faults(part.title, &playback), [""; 0]);
+        let told = subtitles(&playback);
+        for (index, side) in playback.shown.sides.iter().enumerate() {
+            let records = &side.trace.records[..=side.outcome.event as usize];
+            let requests = records.iter().filter(|it| it.kind == RecordKind::Command).count();
+            let is_request = |position: &f64| {
+                let event = playback.moment(index, *position).0;
+                let is_own = playback.actor(*position).is_none_or(|actor| actor == index);
+                is_own && side.trace.record(event).kind == RecordKind::Command
+            };
+            let ends = (1..=playback.step(playback.end)).map(|it| playback.step_position(it));
+            let told = ends.filter(is_request).filter(|it| playback.subtitle(*it).is_some());
+            let mut events: Vec<u32> = told.map(|it| playback.moment(index, it).0).collect();
+            events.dedup();
+            assert_eq!(events.len(), requests, "{}: {events:?}", part.title);
+        }
+        let has_other_name =
+            |words: &str| ["Node ", "Doctor 1", "Doctor 2"].iter().any(|it| words.contains(it));
+        assert!(!told.iter().any(|(_, words)| has_other_name(words)), "{told:?}");
+    }
+}
+
+#[test]
+fn a_single_run_and_a_live_one_keep_the_rules_of_motion() {
+    for link in ["raft?chapter=2&at=300", "quorum?r=1&w=1&at=25", "failure-detector?at=400"] {
+        let excerpt = Excerpt { link: Link::parse(link), ..Excerpt::default() };
+        let playback = in_rooms(excerpts(&[excerpt]), &[Room::Wide]);
+        assert_eq!(named_faults(link, &playback), [""; 0]);
+    }
+    let live = "quorum?w=5&live=on&skip=all&do=1s.crash.E~20s.write.A.latex&at=22s&with=own~w:3";
+    assert_eq!(named_faults(live, &show_me(live)), [""; 0]);
+}
+
+#[test]
+fn two_runs_move_together_rest_where_they_differ_and_then_take_turns() {
+    let playback = show_me("quorum?w=5&at=13&with=price~w:3");
+    let told = subtitles(&playback);
+    let fork = told.iter().position(|(_, words)| *words == FORK).expect("a rest");
+    assert!(fork > 0 && told[..=fork].iter().all(|(actor, _)| actor.is_none()), "{told:?}");
+    let mut actors: Vec<_> = told[fork + 1..].iter().map(|(actor, _)| *actor).collect();
+    actors.dedup();
+    assert_eq!(actors, [Some(0), Some(1)]);
+    let is_shared = |position: &f64| playback.actor(*position).is_none();
+    for position in positions(&playback).into_iter().take_while(is_shared) {
+        assert_eq!(playback.moment(0, position).0, playback.moment(1, position).0);
+    }
+}
+
+#[test]
+fn nothing_moves_while_the_title_is_read() {
+    let playback = show_me("two-phase-commit?protocol=three-phase&with=gain~protocol:basic");
+    let words = playback.shown.title.split(' ').count() as f64;
+    assert!(playback.opening() >= 1_000.0 + 150.0 * words);
+    assert_eq!(playback.picture(1, 0.0), playback.picture(1, playback.opening()));
+}
+
+#[test]
+fn each_step_has_words_and_steps_back_the_same_way() {
+    let playback = show_me("quorum?w=5&at=13&with=price~w:3");
+    let mut position = 0.0;
+    while position < playback.end {
+        let next = playback.next(position);
+        assert!(next > position && playback.sentence(next).is_some(), "{next}");
+        assert_eq!(playback.previous(next), position);
+        position = next;
+    }
+}

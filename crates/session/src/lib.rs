@@ -89,6 +89,8 @@ pub use opening::reason::Reason;
 #[doc(hidden)]
 pub use opening::shared_view::SharedView;
 #[doc(hidden)]
+pub use playback::live_picture::LivePicture;
+#[doc(hidden)]
 pub use playback::{clip, narrator::Narrator, narrator::Subtitle, viewed::Viewing};
 #[doc(hidden)]
 pub use reducer::{mode::Mode, undo::Undo};

@@ -1,11 +1,11 @@
 //! The time on the screen. It moves with every animation frame, but the session learns of it only
 //! at each event, a few times per second, and just before an action.
 
-use patternscope::session::{Action, Session, Time};
+use patternscope::session::{Action, LivePicture, Session, Time};
 use std::cell::Cell;
 use yew::Callback;
 
-/// The session's time is a multiple of this, in µs, which keeps links short.
+/// Between events, the session's time is a multiple of this, in µs, which keeps links short.
 const GRAIN_US: u64 = 100;
 
 /// The clock of free play.
@@ -42,17 +42,15 @@ impl Clock {
         }
     }
 
-    /// Lets `ms` milliseconds pass on the screen, but stays within the trace.
-    pub fn advance(&self, session: &Session, ms: f64) {
+    /// Lets `ms` milliseconds pass on the screen, as far as `picture` and the trace allow.
+    pub fn advance(&self, session: &Session, picture: &mut LivePicture, ms: f64) {
         let Some(run) = session.trace.live() else { return };
-        let us_per_ms = run.setup.screen_ms(1_000).0 as f64 / 1_000.0;
-        let now_us = self.now_us.get() + ms * us_per_ms * f64::from(session.clock_speed()) / 100.0;
+        let now_us = picture.advance(session, self.now_us.get(), ms);
         self.now_us.set(now_us.min((run.horizon.0 + GRAIN_US) as f64));
     }
 
-    /// Tells the session the time.
-    pub fn report(&self, send: &Callback<Action>) {
-        let now = self.rounded();
+    /// Tells the session that it is `now`.
+    pub fn report(&self, send: &Callback<Action>, now: Time) {
         if self.sent.replace(now) != now {
             send.emit(Action::Advance(now));
         }
@@ -61,7 +59,7 @@ impl Clock {
     /// Sends `action`, so that it happens at the time on the screen.
     pub fn send_in_time(&self, send: &Callback<Action>, action: Action) {
         if !matches!(action, Action::Advance(_) | Action::Hover(_)) {
-            self.report(send);
+            self.report(send, self.rounded());
         }
         send.emit(action);
     }

@@ -21,6 +21,7 @@ use crate::frame::{Regions, frame};
 use crate::panel::Panel;
 use crate::presenter::Presenter;
 use crate::stage::Props as Run;
+use crate::stage::subtitle::subtitle;
 use crate::widgets::undo::UndoButton;
 use patternscope::chunk;
 use patternscope::split::Chunk;
@@ -133,12 +134,14 @@ fn FreePlay(Props { run, top, list, presenter }: &Props) -> Html {
             <DrawerButton />
         </footer>
     };
+    let stepped = session.is_stepped().then_some("stepped");
+    let words = stepped.map(|_| subtitle(&run));
     let regions = Regions {
-        class: classes!("free", "free-play", list.is_some().then_some("browsing")),
+        class: classes!("free", "free-play", list.is_some().then_some("browsing"), stepped),
         top: top.clone(),
         label: "Free play",
         left,
-        scene: html! { <>{ scene }{ scoreboard::scoreboard(session, "scoreboard") }</> },
+        scene: html! { <>{ scene }{ words }{ scoreboard::scoreboard(session, "scoreboard") }</> },
         playback,
     };
     frame(&run, &drawer.expect("the page provides a drawer unless it is presented"), regions)

@@ -1,5 +1,5 @@
-//! The animation loop of free play. It moves the clock and draws the scene for every frame. At an
-//! event, the scene's items change over a moment instead of jumping.
+//! The animation loop of free play. It moves the clock and draws the scene for every frame, at the
+//! pace that `LivePicture` sets.
 //!
 //! The clock waits while a menu or a dialog is open, while the user types in a panel, and while the
 //! tab is hidden.
@@ -11,16 +11,13 @@ use crate::deferred_redraw;
 use crate::stage::scene_patch::{Handle, Layers};
 use crate::widgets::player::reduced_motion;
 use patternscope::draw::Scene;
-use patternscope::session::{Action, Session};
-use patternscope::view::stage::frame;
+use patternscope::session::{Action, LivePicture, Session, Time, Viewing};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Duration of the change of items at an event, in ms.
-const CHANGE_MS: f64 = 260.0;
 /// The session learns the time at least this often, in ms.
 const REPORT_MS: f64 = 200.0;
 /// A frame counts for at most this long, in ms. So no time passes while the tab is hidden.
@@ -44,9 +41,7 @@ pub struct Props {
 /// A component that draws the items of the scene. It must be placed inside an `<svg>`.
 pub struct Motion {
     layers: Layers,
-    shown: Option<Scene>,
-    /// The picture before the latest event, and the time since that event in ms.
-    change: Option<(Scene, f64)>,
+    picture: LivePicture,
     last_frame_ms: Option<f64>,
     since_report_ms: f64,
     is_held: bool,
@@ -62,11 +57,9 @@ impl Component for Motion {
 
     fn create(ctx: &Context<Self>) -> Motion {
         let link = ctx.link().clone();
-        ctx.props().clock.follow(&ctx.props().session);
         Motion {
             layers: Layers::default(),
-            shown: None,
-            change: None,
+            picture: LivePicture::default(),
             last_frame_ms: None,
             since_report_ms: 0.0,
             is_held: false,
@@ -75,16 +68,8 @@ impl Component for Motion {
         }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        let Props { session, clock, .. } = ctx.props();
-        clock.follow(session);
-        let state = |session: &Session| session.trace.record(session.cursor).chain;
-        if state(session) != state(&old.session) && !reduced_motion() {
-            self.change =
-                self.shown.take().map(|shown| (Scene { capsules: Vec::new(), ..shown }, 0.0));
-        }
-        self.draw(ctx, ctx.props().scene.as_deref().cloned());
-        self.request_frame();
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        self.follow(ctx);
         false
     }
 
@@ -93,21 +78,19 @@ impl Component for Motion {
         self.request = None;
         let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms);
         let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
-        if let Some((_, age_ms)) = &mut self.change {
-            *age_ms += elapsed_ms;
-        }
+        self.picture.age(elapsed_ms);
         let is_held = session.playing && (*holds || waits_for_user(ctx.props()));
         if std::mem::replace(&mut self.is_held, is_held) != is_held {
             set_held.emit(is_held);
         }
         if !session.playing || is_held {
-            if self.change.is_some() {
-                self.draw(ctx, scene.as_deref().cloned());
+            if self.picture.is_changing() {
+                self.draw(ctx, scene.as_deref());
             }
             deferred_redraw::flush();
-        } else if self.tick(session, clock, elapsed_ms) {
+        } else if let Some(now) = self.tick(session, clock, elapsed_ms) {
             // The new session brings its own scene.
-            clock.report(send);
+            clock.report(send, now);
             deferred_redraw::skip_frame();
         } else {
             let room = scene.as_ref().map(|scene| scene.room);
@@ -117,10 +100,10 @@ impl Component for Motion {
             if let Some((framing, scene)) = ctx.props().framing.zip(scene.as_mut()) {
                 (framing.adjust)(session, scene);
             }
-            self.draw(ctx, scene);
+            self.draw(ctx, scene.as_ref());
             deferred_redraw::redraw_next();
         }
-        if session.playing || self.change.is_some() {
+        if session.playing || self.picture.is_changing() {
             self.request_frame();
         } else {
             self.last_frame_ms = None;
@@ -133,8 +116,7 @@ impl Component for Motion {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        self.draw(ctx, ctx.props().scene.as_deref().cloned());
-        self.request_frame();
+        self.follow(ctx);
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
@@ -145,30 +127,33 @@ impl Component for Motion {
 }
 
 impl Motion {
-    /// Moves the clock, and returns whether the session should learn the time now.
-    fn tick(&mut self, session: &Session, clock: &Clock, elapsed_ms: f64) -> bool {
-        clock.advance(session, elapsed_ms);
-        self.since_report_ms += elapsed_ms;
-        let has_event = session.trace.event_at(clock.rounded()) > session.cursor;
-        let is_due = has_event || self.since_report_ms >= REPORT_MS;
-        if is_due {
-            self.since_report_ms = 0.0;
-        }
-        is_due
+    /// Takes in the session, and draws its scene.
+    fn follow(&mut self, ctx: &Context<Self>) {
+        let Props { session, clock, scene, .. } = ctx.props();
+        clock.follow(session);
+        let room = scene.as_ref().map(|scene| scene.room);
+        let viewing = Viewing { room, shows_events: false, reduces_motion: reduced_motion() };
+        self.picture.follow(session, viewing);
+        self.draw(ctx, scene.as_deref());
+        self.request_frame();
     }
 
-    fn draw(&mut self, ctx: &Context<Self>, scene: Option<Scene>) {
-        self.change.take_if(|(_, age_ms)| *age_ms >= CHANGE_MS || scene.is_none());
-        let Some(mut scene) = scene else { return };
-        let changing = self.change.as_ref().map(|(from, age_ms)| {
-            let capsules = std::mem::take(&mut scene.capsules);
-            // Start one frame in, so that a click shows its effect at once.
-            let items = frame(from, &scene, (age_ms + 16.0) / CHANGE_MS);
-            scene.capsules.clone_from(&capsules);
-            Scene { capsules, ..items }
-        });
-        self.layers.draw(changing.as_ref().unwrap_or(&scene), &scene, &ctx.props().handles);
-        self.shown = Some(changing.unwrap_or(scene));
+    /// Moves the clock, and returns its time if the session should learn it now.
+    fn tick(&mut self, session: &Session, clock: &Clock, elapsed_ms: f64) -> Option<Time> {
+        clock.advance(session, &mut self.picture, elapsed_ms);
+        self.since_report_ms += elapsed_ms;
+        let has_event = session.trace.event_at(clock.now()) > session.cursor;
+        if !has_event && self.since_report_ms < REPORT_MS {
+            return None;
+        }
+        self.since_report_ms = 0.0;
+        Some(if has_event { clock.now() } else { clock.rounded() })
+    }
+
+    fn draw(&mut self, ctx: &Context<Self>, scene: Option<&Scene>) {
+        let Props { session, handles, .. } = ctx.props();
+        let Some(scene) = scene else { return self.picture = LivePicture::default() };
+        self.layers.draw(self.picture.frame(session, scene), scene, handles);
     }
 
     fn request_frame(&mut self) {

@@ -15,7 +15,7 @@ use crate::stage::menu::{self, Place, selection_menu};
 use crate::stage::partition_gesture::{CutLine, draw_line, on_drag};
 use crate::stage::scene::{Fitted, rooms};
 use crate::stage::scene_patch::{Handle, Handled};
-use crate::stage::{Props as Run, Stage};
+use crate::stage::{Props as Run, Stage, use_motion};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
 use crate::widgets::size::use_stage_sizes;
 use patternscope::draw::text::MIN_SIZE;
@@ -101,6 +101,8 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         }
     };
     let scene = fitted.as_ref().map(|fitted| fitted.scene.clone());
+    run.player.set_room(scene.as_ref().map(|scene| scene.room));
+    use_motion();
     let fitted = fitted.filter(|_| size.0 > 0.0 && size.1 > 0.0);
     let frame = fitted.as_ref().map_or(Room::Wide.area(), |fitted| fitted.frame);
     let pick = {
@@ -151,7 +153,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
     html! {
         <>
             if let Some(scene) = &scene {
-                if framing.is_none() { { key_settings(&panel, scene.verdict.as_ref()) } }
+                if framing.is_none() { { key_settings(&panel, session.status(scene)) } }
             } else {
                 <Stage ..run.clone() />
             }

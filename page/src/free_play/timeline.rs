@@ -52,18 +52,20 @@ pub fn controls(panel: &Panel, special: Option<State>, news: Option<Html>) -> Ht
 pub fn play_hint(session: &Session, test: &'static str) -> Html {
     html! {
         if !session.playing && !session.is_full() {
-            <b class="play-hint" data-test={test}>{ "Press Play, or step to the next event. " }</b>
+            <b class="play-hint" data-test={test}>{ "Press Play, or step to the next change. " }</b>
         }
     }
 }
 
-/// The event that a step has reached, or else the hint and the rule about replays.
+/// The event at which the run is paused, or else the hint and the rule about replays. After a step,
+/// the subtitle has the event.
 fn usual_sentence(session: &Session) -> Html {
     let event = stepped_event(session);
     html! {
         <>
-            <span aria-live="polite" data-test="stepped-event">{ event.map(prose) }</span>
-            if event.is_none() {
+            <span class={session.is_stepped().then_some("hidden")} aria-live="polite"
+                data-test="stepped-event">{ event.map(prose) }</span>
+            if event.is_none() && !session.is_stepped() {
                 { play_hint(session, "play-hint") }
                 <span data-test="replay-rule">{ REPLAY_RULE }</span>
             }

@@ -209,7 +209,7 @@ pub fn Stage(props: &Props) -> Html {
 /// Fetches the code for motion, and returns whether it has loaded. With reduced motion, a release
 /// leaves that to the prefetching, which a reader can switch off to save data.
 #[hook]
-fn use_motion() -> bool {
+pub fn use_motion() -> bool {
     let chunk = Session::motion_chunk();
     let can_wait = cfg!(feature = "chunks") && reduced_motion();
     let is_loaded = chunks::is_loaded(&chunk);

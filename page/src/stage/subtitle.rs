@@ -59,7 +59,10 @@ pub fn subtitle(run: &Run) -> Html {
                     }
                 </p>
             </div>
-            <Announcer ..panel.clone() />
+            // Free play has live regions of its own.
+            if session.live.is_none() || session.embedded() {
+                <Announcer ..panel.clone() />
+            }
         </section>
     }
 }

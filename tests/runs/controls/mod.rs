@@ -6,6 +6,7 @@ mod caching;
 mod cuts;
 mod failure_detector;
 mod federated_query;
+mod following;
 mod idempotency;
 mod isolation;
 mod leader_follower;

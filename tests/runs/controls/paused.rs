@@ -2,9 +2,9 @@
 
 use patternscope::draw::{Form, Room, Scene};
 use patternscope::link::Link;
-use patternscope::session::{Action, Session};
+use patternscope::session::{Action, Session, Subtitle, Viewing};
 use test_catalog::catalog;
-use testing::page::send;
+use testing::page::{LAPTOP, send, send_in};
 
 fn open(link: Link) -> Session {
     Session::open(&catalog(), link).expect("a pattern")
@@ -28,7 +28,9 @@ fn labels(scene: &Scene) -> usize {
 }
 
 #[test]
-fn steps_visit_each_event_and_lead_back_to_the_start() {
+fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
+    let viewing = Viewing { shows_events: true, ..LAPTOP };
+    let after = |session: &Session, action| send_in(viewing, &catalog(), session, action);
     for lesson in catalog().iter() {
         let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
         for _ in 0..20 {
@@ -41,6 +43,53 @@ fn steps_visit_each_event_and_lead_back_to_the_start() {
         assert_eq!(start.act_time(), lesson.play_setup().opens_at, "{}", start.link);
         assert!(!start.can_step_back() && start.can_step_forward());
     }
+}
+
+#[test]
+fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
+    for lesson in catalog().iter() {
+        let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
+        let mut events = Vec::new();
+        for _ in 0..8 {
+            let next = after(&session, Action::Step(1));
+            assert!((next.act_time(), next.cursor) > (session.act_time(), session.cursor));
+            if !next.is_stepped() {
+                break;
+            }
+            assert!(next.clip().is_some() && !next.is_running(), "{}", next.link);
+            session = next;
+            while session.clip().is_some() {
+                session = after(&session, session.action_after_clip());
+            }
+            let scene = session.scene(Room::Wide).expect("a scene");
+            assert!(scene.items.iter().any(|it| it.key.starts_with("focus-")), "{}", session.link);
+            let Subtitle::Sentence(words) = session.subtitle(LAPTOP) else { panic!("no subtitle") };
+            assert!(words.starts_with(&session.trace.record(session.cursor).text), "{words}");
+            events.push(session.cursor);
+        }
+        assert!(!events.is_empty(), "{}", session.link);
+        assert!(after(&session, Action::Speed(50)).is_stepped());
+        assert!(!after(&session, Action::TogglePlay).is_stepped());
+        assert!(!after(&session, Action::Home).is_stepped());
+        for event in events.into_iter().rev() {
+            assert_eq!(session.cursor, event, "{}", session.link);
+            session = after(&session, Action::Step(-1));
+        }
+        let start = (0..3).fold(session, |session, _| after(&session, Action::Step(-1)));
+        assert!(!start.can_step_back(), "{}", start.link);
+    }
+}
+
+#[test]
+fn like_steps_are_one_step() {
+    let mut session =
+        open(Link::parse("quorum?live=on&skip=all&latency=constant&do=0.write.A.latex"));
+    let mut subtitles = Vec::new();
+    for _ in 0..4 {
+        session = after(&session, Action::Step(1));
+        subtitles.push(format!("{:?}", session.subtitle(LAPTOP)));
+    }
+    assert!(subtitles.iter().any(|it| it.contains("similar steps")), "{subtitles:#?}");
 }
 
 #[test]
@@ -58,7 +107,7 @@ fn a_pause_labels_messages_and_covers_nothing() {
                 labeled += labels(&paused);
                 named +=
                     paused.visible_capsules().filter(|it| !it.content.label.is_empty()).count();
-                session = after(&session, Action::Step(1));
+                session = session.update_keeping_chapter(&catalog(), Action::Step(1));
             }
             assert!(3 * labeled >= 2 * named, "{labeled} of {named}: {}", session.link);
         }
@@ -81,6 +130,14 @@ fn a_run_that_began_in_free_play_never_mentions_the_story() {
             }
         }
     }
+}
+
+#[test]
+fn free_play_warns_only_of_guarantees_that_its_opening_settings_promise() {
+    for lesson in catalog().iter() {
+        assert!(!open(lesson.free_play()).lacks_promise(), "{}", lesson.about().name);
+    }
+    assert!(open(Link::parse("quorum?live=on&r=1&w=1")).lacks_promise());
 }
 
 #[test]

@@ -102,14 +102,12 @@ impl Session {
         has_event || self.steps_back_to_part() || self.live.is_some_and(|clock| clock.now > start)
     }
 
-    /// Steps through a live run as the page does. Unlike [`Action::Step`] alone, it lets time pass
+    /// Steps through the events of a live run. Unlike [`Action::Step`] alone, it lets time pass
     /// if no event is ahead, and never enters the warm-up before free play's start.
     pub(crate) fn stepped_live(&self, catalog: &Catalog, by: i32) -> Option<Session> {
-        let idle = self.trace.live()?.setup.screen_ms(IDLE_STEP_MS);
+        self.live?;
         if by > 0 && self.cursor == self.trace.last() {
-            // A timer may be due beyond the end of the trace.
-            let paused = self.update(catalog, Action::Seek(self.act_time()));
-            return Some(paused.at_time(self.act_time().after(idle)));
+            return Some(self.after_idle_step(catalog));
         }
         let start = self.live_start();
         let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
@@ -117,6 +115,13 @@ impl Session {
         let next = self.update(catalog, Action::Step(event.wrapping_sub(self.cursor) as i32));
         let now = next.act_time().max(start);
         Some(next.with_clock(now))
+    }
+
+    /// Pauses, and lets a moment pass. A timer may be due beyond the end of the trace.
+    pub(crate) fn after_idle_step(&self, catalog: &Catalog) -> Session {
+        let paused = self.update(catalog, Action::Seek(self.act_time()));
+        let Some(run) = self.trace.live() else { return paused };
+        paused.at_time(self.act_time().after(run.setup.screen_ms(IDLE_STEP_MS)))
     }
 
     /// Returns the time of the feed's next entry (`by` is 1) or of its previous one (−1).

@@ -12,7 +12,7 @@ impl Session {
     /// Returns the scene at this moment, or `None` if the pattern draws none.
     pub fn scene(&self, room: Room) -> Option<Scene> {
         match self.live {
-            Some(clock) => {
+            Some(clock) if !self.is_stepped() => {
                 let mut scene =
                     self.trace.cued_live_scene((self.cursor, clock.now), room, self.cue)?;
                 if !self.playing {
@@ -20,7 +20,7 @@ impl Session {
                 }
                 Some(stage::with_faults(scene, &self.trace, self.cursor))
             }
-            None => self.recorded_scene(room),
+            _ => self.recorded_scene(room),
         }
     }
 

@@ -88,7 +88,9 @@ impl Session {
             "the adaptive story of {link} was needed before it had loaded"
         );
         let place = tell(lesson, origin, &link, &mut trace, &baselines)?;
-        let promised = fault_search::promised_by(lesson, &Link::of(&link.pattern));
+        let usual =
+            if trace.live().is_some() { lesson.free_play() } else { Link::of(&link.pattern) };
+        let promised = fault_search::promised_by(lesson, &usual);
         // In a chapter, the What if card tells what a fault breaks, so only the settings count.
         let has_what_if = place.chapter().is_some_and(|(_, chapter)| chapter.has_what_if);
         let by_settings = has_what_if.then(|| lesson.guarantees(&values));

@@ -4,6 +4,9 @@
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
 
+/// The most events between two turns of a periodic timer.
+const PERIOD_MAX: usize = 100;
+
 /// Whether two events have the same kind, pseudocode lines, facts and types of messages.
 pub(super) fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
     let (first, second) = (trace.record(one), trace.record(other));
@@ -18,7 +21,7 @@ pub(super) fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
 }
 
 /// Returns the word with which the label of a message begins in exports.
-fn message_type(trace: &Trace, id: u32) -> &str {
+pub(super) fn message_type(trace: &Trace, id: u32) -> &str {
     let label = &trace.letters[id as usize].label;
     label.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or(label)
 }
@@ -31,6 +34,14 @@ pub(super) fn is_routine(trace: &Trace, event: u32) -> bool {
     is_ordinary
         && messages.peek().is_some()
         && messages.all(|id| trace.letters[*id as usize].is_routine)
+}
+
+/// Whether `event` is a timer that does again what its node did last, as when it sends heartbeats.
+pub(super) fn is_periodic(trace: &Trace, event: u32) -> bool {
+    let record = trace.record(event);
+    let mut earlier = (0..event).rev().take(PERIOD_MAX);
+    let previous = earlier.find(|it| trace.record(*it).node == record.node);
+    record.kind == RecordKind::Timer && previous.is_some_and(|it| are_alike(trace, it, event))
 }
 
 /// Whether `record` is a request or a fault, which no earlier picture announces.

@@ -10,6 +10,8 @@ pub mod clip;
 mod fast_forward;
 mod footage;
 mod kinds;
+pub(crate) mod live_picture;
+mod live_steps;
 mod moves;
 pub(crate) mod narrator;
 pub(crate) mod on_demand;

@@ -8,6 +8,7 @@
 use super::clip::{Clip, Kind};
 use super::on_demand::motion;
 use super::viewed::{Cache, Viewing};
+use crate::reducer::on_demand;
 use crate::rehearsal::Reducer;
 use crate::{Action, Session};
 use course::catalog::Catalog;
@@ -21,7 +22,7 @@ const WORD_MS: f64 = 250.0;
 /// The state of paced playback.
 #[derive(Clone, Default)]
 pub(crate) struct Pacing {
-    /// Whether the session is the page's.
+    /// Whether the session is the page's. A live run is paced only after a step.
     pub is_on: bool,
     pub viewing: Viewing,
     pub(super) cache: Rc<RefCell<Cache>>,
@@ -58,7 +59,6 @@ impl Session {
     #[doc(hidden)]
     pub fn paced(mut self) -> Session {
         if self.live.is_some() {
-            self.pacing = Pacing::default();
             return self;
         }
         let has_usual_speed = self.speed == self.usual_speed();
@@ -87,7 +87,9 @@ impl Session {
     ) -> Session {
         let now = self.seen_as(viewing);
         let next = match action {
-            _ if self.live.is_some() => update(self, catalog, action),
+            _ if self.live.is_some() => {
+                (on_demand::later().update_paced_live)(self, catalog, action, viewing, update)
+            }
             Action::Tick => now.after_clip().with_playback_after(self, &action),
             Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
             Action::Onward | Action::Beat(1..) if self.is_settling() => now.settled(),

@@ -20,7 +20,7 @@ use course::catalog::Catalog;
 const STEP_WAIT_MAX_MS: f64 = 1_000.0;
 
 /// The steps of one way.
-struct Steps<'s> {
+pub(super) struct Steps<'s> {
     session: &'s Session,
     run: Viewed<'s>,
 }
@@ -44,7 +44,10 @@ impl Session {
     }
 
     /// Returns the steps of the way that goes on after the event `start`.
-    fn steps_from(&self, start: u32, viewing: Viewing) -> Steps<'_> {
+    pub(super) fn steps_from(&self, start: u32, viewing: Viewing) -> Steps<'_> {
+        if self.live.is_some() {
+            return Steps { session: self, run: self.viewed(viewing, self.step_direction()) };
+        }
         Steps { session: self, run: self.way_from(start, viewing).run }
     }
 
@@ -78,7 +81,7 @@ impl Session {
         let clip =
             steps.run.move_clip((events, to), before.as_ref(), Some(&next.goal()), Novelty::New);
         let wait_ms: f64 = (self.cursor + 1..=events[0]).map(|it| steps.run.wait_ms(it)).sum();
-        let has_wait = wait_ms >= WAIT_MIN_MS && events.len() == 1;
+        let has_wait = wait_ms >= WAIT_MIN_MS && events.len() == 1 && self.is_at_event();
         let wait_ms = if has_wait { wait_ms.min(STEP_WAIT_MAX_MS) } else { 0.0 };
         let clip = Clip { from: self.cursor, wait_ms, ..clip };
         let layout = layout.map(|layout| Clip { to, ..layout });
@@ -123,7 +126,7 @@ impl Session {
     /// Returns the scene of the current step, with the halo on whatever acts in it.
     pub(super) fn step_scene(&self, room: Room) -> Option<Scene> {
         let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
-        let run = self.viewed(viewing, self.direction());
+        let run = self.viewed(viewing, self.step_direction());
         run.acted(&self.steps_from(self.cursor.saturating_sub(1), viewing).ending_at(self.cursor))
     }
 
@@ -131,7 +134,7 @@ impl Session {
     /// run says so, because the event there is not what the picture shows.
     pub(super) fn step_sentence(&self, viewing: Viewing) -> String {
         let sentence = self.event_sentence();
-        if self.steps_by_event(viewing) || self.live.is_some() {
+        if self.steps_by_event(viewing) || self.live.is_some() && !self.is_stepped() {
             return sentence;
         }
         if let Some(statement) = self.opening_statement() {
@@ -172,7 +175,7 @@ impl Session {
 
 impl Steps<'_> {
     /// Whether `event` is a step, or a member of one.
-    fn has(&self, event: u32) -> bool {
+    pub(super) fn has(&self, event: u32) -> bool {
         self.stands_alone(event) || self.is_visible(event)
     }
 
@@ -188,13 +191,16 @@ impl Steps<'_> {
         let change = self.run.change(event);
         // A crowded scene, or a part's cue, may leave a message out.
         let messages = |event: u32| {
+            if self.session.live.is_some() {
+                return self.run.messages(event);
+            }
             let resting = self.session.clone().at_rest().with_cursor(event).paced();
             self.session.viewed(self.run.viewing, resting.direction()).messages(event)
         };
         change.changes_items || change.moves_label && messages(event - 1) != messages(event)
     }
 
-    fn before(&self, event: u32) -> Option<u32> {
+    pub(super) fn before(&self, event: u32) -> Option<u32> {
         (1..event).rfind(|earlier| self.has(*earlier))
     }
 
@@ -206,7 +212,7 @@ impl Steps<'_> {
     }
 
     /// Returns the events of the step that follows the event `start`.
-    fn after(&self, start: u32) -> Vec<u32> {
+    pub(super) fn after(&self, start: u32) -> Vec<u32> {
         let last = self.run.trace.last();
         let mut later = (start + 1..=last).filter(|event| self.has(*event));
         let first = later.next().unwrap_or(last);
@@ -218,7 +224,7 @@ impl Steps<'_> {
     }
 
     /// Returns the events of the step that ends with the event `end`.
-    fn ending_at(&self, end: u32) -> Vec<u32> {
+    pub(super) fn ending_at(&self, end: u32) -> Vec<u32> {
         let mut events = vec![end];
         if end == 0 || self.stands_alone(end) || !self.is_visible(end) {
             return events;

@@ -13,12 +13,13 @@ use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::live::is_live;
 use crate::opening::numbered_part::has_part;
+use crate::rehearsal::Reducer;
 use crate::run::Trace;
 use crate::split::Chunk;
 use crate::story::narration::can_narrate;
 use crate::story::origin::Origin;
 use crate::teaching::notes::is_reserved;
-use crate::{Action, Session, Time};
+use crate::{Action, Session, Time, Viewing};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 use what_if::scripts::Place;
@@ -145,6 +146,7 @@ pub(crate) struct Later {
     pub brief: fn(&Exercise, &Link) -> Link,
     pub unknown_exercise: fn(&str) -> String,
     pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
+    pub update_paced_live: fn(&Session, &Catalog, Action, Viewing, Reducer) -> Session,
     pub with_live_stop: fn(Session, &Session, &Action) -> Session,
     pub with_clock: fn(Session, Time) -> Session,
     pub label_messages: fn(&mut Scene, &Trace, u32),
@@ -168,6 +170,7 @@ const LATER: Chunk<Later> = chunk!(
         brief: Exercise::brief,
         unknown_exercise: crate::opening::view_state::unknown_exercise,
         update_live: Session::update_live,
+        update_paced_live: Session::update_paced_live,
         with_live_stop: Session::with_live_stop,
         with_clock: Session::with_live_clock,
         label_messages: view::stage::label_messages,

@@ -60,7 +60,7 @@ pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
     scene.items.splice(0..0, rings);
     let mut values: Vec<Rect> = Vec::new();
     for key in &actors {
-        scene.highlight(key);
+        scene.highlight(&solid_key(scene, key));
         let Some(latest) = effects.iter().rfind(|it| it.actor.as_ref() == Some(key)) else {
             continue;
         };
@@ -73,6 +73,14 @@ pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
 /// Removes the halos of `scene`, and the marks of its changed values.
 pub fn remove_halos(scene: &mut Scene) {
     scene.items.retain(|item| !is_halo(item) && !is_mark(item));
+}
+
+/// Returns the key of the item that takes the halo of the item `key`. A node that is drawn as a
+/// backdrop leaves it to the solid item that marks its area.
+fn solid_key(scene: &Scene, key: &str) -> String {
+    let area = scene.item(key).filter(|item| item.is_backdrop).map(|item| item.bounds);
+    let solid = scene.items.iter().find(|item| !item.is_backdrop && Some(item.bounds) == area);
+    solid.map_or(key, |item| &item.key).to_string()
 }
 
 /// Returns the halo of a message.

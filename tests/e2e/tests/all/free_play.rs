@@ -185,6 +185,20 @@ fn a_paused_run_has_a_hint_and_labeled_messages_and_can_be_stepped() {
 }
 
 #[test]
+fn a_step_has_a_subtitle_and_a_halo_until_the_clock_runs() {
+    const CAPTION: &str = "[data-test=caption]";
+    let page = open("quorum");
+    play(&page, "press write");
+    assert_eq!(page.count(CAPTION), 0);
+    page.click("[data-test=forward]");
+    page.wait_text(CAPTION, "Clinic");
+    page.wait_for("[data-test=stage] [data-key^=focus-]");
+    page.click("[data-test=play]");
+    page.wait_gone(CAPTION);
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn the_drawer_opens_below_the_scores_and_its_state_has_the_others() {
     let page = open("quorum");
     page.set_viewport(1280, 900);

@@ -215,8 +215,8 @@ fn is_newer(ctx: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
 }
 
 /// Returns the capsule for AppendEntries, with a tile for its entries. Of the messages in one
-/// broadcast, only the one that travels farthest also shows the name "AppendEntries". In a chapter,
-/// no capsule shows the name, so that all of them look alike.
+/// broadcast, only the one that travels farthest also shows the name "AppendEntries". In a chapter
+/// and in free play, no capsule shows the name, so that all of them look alike.
 fn append_content(
     ctx: &SceneContext<'_>,
     counts: &[ReplicaCount],
@@ -246,7 +246,8 @@ fn append_content(
     };
     let mut receivers = record.sent.iter().map(|id| ctx.shot.trace.letters[*id as usize].name.to);
     let color = term_color(last.term);
-    if ctx.shot.has_cue(GUIDED) || receivers.any(|other| reach(other) > reach(sent.to)) {
+    let looks_alike = ctx.shot.has_cue(GUIDED) || ctx.is_live();
+    if looks_alike || receivers.any(|other| reach(other) > reach(sent.to)) {
         return plain(tile).colored(color);
     }
     let cells = vec![(tile.clone(), color)];

@@ -121,3 +121,30 @@ fn a_repair_names_a_damaged_disk_until_it_can_replace_it() {
     assert!(feed.last().is_some_and(|it| it.starts_with("You repaired everything")), "{feed:#?}");
     assert_eq!(game.buttons().last().and_then(|repair| repair.action.clone()), None);
 }
+
+#[test]
+fn an_early_crash_of_the_leader_leads_to_a_plain_election_whose_voters_are_named() {
+    for seconds in 0..30 {
+        let mut game = Game::open(lesson(), "");
+        let crash = game.wait(f64::from(seconds)).press("crash").event();
+        let feed = game.wait(15.0).feed();
+        let records = &game.trace.records[crash as usize..];
+        let sent = records.iter().flat_map(|record| &record.sent);
+        let labels = sent.map(|id| &game.trace.letters[*id as usize].label);
+        let requests: Vec<_> = labels.filter(|label| label.contains("VOTE?")).collect();
+        assert_eq!(requests.len(), 4, "after {seconds} s: {requests:?}");
+        assert!(feed[1].contains("leads term 2") && feed[1].contains("their votes"), "{feed:#?}");
+    }
+}
+
+#[test]
+fn the_feed_names_only_the_nodes_whose_votes_have_arrived() {
+    let mut game = Game::open(lesson(), "nodes=3");
+    let crashed = game.wait(10.0).buttons().into_iter().find(|it| it.id == "crash");
+    let crashed = crashed.expect("a button").detail;
+    let feed = game.press("crash").wait(60.0).feed();
+    let result = feed[1].rsplit(" / ").next().expect("an outcome");
+    for node in ["Node A", "Node B", "Node C"] {
+        assert_eq!(result.contains(node), !crashed.contains(node), "{crashed}: {result}");
+    }
+}

@@ -1,5 +1,6 @@
 //! Tests of free play: its script, its controls, Chaos, and the agreement of the feed with the run.
 
+use crate::live::Outcome;
 use crate::tests::lesson;
 use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
@@ -122,4 +123,30 @@ fn a_restarted_bank_does_not_hold_up_a_takeover_in_three_phase_commit() {
     game.press("send").wait(2.4).press("crash-bank").wait(2.0).press("crash-coordinator");
     game.wait(3.0).act("restart.N2").wait(30.0);
     assert_eq!(game.score("locked"), "0", "{:#?}", game.feed());
+}
+
+/// Returns a run in which the coordinator has crashed after one transfer, and during another.
+fn crashed_during_second_transfer() -> Game {
+    let mut game = Game::open(lesson(), "");
+    game.wait(0.575).press("send").wait(8.0).press("send").wait(2.6).press("crash-coordinator");
+    game
+}
+
+#[test]
+fn a_restart_names_the_open_transfer_and_the_one_that_the_log_lacks() {
+    let feed = crashed_during_second_transfer().wait(5.0).press("repair").wait(30.0).feed();
+    assert!(feed[2].contains("its log has no record of Transfer 2"), "{feed:#?}");
+    assert!(feed[4].contains("finds Transfer 1 still open in its log"), "{feed:#?}");
+}
+
+#[test]
+fn the_wait_of_a_transfer_counts_from_its_order_through_a_crash_and_a_repair() {
+    let mut game = crashed_during_second_transfer();
+    game.wait(5.0).press("repair");
+    let feed = game.live().journal.feed_at(game.event(), game.now, usize::MAX);
+    let order = &feed[2];
+    assert!(
+        matches!(order.outcomes[..], [Outcome::Pending(_, since)] if since == order.time),
+        "{order:?}"
+    );
 }

@@ -73,7 +73,8 @@ fn every_setting_changes_the_scoreboard() {
 
 #[test]
 fn servers_that_show_different_counts_have_not_agreed() {
-    let mut game = Game::open(lesson(), "");
+    // With other timings, servers that add totals can show the same wrong count for a while.
+    let mut game = Game::open(lesson(), "delay=250ms&gossip=1s&seed=1");
     game.play("press split\npress like-1\npress like-2\nwait 5");
     assert_eq!(game.score("agree"), "not yet");
     assert_ne!(game.press("repair").wait(20.0).score("agree"), "not yet");
@@ -115,4 +116,14 @@ fn copies_are_concurrent_before_they_are_compared() {
     assert!(game.press("like-2").tasks()[0]);
     let feed = game.set("merge", "add").feed().join(" ");
     assert!(feed.contains("A check found") && feed.contains("would show"), "{feed}");
+}
+
+#[test]
+fn the_first_like_leaves_within_two_seconds() {
+    for (button, seconds) in [("like-1", 0.0), ("like-1", 7.3), ("like-2", 0.0), ("like-2", 20.0)] {
+        let mut game = Game::open(lesson(), "");
+        // The page shows the change before it lets a message leave.
+        let now = game.wait(seconds).press(button).wait(1.7).now;
+        assert!(game.trace.letters[0].sent <= now, "{}", game.link);
+    }
 }

@@ -85,7 +85,10 @@ pub(crate) struct FreePlay {
 
 impl Play<Raft> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "workload=idle&delay=20ms&latency=constant&heartbeat=60ms",
+        // The wide range of timeouts makes a race between candidates less likely. With this seed,
+        // a crash of the leader in the first half minute leads to none.
+        query: "workload=idle&delay=20ms&latency=constant&heartbeat=60ms&election_most=400ms\
+                &prevote=off&seed=13450",
         opens_at: Time(356_000),
         slowdown_tenths: 300,
         greeting: "The cluster is running.",

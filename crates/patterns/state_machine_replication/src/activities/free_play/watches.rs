@@ -3,12 +3,14 @@
 
 use super::FreePlay;
 use crate::checks::leaderless::Obstacle;
-use crate::engine::message::{ChangeStatus, Command, Note, Why};
+use crate::engine::message::{ChangeStatus, Command, Message, Note, Why};
+use crate::engine::rules::{Answer, Round};
 use crate::engine::run_end::{connected, working_server};
 use crate::engine::state::{Node, Role, Server};
-use crate::engine::voters::Change;
+use crate::engine::voters::{Change, Voters};
 use crate::lesson::Moment;
 use crate::live::{EntryId, Journal, Play, duration};
+use crate::sim::simulation::DeliveryStatus;
 use crate::sim::world::{Event, Outcome};
 use crate::sim::{Fault, NodeId, Status, Time, World};
 use crate::text::{self, Cluster, names};
@@ -252,15 +254,14 @@ impl Watch {
         match self.goal {
             Goal::FirstLeader => {
                 let (id, leader) = raft.leaders(world).next()?;
-                Some(format!("{} leads term {}, after {}.", text::node(id), leader.term, elapsed()))
+                Some(victory(moment, id, leader.term, &elapsed()))
             }
             Goal::Leader => {
                 let (id, leader) = raft.working_leader(world)?;
-                let (name, term) = (text::node(id), leader.term);
                 Some(if moment.notes().any(|(_, note)| matches!(note, Note::Leads { .. })) {
-                    format!("{name} leads term {term}, after {}.", elapsed())
+                    victory(moment, id, leader.term, &elapsed())
                 } else {
-                    format!("{name} can commit again, after {}.", elapsed())
+                    format!("{} can commit again, after {}.", text::node(id), elapsed())
                 })
             }
             Goal::StepDown(id) => {
@@ -287,6 +288,23 @@ impl Watch {
             },
         }
     }
+}
+
+/// Says that `leader` has won `term` after `wait`, and whose votes it has received.
+fn victory(moment: &Moment<'_, Raft>, leader: NodeId, term: u32, wait: &str) -> String {
+    let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
+    let mut voters = Voters::default();
+    for sent in moment.flights.iter().filter(|it| it.name.to == leader && it.message == vote) {
+        if matches!(sent.journey, DeliveryStatus::Arrived(..)) && sent.name.from != leader {
+            voters = voters.after(Change::Add(sent.name.from));
+        }
+    }
+    let result = format!("{} leads term {term}, after {wait}.", text::node(leader));
+    if voters.count() == 0 {
+        return result;
+    }
+    let votes = if voters.count() == 1 { "a vote" } else { "their votes" };
+    format!("{result} {} added {votes} to its own.", names::nodes(voters))
 }
 
 /// Describes the end of a recovery, of one `node` or of all. Returns `None` while it goes on.

@@ -2,12 +2,13 @@
 //! pending until it is repaired, and a repair until the locks that it found are released.
 
 use super::Now;
+use super::orders::names;
 use crate::checks::balances::Banks;
 use crate::engine::message::Note;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Since;
 use crate::engine::record::{Tx, node};
-use crate::kit::words::pluralize;
+use crate::kit::words::{listed, pluralize};
 use crate::lesson::text::capitalize;
 use crate::live::{EntryId, Journal, duration};
 use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
@@ -126,20 +127,22 @@ fn meaning(moment: &Now<'_>, fault: &Fault) -> Option<String> {
         Fault::Cut(_) => "Messages between the two sides are lost.".to_string(),
         Fault::Heal => "All nodes can reach each other again.".to_string(),
         Fault::Resume(id) => format!("{} goes on where it stopped.", capitalize(&node(id))),
-        Fault::Restart(id) => {
-            let open = moment.notes().find_map(|(_, note)| match note {
-                Note::Recovered { open } => Some(u64::from(*open)),
-                _ => None,
-            });
-            let name = capitalize(&node(id));
-            match open {
-                None => format!("{name} is running again."),
-                Some(0) => format!("{name} finds nothing to finish in its log."),
-                Some(open) => {
-                    format!("{name} finds {} in its log.", pluralize(open, "open transaction"))
-                }
-            }
-        }
+        Fault::Restart(id) => recovery(moment, id),
         Fault::CrashAfter(..) | Fault::Clock(..) | Fault::Disk(..) => return None,
     })
+}
+
+/// Returns a sentence about what the node `id` finds in its log when it restarts.
+fn recovery(moment: &Now<'_>, id: NodeId) -> String {
+    let (name, state) = (capitalize(&node(id)), moment.world.node(id));
+    if !moment.notes().any(|(_, note)| matches!(note, Note::Recovered { .. })) {
+        return format!("{name} is running again.");
+    }
+    let coordinated = state.coordinator().into_iter().flat_map(|it| it.deals.keys());
+    let held = state.bank().into_iter().flat_map(|bank| bank.held.keys());
+    let open: Vec<String> = coordinated.chain(held).map(|tx| names(moment).numbered(*tx)).collect();
+    if open.is_empty() {
+        return format!("{name} finds nothing to finish in its log.");
+    }
+    format!("{name} finds {} still open in its log.", listed(&open))
 }

@@ -13,7 +13,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Bank;
 use crate::engine::record::{Decision, Task, Tx, account, money, node};
 use crate::live::{EntryId, Journal, Request, duration};
-use crate::sim::{Event, Fault, NodeId, Outcome, Status};
+use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
 use crate::text::{Names, took_over};
 
 /// The open orders, and the numbers of decided transfers.
@@ -90,7 +90,8 @@ impl Orders {
                 if is_transfer && !order.was_blocked && order.blocks(moment, &own) {
                     (order.was_blocked, is_newly_blocked) = (true, true);
                 }
-                order.show(moment, Wait::of(moment, (order.tx, history), banks, &locks), journal);
+                let wait = Wait::of(moment, (order.tx, history), banks, &locks);
+                order.show(moment, wait, history.began, journal);
                 true
             };
             self.open.extend(is_open.then_some(order));
@@ -186,8 +187,8 @@ impl Orders {
 }
 
 impl Order {
-    /// Updates the pending line, and names a deadlock when it begins.
-    fn show(&mut self, moment: &Now<'_>, wait: Wait, journal: &mut Journal) {
+    /// Updates the pending line, whose time counts from `began`. Names a deadlock when it begins.
+    fn show(&mut self, moment: &Now<'_>, wait: Wait, began: Time, journal: &mut Journal) {
         let state = if self.counted.is_some() { "committed" } else { "in progress" };
         if self.shown.replace((state, wait)) == Some((state, wait)) {
             return;
@@ -206,7 +207,7 @@ impl Order {
             }
             (Wait::Lock(_), _) => self.delay = Some(wait),
         }
-        journal.pend(self.entry, &wait.text(names, &name, state));
+        journal.pend_since(self.entry, &wait.text(names, &name, state), began);
     }
 
     /// Returns a sentence, without its full stop, about what held up the votes.
@@ -251,10 +252,15 @@ impl Order {
     fn is_known(&self, moment: &Now<'_>) -> bool {
         let slot = moment.world.slot(COORDINATOR);
         if slot.status == Status::Down {
-            slot.node.wal().durable().any(|record| record.tx() == self.tx)
+            self.is_logged(moment)
         } else {
             slot.node.coordinator().is_some_and(|it| it.deals.contains_key(&self.tx))
         }
+    }
+
+    /// Whether the coordinator's disk has a record of the order.
+    fn is_logged(&self, moment: &Now<'_>) -> bool {
+        moment.world.node(COORDINATOR).wal().durable().any(|record| record.tx() == self.tx)
     }
 
     fn ending(&self, moment: &Now<'_>, history: &TxHistory, own: &[&Bank]) -> Option<Ending> {
@@ -313,10 +319,14 @@ fn abort_reason(moment: &Now<'_>, order: &Order, history: &TxHistory) -> String 
             Why::Impatience => format!("{} stopped waiting for the decision", node(who)),
             Why::Terminated | Why::Majority => took_over(who, moment.protocol),
             Why::Logged => "the coordinator found ABORT in its log".to_string(),
+            Why::Recovered | Why::Told(COORDINATOR) if !order.is_logged(moment) => {
+                let name = names(moment).numbered(order.tx);
+                format!("the coordinator restarted, and its log has no record of {name}")
+            }
             Why::Recovered | Why::Told(COORDINATOR) => {
                 let is_three_phase = moment.protocol.variant == Variant::ThreePhase;
                 let record = if is_three_phase { "PRECOMMIT" } else { "COMMIT" };
-                format!("the coordinator restarted without {record} in its log")
+                format!("the coordinator restarted without {record} for it in its log")
             }
             _ => format!("{} was told to abort", node(who)),
         }),
@@ -342,7 +352,7 @@ fn audit_text(moment: &Now<'_>, tx: Tx, ending: Ending) -> String {
     }
 }
 
-fn names<'m>(moment: &Now<'m>) -> Names<'m> {
+pub(super) fn names<'m>(moment: &Now<'m>) -> Names<'m> {
     Names::Words(moment.protocol, moment.world.history())
 }
 

@@ -111,7 +111,8 @@ fn by_user(id: NodeId, verb: &'static str, user: &str) -> Act {
 
 impl Play<VectorClocks> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&delay=250ms",
+        // With this seed, the first round of either server comes early in its range.
+        query: "skip=all&delay=150ms&gossip=600ms&seed=18",
         opens_at: Time(0),
         slowdown_tenths: 40,
         greeting: "User A's post is online.",

@@ -1,0 +1,101 @@
+//! **Step** and **Step back** in free play. They are those of the stories (`steps.rs`), with their
+//! picture and their subtitle, until any other action moves the run.
+
+use super::on_demand::motion;
+use super::paced::{Drive, Pacing};
+use super::viewed::Viewing;
+use crate::lesson::Direction;
+use crate::rehearsal::Reducer;
+use crate::{Action, Session, live};
+use course::catalog::Catalog;
+use std::rc::Rc;
+
+impl Session {
+    /// Whether this is a live run that a step has led to.
+    #[doc(hidden)]
+    pub fn is_stepped(&self) -> bool {
+        self.live.is_some() && self.pacing.is_on && !self.playing
+    }
+
+    pub(super) fn is_challenge(&self) -> bool {
+        self.link.pattern == challenges::PATTERN
+    }
+
+    /// Returns the display options of a step's scene.
+    pub(super) fn step_direction(&self) -> Direction {
+        if self.live.is_none() {
+            return self.direction();
+        }
+        Direction {
+            cues: [live::CUE].into_iter().chain(self.cue).collect(),
+            ..Direction::default()
+        }
+    }
+
+    /// Like [`Session::update_paced`], for a live run. A challenge steps through single events,
+    /// beside its code.
+    pub(crate) fn update_paced_live(
+        &self,
+        catalog: &Catalog,
+        action: Action,
+        viewing: Viewing,
+        update: Reducer,
+    ) -> Session {
+        match action {
+            Action::Tick if self.clip().is_some() => self.clone().after_clip(),
+            Action::Step(by @ (1 | -1)) if !self.is_challenge() => {
+                let mut resting = self.clone().at_rest();
+                // The trace may have grown since the last step.
+                (resting.pacing.viewing, resting.pacing.cache) = (viewing, Rc::default());
+                if by > 0 {
+                    let idle = || self.after_idle_step(catalog).unpaced();
+                    resting.next_step(catalog).unwrap_or_else(idle)
+                } else {
+                    let start = || update(self, catalog, Action::Step(i32::MIN)).unpaced();
+                    resting.previous_step(catalog).unwrap_or_else(start)
+                }
+            }
+            _ => {
+                let next = update(self, catalog, action);
+                let is_same_moment = (next.live, next.cursor) == (self.live, self.cursor);
+                let stays = is_same_moment && !next.playing && Rc::ptr_eq(&next.trace, &self.trace);
+                if stays { next } else { next.unpaced() }
+            }
+        }
+    }
+
+    fn next_step(&self, catalog: &Catalog) -> Option<Session> {
+        let steps = self.steps_from(self.cursor, self.pacing.viewing);
+        let events = steps.after(self.cursor);
+        if self.cursor == self.trace.last() || !steps.has(events[0]) {
+            return None;
+        }
+        let next = self.stepped_to(catalog, *events.last()?);
+        let clips = (motion().step)(self, &next, &events);
+        Some(next.driven_by(Drive::Step).with_clips(clips))
+    }
+
+    fn previous_step(&self, catalog: &Catalog) -> Option<Session> {
+        let steps = self.steps_from(self.cursor, self.pacing.viewing);
+        let first =
+            if self.is_at_event() { steps.ending_at(self.cursor)[0] } else { self.cursor + 1 };
+        let event = steps.before(first)?;
+        let is_in_warm_up = self.trace.record(event).time < self.live_start();
+        (!is_in_warm_up).then(|| self.stepped_to(catalog, event))
+    }
+
+    fn stepped_to(&self, catalog: &Catalog, event: u32) -> Session {
+        let mut next = self.update(catalog, Action::Go(event));
+        next.pacing.is_on = true;
+        next
+    }
+
+    /// Whether no time has passed since the current event.
+    pub(super) fn is_at_event(&self) -> bool {
+        self.act_time() == self.trace.record(self.cursor).time
+    }
+
+    fn unpaced(self) -> Session {
+        Session { pacing: Pacing::default(), ..self }
+    }
+}

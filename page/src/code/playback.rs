@@ -1,26 +1,32 @@
 //! Plays a challenge's run. The clock stops at the step to blame for a failure. A *case*, which is
 //! a run that a test found, replays from its start and skips the stretches with only heartbeats.
+//! On its way, it rests at a repeated message that has caused the failure.
 
+use crate::browser::pause;
 use crate::by_address::ByAddress;
 use crate::context::PlayContext;
 use crate::free_play::Clock;
 use crate::stage::Props as Run;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::player::reduced_motion;
-use challenges::{Failure, challenge_of, notable_events, with_code};
+use challenges::{Failure, Repeat, challenge_of, notable_events, with_code};
 use patternscope::fault_search::FOUND;
 use patternscope::link::Link;
 use patternscope::link::intervention::split_time;
 use patternscope::live::shown_time;
 use patternscope::run::Trace;
 use patternscope::session::{Action, SPEEDS, Session, Span, Time};
-use std::rc::Rc;
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// How long before and after each notable event a replay shows the run, in µs.
 const LEAD_US: u64 = 15_000;
 /// The preferred length of a replay on the screen, in ms.
 const REPLAY_MS: u64 = 10_000;
+/// How long a replay rests at the cause of its failure, in ms.
+const REST_MS: f64 = 3_500.0;
 /// How long a case runs on after its last action, so that a failure of progress is found.
 const AFTERMATH: Span = Span(3_000_000);
 /// How much of that time the replay of a passing case shows.
@@ -89,6 +95,8 @@ struct Latest {
     failure: Rc<Option<Failure>>,
     /// The events that a replay shows. Empty unless the run is a case.
     notable: Rc<Vec<u32>>,
+    /// The event of the failure's cause, if a replay rests there.
+    cause: Option<u32>,
     /// Whether the run last changed because the learner acted on it.
     has_acted: bool,
 }
@@ -110,6 +118,8 @@ impl Latest {
         let Some(stop) = self.stop().filter(|stop| *stop > cursor && self.session.playing) else {
             return Action::Advance(time);
         };
+        let rest = self.cause.filter(|it| !self.has_acted && cursor < *it && *it < stop);
+        let stop = rest.unwrap_or(stop);
         if trace.record(stop).time <= time {
             return Action::Go(stop);
         }
@@ -160,13 +170,26 @@ impl Latest {
     }
 }
 
+/// Lets a replay go on from the cause of its failure, unless the learner has taken over.
+async fn resume_after_rest(latest: Weak<RefCell<Latest>>, send: Callback<Action>) {
+    pause(REST_MS).await;
+    let is_resting = latest.upgrade().is_some_and(|latest| {
+        let Latest { session, cause, .. } = &*latest.borrow();
+        !session.playing && Some(session.cursor) == *cause && session.selected.is_none()
+    });
+    if is_resting {
+        send.emit(Action::TogglePlay);
+    }
+}
+
 #[hook]
-pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>) -> Playback {
+pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>, repeat: &Option<Repeat>) -> Playback {
     let (session, failure) = (run.session.clone(), failure.clone());
     let case = is_case(&session.link).then(|| ByAddress(session.trace.clone()));
     let notable =
         use_memo(case, |it| it.as_ref().map_or_else(Vec::new, |it| notable_events(&it.0)));
-    let current = Latest { session, failure, notable, has_acted: false };
+    let cause = repeat.as_ref().filter(|_| is_case(&session.link)).map(|it| it.event);
+    let current = Latest { session, failure, notable, cause, has_acted: false };
     let latest = use_mut_ref(|| current.clone());
     let is_acting = use_mut_ref(|| false);
     let has_acted = latest.borrow().has_acted;
@@ -178,8 +201,11 @@ pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>) -> Playback {
             *is_acting.borrow_mut() |= matches!(action, Action::AddAct(_));
             let action = match action {
                 Action::Advance(time) => latest.borrow().advance(time),
-                action => action,
+                action => return clock.send_in_time(send, action),
             };
+            if matches!(action, Action::Go(event) if Some(event) != latest.borrow().stop()) {
+                spawn_local(resume_after_rest(Rc::downgrade(&latest), send.clone()));
+            }
             clock.send_in_time(send, action);
         }
     });

@@ -16,7 +16,7 @@ use crate::stage::scene::Fitted;
 use crate::widgets::icon::icon;
 use challenges::guarantees::NO_ERROR;
 use challenges::scene::{frame, node_labels, show_server};
-use challenges::{Failure, HandlerStep, blamed_step, challenge_of, handled};
+use challenges::{Failure, HandlerStep, Repeat, blamed_step, challenge_of, handled};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Rect, Room, Scene};
 use patternscope::live::{Style, duration};
@@ -136,6 +136,8 @@ fn status(view: &View) -> Html {
     let session = &view.panel.session;
     let at_failure = view.failure.as_ref().filter(|it| it.decisive_event == session.cursor);
     let pause = at_failure.map(pause_text).unwrap_or_default();
+    let is_at_rest = |it: &&Repeat| it.event == session.cursor && !session.playing;
+    let repeat = (*view.repeat).as_ref().filter(is_at_rest).filter(|_| view.failure.is_some());
     let (class, mark, text) = match at_failure.filter(|_| !session.playing) {
         _ if view.is_edited() => {
             ("tone-warn", Some("pencil"), "This run used your code before the edit.")
@@ -144,6 +146,7 @@ fn status(view: &View) -> Html {
             ("tone-bad", Some("cross"), "The run stopped at the error.")
         }
         Some(_) => ("tone-bad", Some("cross"), pause.as_str()),
+        None if let Some(it) = repeat => ("tone-warn", None, it.summary.as_str()),
         None if view.outcome == Outcome::CasePasses => {
             ("tone-good", Some("check"), "No guarantee broke in this run")
         }

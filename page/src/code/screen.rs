@@ -20,7 +20,9 @@ use crate::widgets::experiment::use_experiment;
 use crate::widgets::node_picker::node_lists;
 use challenges::protocol::warnings_until;
 use challenges::run_list::RunList;
-use challenges::{Challenge, Failure, challenge_of, opening_link, source_of};
+use challenges::{
+    Challenge, Failure, Repeat, challenge_of, opening_link, repeat_behind, source_of,
+};
 use patternscope::link::Link;
 use patternscope::session::ownership::Change;
 use patternscope::session::{Action, Session};
@@ -71,6 +73,8 @@ pub struct View {
     pub running: Rc<str>,
     /// The run's failure, once the learner may see it.
     pub failure: Option<Failure>,
+    /// The repeated message that has caused the run's failure, if one has.
+    pub repeat: Rc<Option<Repeat>>,
     /// The latest call of a handler.
     pub step: Rc<Option<Step>>,
     pub list: ByAddress<RunList>,
@@ -185,10 +189,13 @@ pub fn Screen(run: &Run) -> Html {
     let failure = use_memo(ByAddress(session.trace.clone()), |trace| {
         failure_of(&trace.0).filter(|_| engine_error().is_none())
     });
+    let repeat = use_memo(ByAddress(session.trace.clone()), |trace| {
+        repeat_behind(&trace.0, (*failure).as_ref()?, &running)
+    });
     let (side, tab, target) =
         (use_state_eq(|| Tab::Task), use_state_eq(|| Tab::Task), use_state(|| None));
     let (draft, tester) = (use_draft(challenge, &running), use_tester());
-    let (playback, step) = (use_playback(run, &failure), use_step(session, &failure));
+    let (playback, step) = (use_playback(run, &failure, &repeat), use_step(session, &failure));
     let is_folded = use_state_eq(|| false);
     let controls = Controls {
         is_folded: is_folded.setter(),
@@ -231,7 +238,7 @@ pub fn Screen(run: &Run) -> Html {
         (Outcome::of(session, failure, testing.as_ref(), sources), progress)
     };
     let (end, is_folded) = (end_of(session, failure), *is_folded);
-    let (list, warnings) = (use_list(session), use_warnings(session, failure, &outcome));
+    let (list, warnings) = (use_list(session), use_warnings(session, failure, &repeat, &outcome));
     let (panel, running, failure) = (run.panel(), Rc::clone(&*running), failure.cloned());
     let view = View {
         challenge,
@@ -239,6 +246,7 @@ pub fn Screen(run: &Run) -> Html {
         draft,
         running,
         failure,
+        repeat,
         step,
         list,
         end,
@@ -284,6 +292,7 @@ fn use_list(session: &Session) -> ByAddress<RunList> {
 fn use_warnings(
     session: &Session,
     failure: Option<&Failure>,
+    repeat: &Option<Repeat>,
     outcome: &Outcome,
 ) -> Rc<Vec<(u32, Warning)>> {
     // A run that is over the budget has no failing event.
@@ -292,7 +301,10 @@ fn use_warnings(
     let last = last.filter(|_| matches!(outcome, Outcome::Failed(_)));
     let experiment = use_experiment(&session.link);
     use_memo((experiment, last), |(_, last)| {
-        last.map_or_else(Vec::new, |last| warnings_until(&session.trace, last))
+        let Some(last) = last else { return Vec::new() };
+        let mut all = warnings_until(&session.trace, *last);
+        all.extend(repeat.iter().map(|it| (it.event, it.warning.clone())));
+        all
     })
 }
 

@@ -6,6 +6,7 @@ mod quickjs {
     #[cfg(feature = "wasmtime")]
     mod engines;
     mod limits;
+    mod repeats;
     mod rules;
     mod scheduling;
     mod solutions;

@@ -107,6 +107,18 @@ fn a_failure_marks_its_line_and_passes_after_a_fix() {
 }
 
 #[test]
+fn a_replay_rests_at_the_repeated_payment_and_marks_its_charge() {
+    let page = open(OPEN);
+    page.click(TEST);
+    wait_verdict(&page, "took effect again");
+    wait_in_editor(&page, ".cm-line.cm-warning", "disk.total += msg.amount");
+    page.click("[data-test=play-again]");
+    page.wait_text("[data-test=run-status]", "handled the same pay again");
+    page.wait_text("[data-test=run-status]", "Paused at");
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn errors_appear_at_their_line_as_text() {
     let page = open(OPEN);
     write(&page, "// Throws.\non(\"pay\", (msg) => {\n  throw new Error(\"<b>bold</b>\");\n});");

@@ -9,7 +9,7 @@ use lesson::run::Trace;
 use lesson::run::trace::PropertyStatus;
 
 /// Plays `source` for 3.5 s with the interventions in `acts`, which spaces separate.
-fn play(challenge: Challenge, source: &str, acts: &str) -> Trace {
+pub(super) fn play(challenge: Challenge, source: &str, acts: &str) -> Trace {
     install_engine();
     let acts = acts.split_whitespace().map(String::from).collect();
     let link = Link { acts, at: Some("3.5s".to_string()), ..opening_link(challenge, source) };

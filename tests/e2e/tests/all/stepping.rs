@@ -85,6 +85,24 @@ fn a_long_way_has_subtitles_and_the_status_waits_for_the_picture() {
 }
 
 #[test]
+fn in_a_presentation_replay_is_beside_the_text_and_offered_runs_are_legible() {
+    let page = Page::open("#/quorum?chapter=2&at=12");
+    page.press('f');
+    page.wait_for(".lecture .option");
+    page.wait_until(
+        "Replay beside the answers",
+        "[...document.querySelectorAll('.option')].every(it => it.getBoundingClientRect().right
+           <= document.querySelector('[data-test=replay-part]').getBoundingClientRect().left)",
+    );
+    page.exec("location.hash = '#/quorum?chapter=2&at=20'");
+    page.wait_until(
+        "a legible button",
+        "[...document.querySelectorAll('.lecture [data-test=offered-run]')]
+           .some(it => parseFloat(getComputedStyle(it).fontSize) >= 16)",
+    );
+}
+
+#[test]
 fn in_a_presentation_the_arrows_go_by_parts_and_with_shift_by_steps() {
     let page = Page::open("#/quorum?at=2");
     page.press('f');

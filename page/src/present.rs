@@ -23,7 +23,7 @@ use yew::prelude::*;
 const TEXT_SCALES: [&str; 4] = ["1", ".92", ".84", ".76"];
 
 /// Minimum font size in the scene, in CSS pixels.
-const SCENE_TEXT_PX: f64 = 20.0;
+pub const SCENE_TEXT_PX: f64 = 20.0;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {

@@ -8,5 +8,7 @@ mod encoder;
 mod gif_writer;
 #[path = "../src/film/plan.rs"]
 mod plan;
+#[path = "film/timeline.rs"]
+mod timeline;
 #[path = "../src/film/wrap.rs"]
 mod wrap;

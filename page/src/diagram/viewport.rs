@@ -212,7 +212,7 @@ impl Viewport {
     }
 
     /// Whether the user has taken control of the viewport.
-    pub(super) fn is_pinned(&self) -> bool {
+    pub fn is_pinned(&self) -> bool {
         self.is_pinned
     }
 

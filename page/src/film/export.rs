@@ -6,12 +6,13 @@
 
 use super::encoder::{Command, file_size};
 use super::encoder_client::EncoderClient;
-use super::frame::{Renderer, Size};
-use super::plan::{self, Caption, Plan};
+use super::frame::{FILM_PIXELS, Layout, Renderer};
+use super::plan::Plan;
 use super::settings::{CancelFlag, Format, Settings};
 use super::video;
 use crate::save::{blob_of, download, status_message};
 use js_sys::{Array, Promise, Uint8Array};
+use patternscope::patterns::catalog;
 use patternscope::session::Session;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -19,8 +20,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
 
-/// Maximum number of frame pairs to sample from the changes of event or caption. The same limit
-/// applies to the pairs with only motion.
+/// Maximum number of frame pairs to sample from the changes of words. The same limit applies to
+/// the other pairs.
 const SAMPLES: usize = 5;
 
 /// A progress report of an export.
@@ -43,11 +44,11 @@ impl Drop for Export {
 }
 
 /// Estimates the size of the GIF in the background, and reports it as `Progress::Estimate`.
-pub fn estimate_size(settings: Settings, notify: Callback<Progress>) -> Export {
+pub fn estimate_size(settings: Settings, plan: Rc<Plan>, notify: Callback<Progress>) -> Export {
     let canceled = CancelFlag::default();
     let export = Export(canceled.clone());
     spawn_local(async move {
-        if let Ok(Some((_, bytes))) = sample(&settings, &settings.plan(), &canceled).await {
+        if let Ok(Some((_, bytes))) = sample(&settings, &plan, &canceled).await {
             notify.emit(Progress::Estimate(bytes));
         }
     });
@@ -55,11 +56,10 @@ pub fn estimate_size(settings: Settings, notify: Callback<Progress>) -> Export {
 }
 
 /// Renders the film and saves it.
-pub fn export_film(settings: Settings, notify: Callback<Progress>) -> Export {
+pub fn export_film(settings: Settings, plan: Rc<Plan>, notify: Callback<Progress>) -> Export {
     let canceled = CancelFlag::default();
     let export = Export(canceled.clone());
     spawn_local(async move {
-        let plan = settings.plan();
         let progress = |progress| notify.emit(Progress::Fraction(progress));
         let (extension, result) = match settings.format {
             Format::Gif => ("gif", gif(&settings, &plan, &canceled, &progress).await),
@@ -89,22 +89,9 @@ pub fn export_still(session: &Rc<Session>, notify: Callback<String>) {
     let (session, name) = (session.clone(), format!("{}.slide.png", session.link.pattern));
     spawn_local(async move {
         let drawn = async {
-            let (event, trace) = (session.cursor, &session.trace);
-            // The diagram shows only part of a long run, and that part must include the current
-            // event.
-            let (from, to) = plan::part_range(&session);
-            let (from, to) = (from.min(event), to.max(event));
-            let renderer = Renderer::new(&session, Size::Slide, from, to)?.like_page();
-            // Several story parts can share an event. Use the caption of the part that the page
-            // shows, not simply the event's last caption.
-            let is_shown = |caption: &Caption| {
-                caption.part.is_empty() || session.part().is_none_or(|it| it.id == caption.part)
-            };
-            let current =
-                plan::captions(&session, event).into_iter().rfind(is_shown).unwrap_or_default();
-            let description = plan::describe_event(trace, event);
-            let below = if current.text == description { String::new() } else { description };
-            let still = Plan::still(&session, Caption { below, ..current });
+            let segment = session.still(&catalog(), Layout::WithDiagram.room(&session));
+            let renderer = Renderer::of_slide(&session, &segment)?;
+            let still = Plan::still(segment);
             renderer.draw(still.frames[0], &still).await?;
             let drawn = Promise::new(&mut |done, failed| {
                 if let Err(error) = renderer.canvas.to_blob(&done) {
@@ -136,13 +123,11 @@ async fn sample(
     plan: &Plan,
     canceled: &CancelFlag,
 ) -> Result<Option<(EncoderClient, usize)>, JsValue> {
-    let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
+    let renderer = Renderer::new(&settings.session, settings.layout, FILM_PIXELS)?;
     // Split the pairs of consecutive frames into two groups, and sample each separately. Many
-    // pixels change when the event or the caption changes, but few change during motion.
-    let is_transition = |at: &usize| {
-        let (one, next) = (plan.frames[*at], plan.frames[at + 1]);
-        (one.event, one.caption) != (next.event, next.caption)
-    };
+    // pixels change with the words, but few change during motion.
+    let words = |at: usize| &plan.footage[plan.frames[at].segment].clip.subtitle;
+    let is_transition = |at: &usize| words(*at) != words(at + 1);
     let (transitions, moving): (Vec<usize>, Vec<usize>) =
         (1..plan.frames.len()).map(|at| at - 1).partition(is_transition);
     let (mut encoder, mut pictures) = (EncoderClient::start().await, Vec::new());
@@ -161,7 +146,7 @@ async fn sample(
         encoder.execute(Command::Count(&pixels)).await?;
         pictures.push(pixels);
     }
-    let (width, height) = settings.size.pixels();
+    let (width, height) = FILM_PIXELS;
     let begin = Command::Begin(width as u16, height as u16);
     encoder.execute(begin).await?;
     let mut estimate = 0;
@@ -187,7 +172,7 @@ async fn gif(
     notify: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
     let Some((mut encoder, _)) = sample(settings, plan, canceled).await? else { return Ok(None) };
-    let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
+    let renderer = Renderer::new(&settings.session, settings.layout, FILM_PIXELS)?;
     for (number, frame) in (1..).zip(&plan.frames) {
         renderer.draw(*frame, plan).await?;
         if canceled.get() {

@@ -1,40 +1,59 @@
-//! The form for exporting a film (a GIF or a video). Its buttons choose the range of events and
-//! the size. The form shows the film's duration and file size, or explains why the film cannot be
-//! exported. The limit on the duration is in `plan.rs`.
+//! The form for exporting a film (a GIF or a video). Its buttons choose a loop or the whole, and a
+//! fold has the other options. The form shows the film's duration and file size, or explains why
+//! the film cannot be exported. The limit on the duration is in `plan.rs`.
 
 use super::export::format_size;
-use super::frame::Size;
-use super::plan::{self, DURATION_MAX_MS};
+use super::frame::Layout;
+use super::plan::DURATION_MAX_MS;
 use super::settings::{Format, Settings};
 use super::{Film, Msg, video};
+use crate::playback_controls::speed_list;
+use crate::widgets::icon::icon;
 use crate::widgets::progress_bar::ProgressBar;
+use patternscope::session::footage::Extent;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 impl Film {
     pub(super) fn form(&self, ctx: &Context<Film>) -> Html {
-        let (settings, link) = (&self.settings, ctx.link());
-        let (whole, part) =
-            (plan::whole_range(&settings.session), plan::part_range(&settings.session));
-        let follows = settings.session.follows();
-        let chip = |text: &str, test: &'static str, next: Settings| {
-            let pressed = (next == *settings).to_string();
+        let session = &self.settings.session;
+        let chip = |text: &str, test: &'static str, extent: Extent| {
+            let pressed = (extent == self.settings.extent).to_string();
+            let onclick = self.setter(ctx, move |it, _: MouseEvent| it.extent = extent);
             html! {
-                <button class="chip" aria-pressed={pressed} data-test={test}
-                    onclick={link.callback(move |_: MouseEvent| Msg::SetSettings(next.clone()))}>
+                <button class="chip" aria-pressed={pressed} data-test={test} {onclick}>
                     { text }</button>
             }
         };
-        let with_range = |(from, to)| Settings { from, to, ..settings.clone() };
-        let with_size = |size| Settings { size, ..settings.clone() };
+        let whole_label = match session.part() {
+            Some(_) => "Whole chapter",
+            None if session.follows() => "Whole story",
+            None => "Whole run",
+        };
+        html! {
+            <div class="film" role="group" aria-label="A GIF or a video">
+                <div class="row">
+                    { chip("Short loop", "film-loop", Extent::Loop) }
+                    { chip(whole_label, "film-whole", Extent::Whole) }
+                </div>
+                { self.options(ctx) }
+                { self.summary(ctx) }
+            </div>
+        }
+    }
+
+    /// The fold with the diagram, the speed and the range of events.
+    fn options(&self, ctx: &Context<Film>) -> Html {
+        let settings = &self.settings;
+        let (from, to) = match settings.extent {
+            Extent::Events(from, to) => (from, to),
+            _ => self.plan.events_of(&settings.session),
+        };
         let event_field =
-            |text: &'static str, test: &'static str, value: u32, set: fn(&mut Settings, u32)| {
-                let next = settings.clone();
-                let onchange = link.callback(move |event: Event| {
-                    let mut next = next.clone();
+            |text: &'static str, test: &'static str, value: u32, set: Callback<u32>| {
+                let onchange = set.reform(move |event: Event| {
                     let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-                    set(&mut next, typed.trim().parse().unwrap_or(value));
-                    Msg::SetSettings(next)
+                    typed.trim().parse().unwrap_or(value)
                 });
                 let last = settings.session.trace.last().to_string();
                 html! {
@@ -42,42 +61,68 @@ impl Film {
                         value={value.to_string()} data-test={test} {onchange} /></label>
                 }
             };
-        let whole_label = match settings.session.part() {
-            Some(_) => "This chapter",
-            None if follows => "Whole story",
-            None => "Whole run",
-        };
+        let set_from = self.setter(ctx, move |it, from| it.extent = Extent::Events(from, to));
+        let set_to = self.setter(ctx, move |it, to| it.extent = Extent::Events(from, to));
+        let set_speed = self.setter(ctx, |it, speed| it.speed = speed);
+        let has_diagram = settings.layout == Layout::WithDiagram;
+        let other_layout = if has_diagram { Layout::Scene } else { Layout::WithDiagram };
+        let onchange = self.setter(ctx, move |it, _: Event| it.layout = other_layout);
         html! {
-            <div class="film" role="group" aria-label="A GIF or a video">
-                <div class="row">
-                    { event_field("From event", "film-from", settings.from, |it, at| it.from = at) }
-                    { event_field("to event", "film-to", settings.to, |it, at| it.to = at) }
+            <details>
+                <summary class="share-row" data-test="film-options">
+                    { "More options" }{ icon("down") }</summary>
+                <div class="moment">
+                    <label>
+                        <input type="checkbox" data-test="film-diagram" checked={has_diagram}
+                            {onchange} />
+                        { "Add the diagram" }
+                    </label>
+                    { speed_list(settings.speed, "film-speed", set_speed) }
                 </div>
                 <div class="row">
-                    if follows {
-                        { chip("This part", "film-part", with_range(part)) }
-                    }
-                    { chip(whole_label, "film-whole", with_range(whole)) }
+                    { event_field("From event", "film-from", from, set_from) }
+                    { event_field("to event", "film-to", to, set_to) }
                 </div>
-                <div class="row">
-                    { chip(&Size::Chat.label(), "film-chat", with_size(Size::Chat)) }
-                    { chip(&Size::Slide.label(), "film-slide", with_size(Size::Slide)) }
-                </div>
-                { self.summary(ctx) }
-            </div>
+            </details>
         }
+    }
+
+    /// Returns a callback that applies `change` to the settings.
+    fn setter<T>(
+        &self,
+        ctx: &Context<Film>,
+        change: impl Fn(&mut Settings, T) + 'static,
+    ) -> Callback<T> {
+        let settings = self.settings.clone();
+        ctx.link().callback(move |value| {
+            let mut next = settings.clone();
+            change(&mut next, value);
+            Msg::SetSettings(next)
+        })
+    }
+
+    /// Says what the film covers, and how long it plays.
+    fn description(&self) -> String {
+        let seconds = (self.plan.ms() + 500) / 1_000;
+        let title = self.plan.footage.last().map_or("", |segment| segment.title);
+        let content = match self.settings.extent {
+            Extent::Loop if title.is_empty() => String::new(),
+            Extent::Loop => format!("The loop leads to “{title}”. "),
+            _ => "The film leaves time to read each text. ".to_string(),
+        };
+        format!("{content}It plays for about {seconds}\u{a0}s.")
     }
 
     /// Returns the reason why this film cannot be made, if any.
     pub(super) fn problem(&self) -> Option<String> {
         let (settings, last) = (&self.settings, self.settings.session.trace.last());
-        if settings.from >= settings.to || settings.to > last {
+        if matches!(settings.extent, Extent::Events(from, to) if from >= to || to > last) {
             Some(format!("Choose a first event before the last one, and none after event {last}."))
-        } else if self.ms > DURATION_MAX_MS {
-            let (seconds, limit) = (self.ms.div_ceil(1_000), DURATION_MAX_MS / 1_000);
+        } else if self.plan.ms() > DURATION_MAX_MS {
+            let (seconds, limit) = (self.plan.ms().div_ceil(1_000), DURATION_MAX_MS / 1_000);
             Some(format!(
                 "This film would play for {seconds}\u{a0}s, but {limit}\u{a0}s is the limit. \
-                 Choose fewer events."
+                 Choose fewer events or a higher speed under More options."
             ))
         } else if settings.format == Format::Video && video::mime_type().is_none() {
             Some("This browser cannot record a video. Choose GIF.".to_string())
@@ -91,7 +136,7 @@ impl Film {
         if let Some(problem) = self.problem() {
             return html! { <p class="hint" data-test="film-refused">{ problem }</p> };
         }
-        let (settings, seconds) = (&self.settings, (self.ms + 500) / 1_000);
+        let settings = &self.settings;
         let about = match (settings.format, self.estimate) {
             (Format::Gif, None) if !self.is_estimating => String::new(),
             (Format::Gif, None) => "Its size is being estimated…".to_string(),
@@ -99,7 +144,7 @@ impl Film {
                 format!("It will have about {}.", format_size(size as f64))
             }
             (Format::Video, _) => {
-                let limit = format_size(video::max_size(settings, self.ms) as f64);
+                let limit = format_size(video::max_size(self.plan.ms()) as f64);
                 format!("It will have at most {limit}. Recording it takes as long as playing it.")
             }
         };
@@ -114,7 +159,7 @@ impl Film {
         html! {
             <>
                 <p class="hint" data-test="film-about">
-                    { format!("It plays for about {seconds}\u{a0}s. {about}") }</p>
+                    { format!("{} {about}", self.description()) }</p>
                 // Use one button for both starting and stopping, because replacing the focused
                 // button with another would lose the focus.
                 <div class="row">

@@ -1,36 +1,36 @@
-//! Draws one frame of an exported GIF, video or still picture. The "Chat" and "Slide" sizes are set
-//! here, as are the fonts, the zoom, and how many lanes and events the diagram shows.
+//! Draws one frame of an exported GIF, video or still picture. The layouts and sizes are set here,
+//! as are the fonts, the zoom, and how many lanes the diagram shows.
 //!
-//! A frame has a caption, the stage (the picture of the nodes) and the space-time diagram. These
-//! are combined into one SVG, which is then drawn on a canvas.
-//!
-//! There are two frame sizes, one for chats and one for slides. Each has its own layout:
+//! A frame has a title, words, the stage (the picture of the nodes) and perhaps the space-time
+//! diagram. These are combined into one SVG, which is then drawn on a canvas.
 //!
 //! ```text
-//! chat             slide
-//! ┌─────────┐      ┌─────────┬─────────────┐
-//! │ caption │      │ caption │ stage       │
-//! ├─────────┤      │         │             │
-//! │ stage   │      │         ├─────────────┤
-//! ├─────────┤      │         │ diagram     │
-//! │ diagram │      └─────────┴─────────────┘
-//! └─────────┘
+//! scene                    with the diagram
+//! ┌─────────────────┐      ┌───────┬─────────┐
+//! │      title      │      │ title │ stage   │
+//! │      stage      │      │ words ├─────────┤
+//! │      words      │      │       │ diagram │
+//! └─────────────────┘      └───────┴─────────┘
 //! ```
 
-use super::plan::{Caption, Frame, Plan};
+use super::plan::{Frame, Plan, diagram_window, explained_events};
 use super::wrap::lines;
 use crate::browser::pause;
 use crate::browser::window;
-use crate::diagram::Viewport;
+use crate::diagram::{Viewport, is_studied};
+use crate::present::SCENE_TEXT_PX;
 use crate::save::{blob, drawing_css};
+use crate::text::capitalize;
 use js_sys::{Object, Promise, Reflect};
 use patternscope::draw::Room;
 use patternscope::draw::text::MIN_SIZE;
+use patternscope::session::footage::Segment;
 use patternscope::session::{Session, Time};
+use patternscope::view::diagram::fit::Events;
 use patternscope::view::diagram::fold;
 use patternscope::view::{
-    Anchor, Axis, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, lane_height,
-    max_zoom, share_of, spacetime, stage, svg, topology,
+    Anchor, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, lane_height, max_zoom,
+    spacetime, stage, svg, topology,
 };
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -46,100 +46,100 @@ const BASE_WIDTH: f64 = 700.0;
 /// Zoom of a diagram that has at most `LANES` lanes.
 const DIAGRAM_ZOOM: f64 = 1.2;
 const LANES: usize = 6;
-/// The diagram shows the whole run if it has at most this many events. Otherwise, it shows only the
-/// events that the film covers.
-const WHOLE_RUN_MAX: u32 = 60;
-/// Margin at each end of the diagram when it shows only the film's events, as a fraction of their
-/// time span.
-const MARGIN: f64 = 0.04;
+/// The width and the height of a film, which are also the units of a layout.
+pub const FILM_PIXELS: (u32, u32) = (1280, 720);
+/// The width and the height of a still picture.
+const SLIDE_PIXELS: (u32, u32) = (1920, 1080);
+/// Font sizes of the small print and of the title.
+const SMALL_SIZE: f64 = 18.0;
+const TITLE_SIZE: f64 = 30.0;
+/// The words get the first of these font sizes at which they fit.
+const WORDS_SIZES: [f64; 4] = [28.0, 25.0, 22.0, 18.0];
+/// The height of a line, relative to its font size.
+const LINE_HEIGHT: f64 = 1.32;
+/// The space on each side of a scene.
+const SCENE_MARGIN: f64 = 16.0;
+/// The height of the bar that shows a film's progress.
+const BAR_HEIGHT: f64 = 4.0;
 
-/// The frame size, by intended use.
+/// The contents of a frame.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Size {
-    /// For a narrow chat column.
-    Chat,
-    /// For a projector.
-    Slide,
+pub enum Layout {
+    Scene,
+    WithDiagram,
 }
 
-/// The layout of a frame, in pixels.
-struct Layout {
-    /// The caption's left, top, width and bottom.
-    caption: [f64; 4],
-    /// Font sizes of the title and the text.
-    font_sizes: [f64; 2],
+/// The places of a frame's contents.
+struct Places {
+    /// The x at which the texts are anchored, their top, their width and their bottom.
+    texts: [f64; 4],
+    anchor: Anchor,
+    /// The top of the words, unless the title reaches further.
+    words_top: f64,
+    words_sizes: &'static [f64],
     /// The stage's left, top, width and height. `diagram` has the same form.
     stage: [f64; 4],
-    diagram: [f64; 4],
+    diagram: Option<[f64; 4]>,
 }
 
-impl Size {
-    /// Returns the width and the height, in pixels.
-    pub fn pixels(self) -> (u32, u32) {
-        match self {
-            Size::Chat => (640, 640),
-            Size::Slide => (1280, 720),
-        }
-    }
-
-    /// Returns the text of the button that chooses this size.
-    pub fn label(self) -> String {
-        let name = match self {
-            Size::Chat => "Chat",
-            Size::Slide => "Slide",
-        };
-        let (width, height) = self.pixels();
-        format!("{name} {width} × {height}")
-    }
-
+impl Layout {
     /// Returns the room of the pattern's scene, or `None` if it has none that is legible.
     pub fn room(self, session: &Session) -> Option<Room> {
-        let [_, _, width, height] = self.layout().stage;
-        Room::fitting(width, height, MIN_SIZE).into_iter().find(|it| session.scene(*it).is_some())
+        let [_, _, width, height] = self.places().stage;
+        let text_px = if self == Layout::Scene { SCENE_TEXT_PX } else { MIN_SIZE };
+        Room::fitting(width, height, text_px).into_iter().find(|it| session.scene(*it).is_some())
     }
 
-    fn layout(self) -> Layout {
+    fn places(self) -> Places {
         match self {
-            Size::Chat => Layout {
-                caption: [16.0, 10.0, 608.0, 154.0],
-                font_sizes: [21.0, 17.0],
-                stage: [0.0, 158.0, 640.0, 306.0],
-                diagram: [0.0, 464.0, 640.0, 176.0],
+            Layout::Scene => Places {
+                texts: [640.0, 6.0, 1200.0, 714.0],
+                anchor: Anchor::Middle,
+                words_top: 612.0,
+                words_sizes: &WORDS_SIZES,
+                stage: [0.0, 80.0, 1280.0, 522.0],
+                diagram: None,
             },
-            Size::Slide => Layout {
-                caption: [32.0, 36.0, 338.0, 690.0],
-                font_sizes: [30.0, 22.0],
+            Layout::WithDiagram => Places {
+                texts: [32.0, 36.0, 338.0, 690.0],
+                anchor: Anchor::Start,
+                words_top: 0.0,
+                words_sizes: &WORDS_SIZES[2..],
                 stage: [400.0, 0.0, 880.0, 450.0],
-                diagram: [400.0, 450.0, 880.0, 270.0],
+                diagram: Some([400.0, 450.0, 880.0, 270.0]),
             },
         }
     }
 }
 
-/// Renders frames of one run.
+/// Renders the frames of one film.
 pub struct Renderer {
-    session: Rc<Session>,
-    size: Size,
-    room: Option<Room>,
+    places: Places,
     css: String,
-    /// The CSS for the caption and the background, including the theme's colors.
+    /// The CSS for the texts and the background, including the theme's colors.
     caption_css: String,
     /// The font family.
     fonts: String,
-    /// The stage's zoom factor.
+    /// The zoom factor of the ring of cards.
     zoom: f64,
-    diagram: SpacetimeOptions,
+    /// The diagram of a still picture. A film's follows its frames.
+    fixed_diagram: Option<SpacetimeOptions>,
+    /// The description of the current event, which only a still picture shows.
+    below: String,
     /// The canvas that frames are drawn on.
     pub canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
 }
 
 impl Renderer {
-    /// Creates a renderer for the events `from` to `to`.
-    pub fn new(session: &Rc<Session>, size: Size, from: u32, to: u32) -> Result<Renderer, JsValue> {
+    /// Creates a renderer for frames with this width and height in pixels.
+    pub fn new(
+        session: &Session,
+        layout: Layout,
+        (width, height): (u32, u32),
+    ) -> Result<Renderer, JsValue> {
         let document = window().document().ok_or(JsValue::NULL)?;
         let canvas = document.create_element("canvas")?.unchecked_into::<HtmlCanvasElement>();
-        let (width, height) = size.pixels();
         canvas.set_width(width);
         canvas.set_height(height);
         // Tell the browser that the pixels of every frame are read back.
@@ -147,30 +147,29 @@ impl Renderer {
         Reflect::set(&options, &"willReadFrequently".into(), &true.into())?;
         let context = canvas.get_context_with_context_options("2d", &options)?;
         let context = context.ok_or(JsValue::NULL)?.unchecked_into::<CanvasRenderingContext2d>();
-        let layout = size.layout();
-        let [title, text] = layout.font_sizes;
+        let places = layout.places();
         let css = drawing_css();
         let fonts = css_variable(&css, "--sans").unwrap_or("sans-serif").to_string();
         let palette = css.split_inclusive('}').next().unwrap_or_default();
-        let caption_css = format!(
+        let mut caption_css = format!(
             "{palette}
              .drawing {{ font-family: var(--sans); }}
              .paper {{ fill: var(--panel); }}
-             .film-name {{ font-size: {}px; fill: var(--soft); }}
-             .film-title {{ font-size: {title}px; font-weight: 700; fill: var(--ink); }}
-             .film-text {{ font-size: {text}px; fill: var(--ink); }}",
-            text - 3.0
+             .film-small {{ font-size: {SMALL_SIZE}px; fill: var(--soft); }}
+             .film-title {{ font-size: {TITLE_SIZE}px; font-weight: 700; fill: var(--ink); }}"
         );
+        for size in WORDS_SIZES {
+            caption_css += &format!(".film-{size} {{ font-size: {size}px; fill: var(--ink); }}");
+        }
         let trace = &session.trace;
-        let [_, _, area_width, area_height] = layout.stage;
+        let [_, _, area_width, area_height] = places.stage;
         let min_zoom =
             if trace.cast.len() <= FEW_NODES { (area_width / BASE_WIDTH).max(1.0) } else { 1.0 };
         Ok(Renderer {
             zoom: max_zoom(trace, (area_width, area_height), CARD_ZOOM_MAX).max(min_zoom),
-            diagram: diagram(session, layout.diagram, from, to),
-            session: session.clone(),
-            size,
-            room: size.room(session),
+            places,
+            fixed_diagram: None,
+            below: String::new(),
             css,
             caption_css,
             fonts,
@@ -179,15 +178,20 @@ impl Renderer {
         })
     }
 
-    /// Makes the frames' diagram match the page's: the same range, selection, compared event, cut,
-    /// clocks and hidden events.
-    pub fn like_page(mut self) -> Renderer {
-        let session = &self.session;
-        let Viewport { axis, from, to, .. } = Viewport::shown(session);
-        self.diagram = SpacetimeOptions {
-            axis,
-            from,
-            to,
+    /// Creates the renderer of `still`, a picture of the page's `session`. Its diagram has the
+    /// page's selection, compared event, cut, clocks and hidden events. It covers what a story's
+    /// text explains, unless the reader has chosen what to look at.
+    pub fn of_slide(session: &Session, still: &Segment) -> Result<Renderer, JsValue> {
+        let renderer = Renderer::new(session, Layout::WithDiagram, SLIDE_PIXELS)?;
+        let is_same_run = Rc::ptr_eq(&session.trace, &still.session.trace);
+        let session = if is_same_run { session } else { &still.session };
+        let area = renderer.places.diagram.ok_or(JsValue::NULL)?;
+        let mut options = diagram(session, area, explained_events(session));
+        let shown = Viewport::shown(session);
+        if !session.follows() || shown.is_pinned() || is_studied(session) {
+            (options.axis, options.from, options.to) = (shown.axis, shown.from, shown.to);
+        }
+        let fixed_diagram = Some(SpacetimeOptions {
             selected: session.selected,
             until: session.until(),
             discreet: session.has_open_question(),
@@ -195,23 +199,34 @@ impl Renderer {
             compared: session.compared,
             cut: session.cut.clone(),
             differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
-            ..self.diagram
-        };
-        self
+            ..options
+        });
+        let mut below = session.event_sentence();
+        if still.clip.subtitle.as_ref().is_some_and(|words| words.starts_with(&below)) {
+            below.clear();
+        }
+        Ok(Renderer { fixed_diagram, below, ..renderer })
     }
 
     /// Draws a frame on the canvas. Yields to the browser after rendering the stage and after
     /// rendering the diagram.
     pub async fn draw(&self, frame: Frame, plan: &Plan) -> Result<(), JsValue> {
-        let caption = &plan.caption(&frame);
-        let stage = self.scene(frame, plan).unwrap_or_else(|| self.ring_of_cards(frame));
+        let segment = &plan.footage[frame.segment];
+        let stage = self.scene(frame, plan);
+        let stage = stage.unwrap_or_else(|| self.ring_of_cards(&segment.session, frame));
         pause(0.0).await;
-        let diagram = self.diagram(frame);
-        pause(0.0).await;
-        let mut text = svg(&self.caption_scene(caption), Sheet::Diagram, &self.caption_css);
+        let mut diagram = String::new();
+        if let Some(area) = self.places.diagram {
+            diagram = self.diagram(frame, plan, area);
+            pause(0.0).await;
+        }
+        let bar = self.progress_bar(f64::from(frame.at_ms) / f64::from(plan.ms()));
+        let mut text = svg(&self.caption_scene(segment, frame), Sheet::Diagram, &self.caption_css);
         text.truncate(text.rfind("</svg>").unwrap_or(text.len()));
-        let image = load(&format!("{text}{stage}{diagram}</svg>")).await?;
-        self.context.draw_image_with_html_image_element(&image, 0.0, 0.0)
+        let image = load(&format!("{text}{stage}{diagram}{bar}</svg>")).await?;
+        let (width, height) = (self.canvas.width().into(), self.canvas.height().into());
+        self.context
+            .draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)
     }
 
     /// Redraws the current frame, because the video recorder captures the canvas only when
@@ -231,17 +246,17 @@ impl Renderer {
 
     /// Returns the canvas's RGBA pixels.
     pub fn pixels(&self) -> Result<Vec<u8>, JsValue> {
-        let (width, height) = self.size.pixels();
+        let (width, height) = (self.canvas.width(), self.canvas.height());
         let data = self.context.get_image_data(0.0, 0.0, width.into(), height.into())?;
         Ok(data.data().0)
     }
 
-    /// Returns the pattern's own scene as SVG, or `None` if it has no scene that is legible at this
-    /// size.
+    /// Returns the pattern's own scene as SVG, or `None` if it has none.
     fn scene(&self, frame: Frame, plan: &Plan) -> Option<String> {
-        let [left, top, area_width, area_height] = self.size.layout().stage;
-        let scene = plan.scene(&frame, self.room?)?;
-        let (area, scale) = (scene.room.area(), scene.room.scale_in(area_width, area_height));
+        let [left, top, area_width, area_height] = self.places.stage;
+        let scene = plan.scene(&frame)?;
+        let area = scene.room.area();
+        let scale = scene.room.scale_in(area_width - 2.0 * SCENE_MARGIN, area_height);
         let (x, y) =
             ((area_width - area.width * scale) / 2.0, (area_height - area.height * scale) / 2.0);
         let background = css_variable(&self.css, "--bg")?;
@@ -253,13 +268,12 @@ impl Renderer {
         ))
     }
 
-    fn ring_of_cards(&self, frame: Frame) -> String {
-        let (session, [left, top, area_width, area_height]) =
-            (&self.session, self.size.layout().stage);
+    fn ring_of_cards(&self, session: &Session, frame: Frame) -> String {
+        let [left, top, area_width, area_height] = self.places.stage;
         let options = TopologyOptions {
             width: area_width / self.zoom,
             height: area_height / self.zoom,
-            selected: self.diagram.selected,
+            selected: self.fixed_diagram.as_ref().and_then(|it| it.selected),
             whole: !session.follows(),
             ..TopologyOptions::default()
         };
@@ -267,14 +281,23 @@ impl Renderer {
         self.positioned(scene, frame, Sheet::Stage, [left, top, self.zoom])
     }
 
-    fn diagram(&self, frame: Frame) -> String {
-        let [left, top, _, area_height] = self.size.layout().diagram;
+    fn diagram(&self, frame: Frame, plan: &Plan, area: [f64; 4]) -> String {
+        let [left, top, _, area_height] = area;
+        let session = &plan.footage[frame.segment].session;
+        let options = self.fixed_diagram.clone();
+        let options = options.unwrap_or_else(|| diagram(session, area, plan.events_of(session)));
         // Hide later events, which would give away what happens next.
-        let until = Some(self.diagram.until.unwrap_or(frame.event).max(frame.event));
-        let options = SpacetimeOptions { until, ..self.diagram.clone() };
-        let scene = spacetime(&self.session.trace, frame.event, &options);
-        let zoom = diagram_zoom(&self.session).min(area_height / scene.height);
+        let until = Some(options.until.unwrap_or(frame.event).max(frame.event));
+        let scene = spacetime(&session.trace, frame.event, &SpacetimeOptions { until, ..options });
+        let zoom = diagram_zoom(session).min(area_height / scene.height);
         self.positioned(scene, frame, Sheet::Diagram, [left, top, zoom])
+    }
+
+    /// Returns the bar along the bottom edge, which shows that a resting film has not ended.
+    fn progress_bar(&self, done: f64) -> String {
+        let color = css_variable(&self.css, "--accent").unwrap_or_default();
+        let (width, y) = (f64::from(FILM_PIXELS.0) * done, f64::from(FILM_PIXELS.1) - BAR_HEIGHT);
+        format!("<rect y=\"{y}\" width=\"{width:.0}\" height=\"{BAR_HEIGHT}\" fill=\"{color}\"/>")
     }
 
     /// Returns a drawing as SVG, positioned by `place`, which is `[left, top, scale]`.
@@ -284,32 +307,49 @@ impl Renderer {
         format!("<g transform=\"translate({left} {top}) scale({scale:.3})\">{drawn}</g>")
     }
 
-    /// Returns the background with the caption on it.
-    fn caption_scene(&self, caption: &Caption) -> Scene {
-        let layout = self.size.layout();
-        let ([left, top, area_width, bottom], [title, text]) = (layout.caption, layout.font_sizes);
-        let (width, height) = self.size.pixels();
+    /// Returns the background with the texts on it.
+    fn caption_scene(&self, Segment { session, title, clip, .. }: &Segment, frame: Frame) -> Scene {
+        let (width, height) = FILM_PIXELS;
         let mut scene = Scene { width: width.into(), height: height.into(), ..Scene::default() };
-        let mut y = top;
-        for (class, size, weight, content) in [
-            ("film-name", text - 3.0, 400, self.session.declared.about.title),
-            ("film-title", title, 700, &caption.title),
-            ("film-text", text, 400, &caption.text),
-            ("film-name", text - 3.0, 400, &caption.below),
-        ] {
-            self.context.set_font(&format!("{weight} {size}px {}", self.fonts));
-            let measured = |text: &str| {
-                self.context.measure_text(text).map_or(f64::INFINITY, |measured| measured.width())
-            };
-            let max_lines = ((bottom - y) / (size * 1.32)).max(0.0) as usize;
-            for line in lines(content, area_width, max_lines, &measured) {
-                y += size * 1.32;
-                let at = Point::new(left, y - size * 0.3);
-                scene.shapes.push(Shape::text(at, Anchor::Start, line, class));
+        let [x, top, _, bottom] = self.places.texts;
+        let mut write = |mut y: f64, text: &str, font: (u32, f64), class: &str| {
+            let line_height = font.1 * LINE_HEIGHT;
+            for line in self.lines(text, font, ((bottom - y) / line_height).max(0.0) as usize) {
+                y += line_height;
+                let at = Point::new(x, y - font.1 * 0.3);
+                scene.shapes.push(Shape::text(at, self.places.anchor, line, class.to_string()));
             }
-            y += size * 0.25;
-        }
+            y + font.1 * 0.25
+        };
+        // A scene draws only some of the connections, so the cut ones are named.
+        let cuts = capitalize(&stage::describe_cuts(&session.trace, frame.event).join("; "));
+        let name = if cuts.is_empty() { session.declared.about.title } else { &cuts };
+        let y = write(top, name, (400, SMALL_SIZE), "film-small");
+        let y = write(y, title, (700, TITLE_SIZE), "film-title").max(self.places.words_top);
+        let words = clip.subtitle.as_deref().unwrap_or_default();
+        let size = self.fitting_size(words, bottom - y);
+        let y = write(y, words, (400, size), &format!("film-{size}"));
+        write(y, &self.below, (400, SMALL_SIZE), "film-small");
         scene
+    }
+
+    /// Returns the largest font size at which `words` fit into `height`, or else the smallest.
+    fn fitting_size(&self, words: &str, height: f64) -> f64 {
+        let fits = |size: &f64| {
+            let count = self.lines(words, (400, *size), usize::MAX).len();
+            count as f64 * size * LINE_HEIGHT <= height
+        };
+        let sizes = self.places.words_sizes;
+        sizes.iter().copied().find(fits).unwrap_or(sizes[sizes.len() - 1])
+    }
+
+    /// Wraps `text` in the font with this weight and size.
+    fn lines(&self, text: &str, (weight, size): (u32, f64), max_lines: usize) -> Vec<String> {
+        self.context.set_font(&format!("{weight} {size}px {}", self.fonts));
+        let measured = |text: &str| {
+            self.context.measure_text(text).map_or(f64::INFINITY, |measured| measured.width())
+        };
+        lines(text, self.places.texts[2], max_lines, &measured)
     }
 }
 
@@ -319,26 +359,16 @@ fn css_variable<'a>(css: &'a str, name: &str) -> Option<&'a str> {
     rest.split(';').next().map(str::trim)
 }
 
-/// Returns the diagram's options: the whole run, or the film's range if the run is long.
+/// Returns the options of a diagram that shows `events` in this area.
 fn diagram(
     session: &Session,
     [_, _, area_width, area_height]: [f64; 4],
-    from: u32,
-    to: u32,
+    events: Events,
 ) -> SpacetimeOptions {
-    let trace = &session.trace;
-    let window = match trace.last() {
-        last if last <= WHOLE_RUN_MAX => (0.0, 1.0),
-        _ => {
-            let at = |event| share_of(trace, Axis::Time, event);
-            let margin = ((at(to) - at(from)) * MARGIN).max(0.002);
-            ((at(from) - margin).max(0.0), (at(to) + margin).min(1.0))
-        }
-    };
-    let zoom = diagram_zoom(session);
+    let (trace, zoom) = (&session.trace, diagram_zoom(session));
     let (width, height) = (area_width / zoom, area_height / zoom);
-    let options =
-        SpacetimeOptions { width, from: window.0, to: window.1, ..SpacetimeOptions::default() };
+    let (axis, (from, to)) = diagram_window(trace, events, width);
+    let options = SpacetimeOptions { width, axis, from, to, ..SpacetimeOptions::default() };
     match trace.cast.len() {
         few if few <= fold::LANES_MAX => {
             SpacetimeOptions { lane_height: lane_height(few, height), ..options }

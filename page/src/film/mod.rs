@@ -1,5 +1,5 @@
-//! Exports a film (an animated GIF or a video), by default a chat-sized one of the current story
-//! part, or a still PNG for a slide. The share dialog chooses the format.
+//! Exports a film (an animated GIF or a video), by default a short loop of the scene, or a still
+//! PNG for a slide. The share dialog chooses the format.
 
 pub mod encoder;
 mod encoder_client;
@@ -14,8 +14,10 @@ mod video;
 mod wrap;
 
 use export::{Export, Progress, estimate_size, export_film};
-use frame::Size;
+use frame::Layout;
 use patternscope::session::Session;
+use patternscope::session::footage::Extent;
+use plan::Plan;
 use settings::Settings;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -44,8 +46,7 @@ pub enum Msg {
 /// The form that exports a film.
 pub struct Film {
     settings: Settings,
-    /// The film's duration, in ms.
-    ms: u32,
+    plan: Rc<Plan>,
     /// The estimated file size, in bytes.
     estimate: Option<usize>,
     /// Whether the size is being estimated. Starting the export cancels the estimate.
@@ -63,10 +64,12 @@ impl Component for Film {
 
     fn create(ctx: &Context<Film>) -> Film {
         let Props { session, format } = ctx.props().clone();
-        let (from, to) = plan::part_range(&session);
+        let speed = session.film_speed();
+        let settings =
+            Settings { session, extent: Extent::Loop, layout: Layout::Scene, speed, format };
         let mut film = Film {
-            settings: Settings { session, from, to, size: Size::Chat, format },
-            ms: 0,
+            plan: Rc::new(settings.plan()),
+            settings,
             estimate: None,
             is_estimating: false,
             progress: None,
@@ -78,22 +81,22 @@ impl Component for Film {
     }
 
     fn changed(&mut self, ctx: &Context<Film>, _: &Props) -> bool {
-        self.settings.format = ctx.props().format;
-        self.refresh(ctx);
-        true
+        let settings = Settings { format: ctx.props().format, ..self.settings.clone() };
+        Component::update(self, ctx, Msg::SetSettings(settings))
     }
 
     fn update(&mut self, ctx: &Context<Film>, msg: Msg) -> bool {
         match msg {
             Msg::SetSettings(settings) => {
+                self.plan = Rc::new(settings.plan());
                 self.settings = settings;
                 self.refresh(ctx);
             }
             Msg::Export => {
                 (self.progress, self.status, self.is_estimating) =
                     (Some(0.0), String::new(), false);
-                self.job =
-                    Some(export_film(self.settings.clone(), ctx.link().callback(Msg::Report)));
+                let notify = ctx.link().callback(Msg::Report);
+                self.job = Some(export_film(self.settings.clone(), self.plan.clone(), notify));
             }
             Msg::Stop => self.refresh(ctx),
             Msg::Report(Progress::Estimate(size)) => self.estimate = Some(size),
@@ -120,10 +123,10 @@ impl Film {
     fn refresh(&mut self, ctx: &Context<Film>) {
         (self.job, self.progress, self.estimate) = (None, None, None);
         self.status.clear();
-        self.ms = self.settings.plan().ms();
         self.is_estimating = self.problem().is_none() && self.settings.format == Format::Gif;
         if self.is_estimating {
-            self.job = Some(estimate_size(self.settings.clone(), ctx.link().callback(Msg::Report)));
+            let notify = ctx.link().callback(Msg::Report);
+            self.job = Some(estimate_size(self.settings.clone(), self.plan.clone(), notify));
         }
     }
 }

@@ -1,12 +1,14 @@
-//! The settings of a GIF or video export (range of events, size and format), and the error message
+//! The settings of a GIF or video export (extent, layout, speed and format), and the error message
 //! for a failed export.
 //!
 //! The defaults are in `mod.rs`, the pixel sizes in `frame.rs`, and the duration limit in
 //! `plan.rs`.
 
-use super::frame::Size;
-use super::plan::{self, Plan};
+use super::frame::Layout;
+use super::plan::{GIF_FRAME_MS, Plan, VIDEO_FRAME_MS};
+use patternscope::patterns::catalog;
 use patternscope::session::Session;
+use patternscope::session::footage::Extent;
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -31,16 +33,19 @@ impl Format {
 #[derive(Clone, PartialEq)]
 pub struct Settings {
     pub session: Rc<Session>,
-    pub from: u32,
-    pub to: u32,
-    pub size: Size,
+    pub extent: Extent,
+    pub layout: Layout,
+    /// The speed, in percent.
+    pub speed: u16,
     pub format: Format,
 }
 
 impl Settings {
-    /// Returns the film's frames and captions.
+    /// Returns the film's frames.
     pub fn plan(&self) -> Plan {
-        plan::plan(&self.session, self.from, self.to, self.size.room(&self.session))
+        let room = self.layout.room(&self.session);
+        let frame_ms = if self.format == Format::Gif { GIF_FRAME_MS } else { VIDEO_FRAME_MS };
+        Plan::new(self.session.footage(&catalog(), self.extent, room), self.speed, frame_ms)
     }
 }
 

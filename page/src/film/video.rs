@@ -2,7 +2,7 @@
 //! rate, which bounds the file size, are set here. Recording skips frames if the browser is slow,
 //! and pauses while the tab is hidden.
 
-use super::frame::Renderer;
+use super::frame::{FILM_PIXELS, Renderer};
 use super::plan::Plan;
 use super::recording::Recording;
 use super::settings::{CancelFlag, Settings};
@@ -33,14 +33,14 @@ pub fn extension(mime: &str) -> &'static str {
     if mime.starts_with("video/mp4") { "mp4" } else { "webm" }
 }
 
-fn bit_rate(settings: &Settings) -> f64 {
-    let (width, height) = settings.size.pixels();
+fn bit_rate() -> f64 {
+    let (width, height) = FILM_PIXELS;
     f64::from(width * height) * BITS_PER_PIXEL
 }
 
 /// Returns the approximate maximum size in bytes of a video that lasts `ms`.
-pub fn max_size(settings: &Settings, ms: u32) -> usize {
-    (bit_rate(settings) / 8.0 * f64::from(ms) / 1_000.0) as usize
+pub fn max_size(ms: u32) -> usize {
+    (bit_rate() / 8.0 * f64::from(ms) / 1_000.0) as usize
 }
 
 /// Plays the film once and records it. Returns `None` if the user stopped it, and an error if the
@@ -52,10 +52,10 @@ pub async fn record(
     notify: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
     let mime = mime_type().ok_or(JsValue::NULL)?;
-    let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
+    let renderer = Renderer::new(&settings.session, settings.layout, FILM_PIXELS)?;
     let options = MediaRecorderOptions::new();
     options.set_mime_type(mime);
-    options.set_video_bits_per_second(bit_rate(settings) as u32);
+    options.set_video_bits_per_second(bit_rate() as u32);
     let stream = renderer.canvas.capture_stream()?;
     let recorder =
         MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options)?;
@@ -65,10 +65,10 @@ pub async fn record(
     let mut due = 0.0;
     let mut remaining = plan.frames.iter().peekable();
     while let Some(frame) = remaining.next() {
-        // If the browser draws too slowly, skip animation frames so that the video keeps its
+        // If the browser draws too slowly, skip frames so that the video keeps its
         // announced duration.
         let is_late = played > 0.0 && due + f64::from(frame.ms) < Date::now();
-        if is_late && frame.is_brief() && remaining.peek().is_some() {
+        if is_late && remaining.peek().is_some() {
             due += f64::from(frame.ms);
             played += f64::from(frame.ms);
             continue;

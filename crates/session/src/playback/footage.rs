@@ -1,59 +1,202 @@
-//! Plays a range of events without the page, so that an exported film has the page's pace.
+//! Chooses the clips of an exported film. A film leads from rest to rest, which `rests.rs` finds.
+//! Each way between two rests has the plan that the page would play.
 
-use super::plan::{Goal, Way};
+mod rests;
+
+use super::clip::{Clip, Kind, Pictures};
+use super::paced::resting_ms;
+use super::plan::Way;
+use super::sentences::{first_sentence, reading_ms};
 use super::viewed::Viewing;
-use crate::Session;
 use crate::draw::Room;
+use crate::{SPEEDS, Session};
+use course::catalog::Catalog;
+use rests::Rest;
+use std::rc::Rc;
+
+/// A loop that is shorter than this also plays the way before it.
+const LOOP_MIN_MS: f64 = 10_000.0;
+/// The limit for a loop. Rounding its clips up to whole frames keeps it below 25 s.
+const LOOP_MAX_MS: f64 = 22_000.0;
+/// The least time for which a loop rests at a part, and the most.
+const BREATH_MS: f64 = 800.0;
+const REST_MAX_MS: f64 = 5_000.0;
+
+/// The stretch of a story or a run that a film covers.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Extent {
+    /// A short film that moves at once. It leads to the current part, or else to the key moment.
+    Loop,
+    /// The chapter with its further runs, or else the whole run, with time to read each text.
+    Whole,
+    /// The first and the last event of a stretch of this run, with time to read each text.
+    Events(u32, u32),
+}
+
+/// A clip of a film. At a rest, it is a [`Kind::Reading`] with the text as its subtitle.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Segment {
+    /// The resting session that the clip leads to. It has the clip's run.
+    pub session: Rc<Session>,
+    /// The title of the part that the clip leads to, or `""`.
+    pub title: &'static str,
+    pub clip: Clip,
+}
+
+impl Segment {
+    /// Whether it plays an event that the picture shows.
+    fn plays_events(&self) -> bool {
+        let action = self.clip.pictures.as_ref().and_then(|it| it.action.as_ref());
+        let is_empty = action.is_some_and(|(transition, _)| transition.is_empty());
+        self.clip.from < self.clip.to && !is_empty
+    }
+}
 
 impl Session {
-    /// Returns a session for each clip from the event `from` to the event `to`, and a resting one
-    /// for each of the `pauses`, which are sorted events, and for each part. The first and the last
-    /// rest too. `room` is that of the scene, if there is one.
+    /// Returns the clips of a film. `room` is that of the scene, if there is one.
     #[doc(hidden)]
-    pub fn footage(
-        &self,
-        (from, to): (u32, u32),
-        pauses: &[u32],
-        room: Option<Room>,
-    ) -> Vec<Session> {
-        let mut start = self.clone().at_rest();
-        start.live = None;
-        start.guesses.clear();
-        start = start.with_cursor(from);
-        if from <= self.trace.opening {
-            start = start.at_first_part();
+    pub fn footage(&self, catalog: &Catalog, extent: Extent, room: Option<Room>) -> Vec<Segment> {
+        let filmed = self.filmed(room);
+        match extent {
+            Extent::Loop => {
+                let (rests, current) = filmed.all_rests(catalog);
+                let key_moment = rests.iter().position(|it| it.session.key_moment().is_some());
+                let mut ends = [current].into_iter().chain(key_moment).chain(current..rests.len());
+                let found = ends.find_map(|end| loop_to_last(&rests[..=end]));
+                found.unwrap_or_else(|| with_reading_time(&rests[current..=current]))
+            }
+            Extent::Whole => with_reading_time(&filmed.all_rests(catalog).0),
+            Extent::Events(from, to) => {
+                let to = to.min(self.trace.last());
+                with_reading_time(&filmed.rests_between(from.min(to), to))
+            }
         }
-        let mut session = start.seen_as(Viewing { room, ..Viewing::default() });
-        let mut all = vec![session.clone()];
-        while session.cursor < to || session.has_another_part_here() {
-            let pause = pauses.iter().find(|event| **event > session.cursor);
-            let end = pause.map_or(to, |event| to.min(*event));
-            session = session.filmed_until(end, &mut all).at_rest().paced();
-            all.push(session.clone());
-        }
-        all
     }
 
-    /// Plays to the next part, or else to the event `end`, and appends each clip to `all`.
-    fn filmed_until(self, end: u32, all: &mut Vec<Session>) -> Session {
-        if let Some(pending_parts) = self.pending_parts.checked_sub(1) {
-            let next = self.clone().with_pending_parts(pending_parts).with_move_in_place(&self);
-            all.push(next.clone());
-            return next;
-        }
-        let way = self.coming_way();
-        let is_whole = way.goal.is_some() && way.end <= end;
-        let way = if is_whole {
-            way
-        } else {
-            Way { end, goal: Some(Goal::default()), closing: None, ..way }
-        };
-        let mut session = self.playing_along(way.plan());
-        all.push(session.clone());
-        while session.cursor < way.end && session.playing {
-            session = session.after_clip();
-            all.push(session.clone());
-        }
-        session
+    /// Returns this moment with its text, for a still picture.
+    #[doc(hidden)]
+    pub fn still(&self, catalog: &Catalog, room: Option<Room>) -> Segment {
+        let rest = self.filmed(room).rest_here(catalog);
+        rest.reading(&rest.text, 0.0)
     }
+
+    /// Returns the speed that a film starts with, which is normal unless the reader has chosen one.
+    #[doc(hidden)]
+    pub fn film_speed(&self) -> u16 {
+        let is_usual = self.live.is_none() && self.speed == self.usual_speed();
+        if is_usual || !SPEEDS.contains(&self.speed) { 100 } else { self.speed }
+    }
+
+    /// Returns this session at rest, without the reader's answers and the clock of free play.
+    fn filmed(&self, room: Option<Room>) -> Session {
+        let mut session = self.clone().at_rest();
+        if session.live.take().is_some() {
+            // Free play has no story.
+            session.story = Some(Rc::new(session.link.clone()));
+        }
+        session.guesses.clear();
+        session.seen_as(Viewing { room, ..Viewing::default() })
+    }
+
+    /// Returns the clips that lead to `next`. Another run begins with its statement, unless the
+    /// story only returns to it.
+    fn clips_to(&self, next: &Session) -> Vec<Clip> {
+        if !Rc::ptr_eq(&self.trace, &next.trace) {
+            let Some(run) = next.place.further_run() else { return Vec::new() };
+            let entrance = next.clone().with_cursor(run.start);
+            return [vec![entrance.first_picture()], entrance.plan_to(next)].concat();
+        }
+        if self.cursor == next.cursor && self.pending_parts > next.pending_parts {
+            return vec![self.move_in_place(next)];
+        }
+        self.plan_to(next)
+    }
+
+    fn plan_to(&self, next: &Session) -> Vec<Clip> {
+        let goal = Some(next.goal());
+        Way { end: next.cursor, goal, closing: None, ..self.coming_way() }.plan()
+    }
+}
+
+impl Rest {
+    fn segment(&self, clip: Clip) -> Segment {
+        Segment { session: self.session.clone(), title: self.title, clip }
+    }
+
+    /// Returns the way from `previous` to this rest.
+    fn way_from(&self, previous: &Rest) -> Vec<Segment> {
+        let clips = previous.session.clips_to(&self.session);
+        clips.into_iter().map(|clip| self.segment(clip)).collect()
+    }
+
+    /// Returns the segment that shows this rest's picture with `words`.
+    fn reading(&self, words: &str, move_ms: f64) -> Segment {
+        let event = self.session.cursor;
+        let picture = self.session.resting_picture();
+        let pictures = picture.map(|it| Rc::new(Pictures::between(it.clone(), it)));
+        let subtitle = (!words.is_empty()).then(|| words.into());
+        let clip = Clip::new(Kind::Reading, event, event);
+        self.segment(Clip { move_ms, subtitle, pictures, ..clip })
+    }
+}
+
+fn total_ms(segments: &[Segment]) -> f64 {
+    segments.iter().map(|it| it.clip.ms()).sum()
+}
+
+/// Plays from rest to rest, and stays at each for as long as **Play** does.
+fn with_reading_time(rests: &[Rest]) -> Vec<Segment> {
+    let mut all = Vec::new();
+    for (index, rest) in rests.iter().enumerate() {
+        if index > 0 {
+            all.extend(rest.way_from(&rests[index - 1]));
+        }
+        all.push(rest.reading(&rest.text, resting_ms(rest.text.split(' ').count())));
+    }
+    all
+}
+
+/// Returns the loop that ends with the last of `rests`, or `None` if no event leads there.
+fn loop_to_last(rests: &[Rest]) -> Option<Vec<Segment>> {
+    let last = rests.last()?;
+    let words = first_sentence(&last.text);
+    let mut all = vec![last.reading(words, reading_ms(words).min(REST_MAX_MS))];
+    for index in (1..rests.len()).rev() {
+        let rest = &rests[index];
+        let has_events = all.iter().any(Segment::plays_events);
+        let is_same_run = Rc::ptr_eq(&rest.session.trace, &all[0].session.trace);
+        if has_events && (!is_same_run || total_ms(from_first_event(&all)) >= LOOP_MIN_MS) {
+            break;
+        }
+        let mut longer = rest.way_from(&rests[index - 1]);
+        // A short way has no subtitles, so the rest's first sentence begins with it.
+        let is_silent = longer.iter().all(|it| it.clip.subtitle.is_none());
+        let words = if is_silent { first_sentence(&rest.text) } else { "" };
+        if is_silent {
+            longer.iter_mut().for_each(|it| it.clip.subtitle = Some(words.into()));
+        }
+        if index + 1 < rests.len() {
+            let unread_ms = reading_ms(words).max(reading_ms(rest.title)) - total_ms(&longer);
+            longer.push(rest.reading(words, unread_ms.clamp(BREATH_MS, REST_MAX_MS)));
+        }
+        longer.extend_from_slice(&all);
+        if has_events && total_ms(from_first_event(&longer)) > LOOP_MAX_MS {
+            break;
+        }
+        all = longer;
+    }
+    let mut kept = from_first_event(&all);
+    while total_ms(kept) > LOOP_MAX_MS {
+        let subtitle = &kept[0].clip.subtitle;
+        let told = kept.iter().take_while(|it| subtitle.is_some() && it.clip.subtitle == *subtitle);
+        kept = from_first_event(&kept[told.count().max(1)..]);
+    }
+    (!kept.is_empty()).then(|| kept.to_vec())
+}
+
+/// Leaves out the rests and changes of layout with which `segments` begin.
+fn from_first_event(segments: &[Segment]) -> &[Segment] {
+    let first = segments.iter().position(Segment::plays_events);
+    &segments[first.unwrap_or(segments.len())..]
 }

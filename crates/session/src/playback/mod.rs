@@ -8,7 +8,7 @@
 
 pub mod clip;
 mod fast_forward;
-mod footage;
+pub mod footage;
 mod kinds;
 pub(crate) mod live_picture;
 mod live_steps;

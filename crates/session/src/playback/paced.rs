@@ -200,14 +200,6 @@ impl Session {
         if cursor == self.cursor { self } else { self.played_to(cursor).with_arrival_clip() }
     }
 
-    /// Starts to play `clips`, which begin at the cursor.
-    pub(super) fn playing_along(&self, clips: Vec<Clip>) -> Session {
-        let mut next = self.clone();
-        next.playing = true;
-        next.pacing.clips = queue(clips);
-        next.at_clip()
-    }
-
     /// Plays the move from `before`, which shows the previous part at the same event.
     pub(super) fn with_move_in_place(self, before: &Session) -> Session {
         let clip = (motion().move_in_place)(before, &self);
@@ -264,7 +256,7 @@ impl Session {
         let texts = page.parts.iter().map(|part| &part.text);
         let texts = texts.chain(page.judged.iter().filter_map(|answer| answer.reason.as_ref()));
         let words: usize = texts.map(|text| text.split(' ').count()).sum();
-        self.reading_for(READING_MS + WORD_MS * words as f64)
+        self.reading_for(resting_ms(words))
     }
 
     fn reading_for(mut self, move_ms: f64) -> Session {
@@ -272,6 +264,11 @@ impl Session {
         self.pacing.clips = vec![Rc::new(Clip { move_ms, ..clip })];
         self
     }
+}
+
+/// Returns the time for which **Play** rests at a text with this number of words.
+pub(super) fn resting_ms(words: usize) -> f64 {
+    READING_MS + WORD_MS * words as f64
 }
 
 /// Returns `clips` in reverse, so that the next one can be taken from the end.

@@ -126,7 +126,7 @@ impl Session {
 
     /// Returns the key moment of the part at the cursor. Most keys name a node, so a changed part
     /// has one only if its title and its focus are still the same.
-    fn key_moment(&self) -> Option<&'static KeyMoment> {
+    pub(super) fn key_moment(&self) -> Option<&'static KeyMoment> {
         self.beat_now().filter(|part| part.at == Some(self.cursor))?;
         let part = self.part()?;
         let moment =

@@ -19,14 +19,14 @@ const CAPTURE_DOWNLOADS: &str = r"
     };
 ";
 
-/// Opens the page and its export form.
+/// Opens the page and its export form, with the options unfolded.
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
     page.exec(CAPTURE_DOWNLOADS);
     page.click("[data-test=share]");
     choose_format(&page, "gif");
-    page.wait_for("[data-test=film-from]");
+    page.click("[data-test=film-options]");
     page
 }
 
@@ -58,9 +58,9 @@ fn a_range_of_events_is_saved_as_a_gif() {
     assert_eq!(film[0], "quorum.gif");
     assert_eq!(film[1], "image/gif");
     assert_eq!(film[2], "GIF89a");
-    assert_eq!((film[3].as_u64(), film[4].as_u64()), (Some(640), Some(640)), "{film}");
+    assert_eq!((film[3].as_u64(), film[4].as_u64()), (Some(1280), Some(720)), "{film}");
     assert!(film[5].as_u64().is_some_and(|frames| frames > 5), "{film}");
-    assert!(film[6].as_u64().is_some_and(|bytes| bytes < 400_000), "{film}");
+    assert!(film[6].as_u64().is_some_and(|bytes| bytes < 800_000), "{film}");
     // The pressed button has the focus again, and the dialog still handles keys.
     page.wait_until("it in focus", "document.activeElement.dataset.test == 'film-make'");
     page.press(Key::Escape);
@@ -116,7 +116,7 @@ fn a_video_export_plays_in_the_browser() {
          video.src = URL.createObjectURL(new Blob([new Uint8Array(bytes)], {{ type }}));
          video.play()"
     ));
-    page.wait_until("it play", "video.videoWidth == 640 && video.currentTime > 0.5");
+    page.wait_until("it play", "video.videoWidth == 1280 && video.currentTime > 0.5");
 }
 
 /// Recorder failure modes, each as methods of a `MediaRecorder` subclass.
@@ -151,19 +151,36 @@ fn a_failed_or_empty_recording_is_not_saved() {
 /// A story part's range ends at the event where the story pauses for that part.
 #[test]
 fn the_default_range_ends_where_the_story_part_pauses() {
-    for (link, from, to) in [("#/quorum?at=19", "12", "19"), ("#/quorum?at=10", "2", "10")] {
+    for (link, from, to) in [("#/quorum?at=19", 12, "19"), ("#/quorum?at=10", 3, "10")] {
         let page = open(link);
-        assert_eq!(page.prop("[data-test=film-from]", "value").as_deref(), Some(from), "{link}");
+        let first = page.prop("[data-test=film-from]", "value").and_then(|it| it.parse().ok());
+        assert!(first.is_some_and(|first: u32| first <= from), "{link}: {first:?}");
         assert_eq!(page.prop("[data-test=film-to]", "value").as_deref(), Some(to), "{link}");
         page.wait_text("[data-test=film-about]", "It plays for about");
     }
 }
 
+#[test]
+fn the_options_change_the_announced_film() {
+    let page = open("#/two-phase-commit?chapter=2");
+    let seconds =
+        "document.querySelector('[data-test=film-about]').textContent.match(/about (\\d+)/)[1]";
+    assert_eq!(page.exec(&format!("window.usual = {seconds}; return usual <= 25")), true);
+    page.exec(
+        "const list = document.querySelector('[data-test=film-speed]');
+         list.value = 200;
+         list.dispatchEvent(new Event('change', { bubbles: true }))",
+    );
+    page.wait_until("half the time", &format!("{seconds} < 0.6 * usual"));
+    page.click("[data-test=film-diagram]");
+    page.wait_text("[data-test=film-about]", "It will have about");
+    page.assert_no_console_errors();
+}
+
 /// The file is small enough to post in a chat.
 #[test]
-fn the_film_of_a_whole_story_is_small() {
+fn the_default_film_is_small() {
     let page = open("#/quorum");
-    page.click("[data-test=film-whole]");
     page.wait_text("[data-test=film-about]", "It will have about");
     let about = page.text("[data-test=film-about]");
     let size = about.trim_end_matches('.').rsplit("about ").next().unwrap_or_default();
@@ -213,12 +230,12 @@ fn the_current_scene_is_saved_as_a_slide_sized_png() {
         "const view = new DataView(window.saved[0].bytes.buffer);
          return [view.getUint32(16), view.getUint32(20)]",
     );
-    assert_eq!((size[0].as_u64(), size[1].as_u64()), (Some(1280), Some(720)));
+    assert_eq!((size[0].as_u64(), size[1].as_u64()), (Some(1920), Some(1080)));
     let margin = page.exec(
         "return createImageBitmap(new Blob([saved[0].bytes])).then((image) => {
-             const context = new OffscreenCanvas(1280, 720).getContext('2d');
+             const context = new OffscreenCanvas(1920, 1080).getContext('2d');
              context.drawImage(image, 0, 0);
-             return context.getImageData(800, 4, 1, 1).data.join() })",
+             return context.getImageData(1200, 6, 1, 1).data.join() })",
     );
     assert_eq!(margin, "247,246,242,255", "the margin of the scene has the scene's background");
     page.assert_no_console_errors();

@@ -1,0 +1,157 @@
+//! Finds the places at which a film rests, each with its text. A part's text is shown only in the
+//! run that it is about. The story's questions are left out, because a viewer cannot answer them.
+
+use crate::run::trace::{NarratedPart, RecordKind};
+use crate::{Action, Narrator, Session};
+use course::catalog::Catalog;
+use std::iter::successors;
+use std::rc::Rc;
+
+/// A place at which a film shows a text.
+pub(super) struct Rest {
+    pub session: Rc<Session>,
+    /// The title of the story's part, or `""`.
+    pub title: &'static str,
+    pub text: String,
+}
+
+impl Rest {
+    fn new(session: Session, title: &'static str, text: String) -> Rest {
+        Rest { session: Rc::new(session.paced()), title, text }
+    }
+}
+
+impl Session {
+    /// Returns the rests of the chapter or of the whole run, and the index of the reader's.
+    pub(super) fn all_rests(&self, catalog: &Catalog) -> (Vec<Rest>, usize) {
+        if self.has_chapter_to_film() {
+            return self.chapter_rests(catalog);
+        }
+        let is_in_chapter = self.part().is_some();
+        let parts = self.own_parts().filter_map(|part| part.at);
+        let last_text = parts.chain(self.notes.iter().map(|note| note.at)).max();
+        let last = last_text.filter(|_| is_in_chapter).unwrap_or(self.trace.last());
+        let rests = self.rests_between(self.trace.opening.min(last), last);
+        let is_reached = |rest: &&Rest| {
+            let Session { cursor, pending_parts, .. } = *rest.session;
+            cursor < self.cursor || cursor == self.cursor && pending_parts >= self.pending_parts
+        };
+        let reached = rests.iter().take_while(is_reached).count();
+        let current = (reached + usize::from(self.is_between_parts())).clamp(1, rests.len()) - 1;
+        (rests, current)
+    }
+
+    /// Returns the rest with the last text of this moment.
+    pub(super) fn rest_here(&self, catalog: &Catalog) -> Rest {
+        if self.has_chapter_to_film() && self.narrator() == Narrator::Part {
+            return self.at_chapter_part(catalog).part_rest();
+        }
+        let mut here = self.rests_at(self.cursor).into_iter();
+        let own = here.rfind(|rest| rest.session.pending_parts == self.pending_parts);
+        own.unwrap_or_else(|| self.event_rest(self.cursor))
+    }
+
+    /// Returns the rests of this run from the event `from` to the event `to`, which both have one.
+    /// Outside a chapter, so has each event that a viewer needs to be told about.
+    pub(super) fn rests_between(&self, from: u32, to: u32) -> Vec<Rest> {
+        let is_in_chapter = self.part().is_some();
+        let mut all = Vec::new();
+        for event in from..=to {
+            let told = self.rests_at(event);
+            let is_needed = [from, to].contains(&event) || !is_in_chapter && self.is_notable(event);
+            if told.is_empty() && is_needed {
+                all.push(self.event_rest(event));
+            }
+            all.extend(told);
+        }
+        all
+    }
+
+    /// A teacher's notes keep a film in their run, as they keep the reader.
+    fn has_chapter_to_film(&self) -> bool {
+        self.part().is_some() && self.notes.is_empty()
+    }
+
+    /// Goes back and on from the reader's part as the reader would, so that their changes stay.
+    fn chapter_rests(&self, catalog: &Catalog) -> (Vec<Rest>, usize) {
+        let here = self.at_chapter_part(catalog);
+        let go = |from: &Session, by| {
+            from.update(catalog, Action::Beat(by)).seen_as(self.pacing.viewing)
+        };
+        let back = |it: &Session| (it.parts_shown() > 1).then(|| go(it, -1));
+        let on = |it: &Session| (!it.ends_chapter()).then(|| go(it, 1));
+        let parts_max =
+            self.trace.beats.len().max(self.written_chapter().map_or(0, |it| it.parts.len()));
+        let mut all: Vec<Session> = successors(back(&here), back).take(parts_max).collect();
+        all.reverse();
+        let current = all.len();
+        all.extend(successors(Some(here), on).take(parts_max));
+        (all.into_iter().map(Session::part_rest).collect(), current)
+    }
+
+    /// Returns the session at the current or the coming part, in the run that the part is about.
+    fn at_chapter_part(&self, catalog: &Catalog) -> Session {
+        let index = self.page().number.saturating_sub(1);
+        match self.link_to_other_run(index) {
+            Some(link) => self.opened(catalog, link).seen_as(self.pacing.viewing),
+            None => self.at_own_part(&self.trace.beats[index]),
+        }
+    }
+
+    fn at_own_part(&self, part: &NarratedPart) -> Session {
+        let session = self.clone().with_cursor(part.at.unwrap_or(self.cursor));
+        let is_later = |other: &&NarratedPart| other.at == part.at && other.place > part.place;
+        let later = self.trace.beats.iter().filter(is_later).count();
+        if self.place.is_in_chapter() { session.with_pending_parts(later) } else { session }
+    }
+
+    /// Returns the story's parts that are about this run.
+    fn own_parts(&self) -> impl Iterator<Item = &NarratedPart> {
+        let is_own = |part: &&NarratedPart| self.link_to_other_run(part.place as usize).is_none();
+        self.stops()
+            .into_iter()
+            .flat_map(|stop| stop.parts)
+            .filter(|_| self.follows())
+            .filter(is_own)
+    }
+
+    /// Returns a rest for each part and each note at `event`.
+    fn rests_at(&self, event: u32) -> Vec<Rest> {
+        let mut all = Vec::new();
+        if self.stops_at(event) {
+            for part in self.own_parts().filter(|part| part.at == Some(event)) {
+                all.push(Rest::new(self.at_own_part(part), part.title, part.text.clone()));
+            }
+        }
+        for note in self.notes.iter().filter(|note| note.at == event) {
+            let text = format!("Note: {}", note.text);
+            all.push(Rest::new(self.clone().with_cursor(event), "", text));
+        }
+        all
+    }
+
+    fn part_rest(self) -> Rest {
+        let part = &self.trace.beats[self.parts_shown().saturating_sub(1)];
+        let (title, text) = (part.title, part.text.clone());
+        Rest::new(self, title, text)
+    }
+
+    /// Returns the rest that describes `event`, and the guarantee that it breaks.
+    fn event_rest(&self, event: u32) -> Rest {
+        let session = self.clone().with_cursor(event);
+        let text = match session.violation_headline() {
+            Some(headline) => format!("{} {headline}", session.event_sentence()),
+            None => session.event_sentence(),
+        };
+        Rest::new(session, "", text)
+    }
+
+    /// Whether `event` is a request, a fault or a violation. Without a story, a node's report
+    /// counts too.
+    fn is_notable(&self, event: u32) -> bool {
+        let record = self.trace.record(event);
+        matches!(record.kind, RecordKind::Command | RecordKind::Fault)
+            || !record.breaks.is_empty()
+            || !self.follows() && !record.notes.is_empty()
+    }
+}

@@ -21,6 +21,8 @@ const LOOP_MAX_MS: f64 = 22_000.0;
 /// The least time for which a loop rests at a part, and the most.
 const BREATH_MS: f64 = 800.0;
 const REST_MAX_MS: f64 = 5_000.0;
+/// The largest factor by which a move slows down for a part's sentence.
+const STRETCH_MAX: f64 = 1.4;
 
 /// The stretch of a story or a run that a film covers.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -174,7 +176,7 @@ fn loop_to_last(rests: &[Rest]) -> Option<Vec<Segment>> {
         let is_silent = longer.iter().all(|it| it.clip.subtitle.is_none());
         let words = if is_silent { first_sentence(&rest.text) } else { "" };
         if is_silent {
-            longer.iter_mut().for_each(|it| it.clip.subtitle = Some(words.into()));
+            add_subtitle(&mut longer, words);
         }
         if index + 1 < rests.len() {
             let unread_ms = reading_ms(words).max(reading_ms(rest.title)) - total_ms(&longer);
@@ -193,6 +195,15 @@ fn loop_to_last(rests: &[Rest]) -> Option<Vec<Segment>> {
         kept = from_first_event(&kept[told.count().max(1)..]);
     }
     (!kept.is_empty()).then(|| kept.to_vec())
+}
+
+/// Gives `way` a subtitle, and slows its moves down so that less of the reading is left for a rest.
+fn add_subtitle(way: &mut [Segment], words: &str) {
+    let stretch = (reading_ms(words) / total_ms(way)).clamp(1.0, STRETCH_MAX);
+    for Segment { clip, .. } in way {
+        clip.move_ms *= stretch;
+        clip.subtitle = Some(words.into());
+    }
 }
 
 /// Leaves out the rests and changes of layout with which `segments` begin.

@@ -12,6 +12,7 @@ use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
 use crate::trade_offs::Part;
 use patternscope::lesson::algorithm::Line;
+use patternscope::live::{LiveRun, opening_link};
 use patternscope::run::trace::PropertyStatus;
 use patternscope::session::Session;
 use yew::prelude::*;
@@ -74,9 +75,11 @@ pub fn warning(session: &Session) -> Option<Warning> {
         return (!is_harmless).then_some(Warning::LacksPromise);
     }
     let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
+    let opening = |run: &LiveRun| opening_link(&session.link.pattern, run.setup.query);
+    let prepared = chapter.or_else(|| session.trace.live().map(opening));
     let is_readers = |line: &Line| {
         let name = off_setting(session, line).unwrap_or("off");
-        chapter.as_ref().is_none_or(|it| it.param(name) != session.link.param(name))
+        prepared.as_ref().is_none_or(|it| it.param(name) != session.link.param(name))
     };
     (counts && rules_off(session).into_iter().any(is_readers)).then_some(Warning::RuleOff)
 }

@@ -199,6 +199,13 @@ fn a_step_has_a_subtitle_and_a_halo_until_the_clock_runs() {
 }
 
 #[test]
+fn the_opening_settings_of_raft_bring_no_warning() {
+    let page = open("raft");
+    let verdict = page.text("[data-test=live-verdict]");
+    assert!(verdict.contains("leads") && !verdict.contains(", but"), "{verdict}");
+}
+
+#[test]
 fn the_drawer_opens_below_the_scores_and_its_state_has_the_others() {
     let page = open("quorum");
     page.set_viewport(1280, 900);

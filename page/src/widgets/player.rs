@@ -25,8 +25,6 @@ use yew::Callback;
 
 /// Duration of the animation when the cursor moves by one event without a clip, in ms.
 const STEP_MS: f64 = 300.0;
-/// Screen time of an event in an embedded live run, in ms.
-const LIVE_EVENT_MS: f64 = 400.0;
 
 /// The drawings that have animated elements. The player keeps a separate list for each.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -178,7 +176,6 @@ impl Player {
         let is_same_event = previous_cursor == Some(cursor);
         state.last_position = Some((trace.clone(), cursor));
         let last_clip = std::mem::replace(&mut state.last_clip, session.clip().cloned());
-        let time_us = |event: u32| trace.record(event).time.0 as f64;
         if let Some(clip) = session.clip() {
             if last_clip.is_some_and(|last| Rc::ptr_eq(&last, clip)) {
                 // The speed may have changed.
@@ -193,13 +190,6 @@ impl Player {
         } else if session.playing && session.live.is_none() {
             // A link has opened playing, and its way is not planned yet.
             state.start(here_us, here_us, 0.0, Some(Action::Tick));
-        } else if session.playing && session.embedded() && cursor < trace.last() {
-            // Free play has its own clock, except in an embedded run.
-            if is_same_event && state.tween.as_ref().is_some_and(|tween| tween.advance.is_some()) {
-                return;
-            }
-            let duration_ms = LIVE_EVENT_MS * 100.0 / f64::from(session.speed);
-            state.start(here_us, time_us(cursor + 1), duration_ms, Some(Action::Tick));
         } else if is_same_event {
             if state.tween.take_if(|tween| tween.advance.is_some()).is_some() {
                 state.now_us = here_us;

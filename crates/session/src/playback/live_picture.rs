@@ -179,7 +179,7 @@ impl LivePicture {
     fn add_actions(&mut self, session: &Session, first: u32, viewing: Viewing) {
         let Some(room) = viewing.room else { return };
         let trace = &*session.trace;
-        let camera = Camera { trace, room, direction: &session.step_direction() };
+        let camera = Camera { trace, room, direction: &session.step_direction(), painter: None };
         let is_followed = |id: u32| self.flights.get(&id).is_some_and(|flight| flight.is_news);
         let acts = |event: &u32| {
             let record = trace.record(*event);

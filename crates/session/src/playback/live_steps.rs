@@ -1,8 +1,11 @@
 //! **Step** and **Step back** in free play. They are those of the stories (`steps.rs`), with their
-//! picture and their subtitle, until any other action moves the run.
+//! picture and their subtitle, until any other action moves the run. An embedded run plays as a
+//! row of such steps.
 
+use super::clip::Clip;
 use super::on_demand::motion;
 use super::paced::{Drive, Pacing};
+use super::sentences::{first_sentence, reading_ms};
 use super::viewed::Viewing;
 use crate::lesson::Direction;
 use crate::rehearsal::Reducer;
@@ -42,14 +45,24 @@ impl Session {
         update: Reducer,
     ) -> Session {
         match action {
-            Action::Tick if self.clip().is_some() => self.clone().after_clip(),
+            Action::TogglePlay | Action::Onward if self.embedded() && self.is_running() => {
+                self.clone().at_rest()
+            }
+            Action::TogglePlay | Action::Onward if self.embedded() => {
+                self.played_step(catalog, viewing)
+            }
+            Action::Tick if self.clip().is_some() => {
+                let next = self.clone().after_clip();
+                let plays_on = self.pacing.drive == Drive::Play && next.clip().is_none();
+                if plays_on { next.played_step(catalog, viewing) } else { next }
+            }
             Action::Step(by @ (1 | -1)) if !self.is_challenge() => {
-                let mut resting = self.clone().at_rest();
-                // The trace may have grown since the last step.
-                (resting.pacing.viewing, resting.pacing.cache) = (viewing, Rc::default());
+                let resting = self.before_step(viewing);
                 if by > 0 {
                     let idle = || self.after_idle_step(catalog).unpaced();
-                    resting.next_step(catalog).unwrap_or_else(idle)
+                    let play =
+                        |(next, clips): (Session, _)| next.driven_by(Drive::Step).with_clips(clips);
+                    resting.next_step(catalog).map_or_else(idle, play)
                 } else {
                     let start = || update(self, catalog, Action::Step(i32::MIN)).unpaced();
                     resting.previous_step(catalog).unwrap_or_else(start)
@@ -64,7 +77,28 @@ impl Session {
         }
     }
 
-    fn next_step(&self, catalog: &Catalog) -> Option<Session> {
+    fn before_step(&self, viewing: Viewing) -> Session {
+        let mut resting = self.clone().at_rest();
+        // The trace may have grown since the last step.
+        (resting.pacing.viewing, resting.pacing.cache) = (viewing, Rc::default());
+        resting
+    }
+
+    /// Plays the next visible step for as long as its subtitle needs. An embedded run has no clock,
+    /// so that is how it plays.
+    fn played_step(&self, catalog: &Catalog, viewing: Viewing) -> Session {
+        let resting = self.before_step(Viewing { shows_events: false, ..viewing });
+        let Some((next, mut clips)) = resting.next_step(catalog) else { return resting };
+        let words = first_sentence(&next.trace.record(next.cursor).text);
+        if let Some(last) = clips.last_mut() {
+            last.move_ms = last.move_ms.max(reading_ms(words));
+            last.subtitle = Some(words.into());
+        }
+        next.driven_by(Drive::Play).with_queue(clips)
+    }
+
+    /// Returns the session after the next step, and the clips that lead there.
+    fn next_step(&self, catalog: &Catalog) -> Option<(Session, Vec<Clip>)> {
         let steps = self.steps_from(self.cursor, self.pacing.viewing);
         let events = steps.after(self.cursor);
         if self.cursor == self.trace.last() || !steps.has(events[0]) {
@@ -72,7 +106,7 @@ impl Session {
         }
         let next = self.stepped_to(catalog, *events.last()?);
         let clips = (motion().step)(self, &next, &events);
-        Some(next.driven_by(Drive::Step).with_clips(clips))
+        Some((next, clips))
     }
 
     fn previous_step(&self, catalog: &Catalog) -> Option<Session> {

@@ -206,9 +206,14 @@ impl Session {
         self.with_clips(vec![clip])
     }
 
-    pub(super) fn with_clips(mut self, clips: Vec<Clip>) -> Session {
+    pub(super) fn with_clips(self, clips: Vec<Clip>) -> Session {
+        self.with_queue(clips).with_arrival_clip()
+    }
+
+    /// Like [`with_clips`](Self::with_clips), but plays a last move with reduced motion too.
+    pub(super) fn with_queue(mut self, clips: Vec<Clip>) -> Session {
         self.pacing.clips = queue(clips);
-        self.with_arrival_clip()
+        self
     }
 
     /// With reduced motion, ends a last move at once, unless it is a key moment.

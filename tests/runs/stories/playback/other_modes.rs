@@ -42,6 +42,18 @@ fn an_embed_and_an_exercise_keep_the_rules_of_speed_and_reading_time() {
 }
 
 #[test]
+fn an_embedded_live_run_plays_step_by_step_until_it_is_paused() {
+    let link = "quorum?live=on&skip=all&do=10ms.write.A.latex&at=1ms&embed=1";
+    let viewing = Viewing { shows_events: true, ..LAPTOP };
+    assert_eq!(faults(viewing, &Link::parse(link)), [""; 0]);
+    let playing = press_in(viewing, &at(link), Action::TogglePlay);
+    let later = press_in(viewing, &playing, Action::Tick);
+    assert!(words(&playing).unwrap().contains("latex"));
+    assert!(later.is_running() && later.cursor > playing.cursor);
+    assert!(!press_in(viewing, &later, Action::TogglePlay).is_running());
+}
+
+#[test]
 fn an_exercise_shows_two_lost_retries_each_time_that_its_result_plays() {
     let mut session = at("two-phase-commit?exercise=blocked");
     for _ in 0..5 {

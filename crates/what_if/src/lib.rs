@@ -29,5 +29,5 @@ pub use edits::{Edits, RULE_SEPARATOR, is_request, scripts};
 pub use explain::fault_texts::FaultTexts;
 pub use explain::impact::sent_just_before;
 pub use explain::no_change::NoChange;
-pub use explain::script_clashes::{Clash, Clashes};
+pub use explain::script_clashes::Clashes;
 pub use tell::{PartWriters, first_use, numbered, tell};

@@ -46,7 +46,9 @@ pub fn Print(panel: &Panel) -> Html {
             { diagram(session) }
             <section class="printed" data-test="printed">
                 { for reached.flat_map(|stop| stop.parts).map(|part| html! {
-                    <div class="block"><h3>{ part.title }</h3><p>{ &part.text }</p></div>
+                    <div class="block">
+                        <h3>{ part.title }</h3><p>{ session.text_without_card(part) }</p>
+                    </div>
                 }) }
                 { guarantees(panel) }
                 { inspector(panel) }

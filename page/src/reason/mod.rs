@@ -97,7 +97,7 @@ fn happened(session: &Session) -> Html {
         .map(|(at, part)| {
             html! {
                 <li><b>{ part.title }</b><small>{ time(session.trace.record(at).time) }</small>
-                    <p>{ prose(&part.text) }</p></li>
+                    <p>{ prose(&session.text_without_card(part)) }</p></li>
             }
         })
         .collect();

@@ -13,8 +13,7 @@ const DELAY_MS: u32 = 300;
 /// Returns one text for each thing that the card has revealed.
 pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
     let [without, with] = card.column_labels();
-    let spoken = |row @ Row { subject, usual, now, .. }: &Row| {
-        let cause = if row.has_own_part(session) { "" } else { &row.cause };
+    let spoken = |row @ Row { subject, usual, now, cause, .. }: &Row| {
         let trend = row.trend.word();
         let usual_mark = if row.usually_fails { format!(" ({FAILS})") } else { String::new() };
         let now_mark = if row.fails { format!("{trend}, {FAILS}") } else { trend.to_string() };

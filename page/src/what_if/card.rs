@@ -63,8 +63,7 @@ pub fn Card(panel: &Panel) -> Html {
                 { luck_remark(session, card) }
                 { for card.revealed_remarks(session).into_iter().map(remark) }
                 if !card.rows.is_empty() {
-                    <Table panel={panel.clone()} card={ByAddress(card.clone())} {explained}
-                        now_column={card.column_labels()[1]} />
+                    <Table panel={panel.clone()} card={ByAddress(card.clone())} {explained} />
                 }
                 if let Some(broken) = broken {
                     <p class="fault-broken" data-test="now-broken">
@@ -77,6 +76,11 @@ pub fn Card(panel: &Panel) -> Html {
                     }
                 }
                 { buttons(panel, card) }
+            } else {
+                // The current part leaves this cause to the card.
+                for row in card.rows.iter().filter(|row| row.is_told && row.is_news(session)) {
+                    <p class="fault-remark fault-fate">{ prose(&row.cause) }</p>
+                }
             }
             <Announcer sentences={revealed_sentences(session, card)} />
         </section>

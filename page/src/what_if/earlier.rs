@@ -26,7 +26,7 @@ pub fn Earlier(panel: &Panel) -> Html {
                 <p class="fault-summary">{ for card.summary(session) }</p>
             </div>
             if !card.rows.is_empty() {
-                <Table {panel} card={ByAddress(card.clone())} now_column="Your run" />
+                <Table {panel} card={ByAddress(card.clone())} />
             }
             <div class="fault-remark">
                 <a class="quiet" href={href(&session.link)}>

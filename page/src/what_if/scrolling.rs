@@ -1,4 +1,4 @@
-//! Scrolls the story's column to the rows that a part reveals.
+//! Scrolls the story's column to the card, and to the rows that a part reveals.
 
 use crate::browser::{is_narrow, is_phone};
 use crate::by_address::ByAddress;
@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 /// Room for the buttons, which stick to the column's lower edge, in pixels.
 const PINNED_HEIGHT: f64 = 50.0;
+const LAST_CAUSE: &str = ".fault-card .explained:not(:has(~ .explained))";
 
 /// Scrolls to the row with this index among the shown ones, and to its cause.
 pub fn show_row(index: usize) {
@@ -25,34 +26,33 @@ fn show_text() {
     scroll_into_view(".column .telling > h2", (4.0, 0.0));
 }
 
-/// Shows the news of an open `card`. Of the things that do not fit together, an open question
-/// stays in view, or else the row of the current part, or else the first new row. On a phone, the
-/// part's text outranks the rows.
+/// Shows an open `card` and its news. Of the things that do not fit together, an open question
+/// stays in view, or else the row that the current part tells, or else the first new change. On
+/// a phone, the part's text outranks the rows that it does not tell.
 #[hook]
 pub fn use_news_in_view(session: &Session, card: Option<&WhatIf>) {
-    let card = card.filter(|_| !session.is_presented() && !session.embedded());
-    let rows = card.map(|card| card.shown_rows(session)).unwrap_or_default();
-    let mut news = Vec::from_iter((0..rows.len()).rev().filter(|at| rows[*at].is_news(session)));
-    if rows.iter().any(|row| row.is_being_told(session)) {
-        news.retain(|at| rows[*at].is_being_told(session));
-    }
-    let remarks = card.map_or(0, |card| card.revealed_remarks(session).len());
+    let revealed = card.map(|card| {
+        let rows = card.rows.iter().filter(|row| session.reveals(row.event));
+        (rows.count(), card.revealed_remarks(session).len())
+    });
     let moment = (ByAddress(session.trace.clone()), session.page().number, session.narrator());
-    use_effect_with((news, remarks, moment), |(news, remarks, _)| {
-        let news = news.clone();
+    use_effect_with((revealed, moment), |(revealed, _)| {
         // The column first scrolls to its new part.
-        let delay = (!news.is_empty() || *remarks > 0).then(|| {
-            Timeout::new(0, move || {
-                show(".fault-broken");
-                show(".fault-fate");
-                show_text();
-                news.into_iter().for_each(show_row);
-                if is_phone() {
-                    show_text();
-                }
-                scroll_into_view(".column .predict", (0.0, 4.0));
-            })
-        });
+        let delay = revealed.map(|_| Timeout::new(0, show_news));
         move || drop(delay)
     });
+}
+
+fn show_news() {
+    for selector in [".fault-head", LAST_CAUSE, ".fault-broken", ".fault-excuse", ".fault-fate"] {
+        show(selector);
+    }
+    show_text();
+    show(".slide-cards thead");
+    show(".fault-news.fault-changed");
+    if is_phone() {
+        show_text();
+    }
+    show(".fault-news.fault-told");
+    scroll_into_view(".column .predict", (0.0, 4.0));
 }

@@ -1,5 +1,5 @@
 //! The card's rows. **Show me** covers a row until the run gets there. A click on a row opens
-//! or closes its cause.
+//! or closes its cause, and a button adds the rows that have no room at first.
 
 use super::scrolling::show_row;
 use crate::by_address::ByAddress;
@@ -17,8 +17,6 @@ pub const FAILS: &str = "goes wrong";
 pub struct Props {
     pub panel: Panel,
     pub card: ByAddress<WhatIf>,
-    /// The heading of the column for the changed run.
-    pub now_column: &'static str,
     /// The keys of the rows whose causes are open, until the reader chooses.
     #[prop_or_default]
     pub explained: Vec<String>,
@@ -36,8 +34,9 @@ struct Chosen {
 }
 
 #[component]
-pub fn Table(Props { panel, card, now_column, explained }: &Props) -> Html {
+pub fn Table(Props { panel, card, explained }: &Props) -> Html {
     let session = &panel.session;
+    let completed = use_state(|| None::<ByAddress<WhatIf>>);
     let state = use_state(|| None::<Chosen>);
     let chosen = state.as_ref().filter(|it| it.card == *card && it.event == session.cursor);
     let explained = chosen.map_or(explained, |chosen| &chosen.keys);
@@ -48,8 +47,7 @@ pub fn Table(Props { panel, card, now_column, explained }: &Props) -> Html {
     });
     let toggle = |clicked: usize, row: &Row| {
         let mut keys = explained.clone();
-        // A slide or an embed has room for only one cause.
-        keys.retain(|key| *key != row.key && !session.is_presented() && !session.embedded());
+        keys.retain(|key| *key != row.key);
         if !explained.contains(&row.key) {
             keys.push(row.key.clone());
         }
@@ -72,29 +70,44 @@ pub fn Table(Props { panel, card, now_column, explained }: &Props) -> Html {
             covered(panel, row)
         }
     };
+    let is_complete = completed.as_ref() == Some(card);
+    let rows = if is_complete { card.0.rows.iter().collect() } else { card.0.shown_rows(session) };
+    let has_more = rows.len() < card.0.rows.len();
+    let complete = completed.setter();
+    let all = card.clone();
     html! {
         <table>
             <thead>
                 <tr>
                     <td />
-                    <th scope="col">{ card.0.column_labels()[0] }</th>
-                    <th scope="col">{ *now_column }</th>
+                    for label in card.0.column_labels() { <th scope="col">{ label }</th> }
                 </tr>
             </thead>
-            { for card.0.shown_rows(session).into_iter().enumerate().map(row) }
+            { for rows.into_iter().enumerate().map(row) }
+            if has_more {
+                <tfoot>
+                    <tr>
+                        <td colspan="3">
+                            <button class="quiet" data-test="more-results"
+                                onclick={move |_: MouseEvent| complete.set(Some(all.clone()))}>
+                                { format!("Show all {} results", card.0.rows.len()) }</button>
+                        </td>
+                    </tr>
+                </tfoot>
+            }
         </table>
     }
 }
 
 fn covered(panel: &Panel, row: &Row) -> Html {
     let Panel { session, send } = panel.clone();
-    let show = row.show(&session);
+    let event = row.event;
     let onclick = move |_: MouseEvent| {
         // The row may give the answer away, so an open question lapses.
         if let Some((part, _)) = session.question() {
             send.emit(Action::Guess(part.name, Guess::Skipped));
         }
-        send.emit(show.clone());
+        send.emit(Action::Go(event));
     };
     html! {
         <tbody data-test="fault-row">
@@ -119,8 +132,11 @@ fn revealed(
     let has_cause = !row.cause.is_empty();
     let is_explained = explained.contains(&row.key);
     let news = row.is_news(session).then_some("fault-news");
+    let told = row.is_told.then_some("fault-told");
+    let changed = row.is_changed.then_some("fault-changed");
+    let class = classes!(is_explained.then_some("explained"), news, told, changed);
     html! {
-        <tbody class={classes!(is_explained.then_some("explained"), news)} data-test="fault-row">
+        <tbody {class} data-test="fault-row">
             <tr class={classes!(has_cause.then_some("has-cause"))}
                 onclick={has_cause.then_some(toggle)}>
                 <th scope="row">

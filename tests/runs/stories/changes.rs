@@ -4,6 +4,7 @@
 use super::open;
 use super::walk::{set, values_to_try};
 use patternscope::link::Link;
+use patternscope::run::trace::StretchKind;
 use patternscope::session::{Action, Session};
 use test_catalog::catalog;
 
@@ -56,7 +57,7 @@ fn a_harmful_fault_is_named_once_with_what_the_people_got() {
     let crashed = at("caching?do=520ms.crash.A&note=chapter.2");
     assert_eq!(ids(&crashed).iter().filter(|id| id.starts_with("fault-")).count(), 1);
     assert_eq!(fault_title(&crashed), "Server A crashes");
-    assert!(outcomes(&crashed).contains("Ana gets no page"), "{}", crashed.printed_story());
+    assert_eq!(crashed.printed_story().matches("Ana gets no page").count(), 1);
 }
 
 #[test]
@@ -65,7 +66,8 @@ fn an_outcome_is_told_as_its_pattern_wrote_it() {
     let written = catalog().get("caching").unwrap().story().unwrap().outcomes(&crashed.trace);
     let failure = written.iter().find(|it| it.result.starts_with("Ana gets no page")).unwrap();
     assert!(failure.cause.contains("Server A"));
-    assert!(outcomes(&crashed).contains(&format!("{} {}", failure.result, failure.cause)));
+    assert!(crashed.trace.beats.iter().any(|part| part.text.ends_with(&failure.result)));
+    assert!(crashed.what_if().unwrap().rows.iter().any(|row| row.cause == failure.cause));
 }
 
 #[test]
@@ -216,4 +218,49 @@ fn a_fault_gives_a_role_an_article_and_a_person_none() {
         let crashed = at(&format!("leader-follower?do=1ms.crash.{}&note=chapter.2", actor.code));
         assert!(fault_title(&crashed) == start, "{}", crashed.printed_story());
     }
+}
+
+#[test]
+fn a_changed_setting_hides_no_fault_of_the_chapter() {
+    let mut untold = Vec::new();
+    let mut checked = 0;
+    for lesson in catalog().iter().filter(|lesson| lesson.story().is_some()) {
+        for chapter in lesson.storyboard().unwrap().chapters {
+            let start = open(chapter.link(lesson.about().name));
+            let values = &start.declared.values;
+            let mut changes = Vec::new();
+            for param in start.declared.params.applying(values).filter(|it| it.name != "workload") {
+                changes.extend(values_to_try(param, values).into_iter().map(|it| (param.name, it)));
+            }
+            changes.retain(|_| !start.trace.stretches.is_empty());
+            for (name, value) in effort::thin(6, changes) {
+                let changed = set(&start, name, &value);
+                let told = changed.trace.beats.iter().filter(|part| part.at.is_some());
+                let told: String = told.map(|it| format!("{} {} ", it.title, it.text)).collect();
+                for stretch in &changed.trace.stretches {
+                    let words: &[&str] = match stretch.kind {
+                        StretchKind::Down(_) => &["crash", " down"],
+                        StretchKind::Paused(_) => &["pause"],
+                        StretchKind::Cut(_) => {
+                            &["cut", "split", "connection", "network", "misses its updates"]
+                        }
+                        _ => continue,
+                    };
+                    checked += 1;
+                    if !words.iter().any(|word| told.to_lowercase().contains(word)) {
+                        untold.push(format!("{}: {words:?}", changed.link));
+                    }
+                }
+            }
+        }
+    }
+    assert!(untold.is_empty() && checked >= 100, "of {checked}:\n{}", untold.join("\n"));
+}
+
+#[test]
+fn a_lease_that_lapses_and_a_pause_that_misses_the_write_are_told() {
+    let lapsed = at("lease?chapter=2&renew=4s");
+    assert!(text(&lapsed, "lapses").contains("token 34"), "{}", lapsed.printed_story());
+    assert!(!ids(&at("lease?chapter=2")).contains(&"lapses"));
+    assert!(text(&at("lease?chapter=3&work=0"), "worst-pause").contains("no late write"));
 }

@@ -76,16 +76,22 @@ fn a_reply_that_has_left_before_the_crash_is_named() {
 }
 
 #[test]
-fn a_second_fault_that_meets_nothing_says_so() {
+fn no_fault_is_called_harmless_beside_a_changed_row() {
     let paxos = with_faults("paxos", 1, &["0.pause.M", "340ms.split.M,A,B,C"]);
-    assert!(remarks(&paxos).contains("no message has to cross it"));
     assert!(row(&paxos, "The next car").cause.contains("Tom lacks a quorum"));
-    assert_eq!(remarks(&with_faults("quorum", 2, &["0.split.D", "1ms.split.B"])), "");
+    for session in [
+        paxos,
+        with_faults("quorum", 2, &["0.split.D", "1ms.split.B"]),
+        at("2pc?chapter=2&do=15ms.crash.C~16ms.restart.C~0.dup.C-N1.1"),
+        at("caching?chapter=2&do=260ms.crash.C~261ms.restart.C~0.dup.D-A.1"),
+    ] {
+        assert_eq!(remarks(&session), "", "{}", session.link);
+    }
 }
 
 #[test]
 fn a_cut_around_a_paused_node_is_not_said_to_meet_no_message() {
-    let session = with_faults("quorum", 2, &["0.pause.D", "1ms.split.D"]);
+    let session = with_faults("quorum", 2, &["21ms.pause.B", "22ms.split.B"]);
     assert!(remarks(&session).contains("by another fault"), "{}", remarks(&session));
 }
 
@@ -147,4 +153,33 @@ fn a_delayed_heartbeat_that_heads_into_a_cut_names_both() {
 fn a_restart_that_a_missing_rule_brings_forward_is_named() {
     let cause = row(&at("quorum?chapter=1&off=wait-for-w"), "Up-to-date charts").cause;
     assert!(cause.contains("after the early confirmation"), "{cause}");
+}
+
+#[test]
+fn a_copy_that_has_expired_is_not_called_stale() {
+    for faults in ["1020ms.crash.A~7000ms.restart.A", "1020ms.crash.A"] {
+        let session = at(&format!("caching?chapter=3&do={faults}"));
+        assert!(!row(&session, "Later shoppers").now.contains("Stale"), "{faults}");
+    }
+}
+
+#[test]
+fn a_crash_after_the_confirmation_is_not_dated_back() {
+    let cause = row(&at("quorum?chapter=2&do=26411us.crash.D"), "Up-to-date charts").cause;
+    assert!(cause.contains("before the write could arrive"), "{cause}");
+}
+
+#[test]
+fn a_crash_outweighs_the_chapters_pause_at_the_same_time() {
+    let session = at("failure-detector?chapter=3&do=3700ms.crash.S3");
+    let cause = row(&session, "Service 3’s clients").cause;
+    assert!(cause.contains("crash") && !cause.contains("pause"), "{cause}");
+}
+
+#[test]
+fn a_decision_that_a_node_has_asked_for_is_named() {
+    let cause = row(&at("2pc?chapter=2&do=47919us.delay.C-N1.2.200ms"), "The transfer").cause;
+    assert!(cause.contains("Node 1 asks for the decision"), "{cause}");
+    let delayed = row(&at("2pc?chapter=2&do=47919us.delay.C-N1.2.20ms"), "The transfer").cause;
+    assert!(!delayed.contains("asks"), "{delayed}");
 }

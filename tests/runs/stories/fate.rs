@@ -1,16 +1,9 @@
 //! Checks that the story and the **What if** card say what became of the reader's fault.
 
 use super::changes::{at, ids, text, with_faults};
-use patternscope::run::trace::{Ending, RecordKind};
+use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, Session};
 use test_catalog::catalog;
-
-const EFFECT: &str = "fault-added-effect";
-const CLASH: &str = "fault-added-clash";
-
-fn event_of(session: &Session, id: &str) -> Option<u32> {
-    session.trace.beats.iter().find(|part| part.name == id)?.at
-}
 
 fn assert_told(session: &Session, id: &str, words: &str) {
     assert!(text(session, id).contains(words), "{words}: {}", session.printed_story());
@@ -24,14 +17,13 @@ fn assert_remarked(session: &Session, words: &str) {
 
 #[test]
 fn rows_with_one_title_do_not_share_a_part() {
-    let mut session =
+    let session =
         with_faults("state-machine-replication", 2, &["400ms.alert.S1", "900ms.alert.S2"]);
-    let rows = session.what_if().unwrap().rows;
+    let parts = &session.chapter().unwrap().1.parts;
     let mut told = 0;
-    for row in &rows {
-        session = session.update(&catalog(), row.show(&session));
-        for other in rows.iter().filter(|other| other.is_being_told(&session)) {
-            assert!(other.event <= session.cursor, "{}", session.printed_story());
+    for row in session.what_if().unwrap().rows {
+        for part in parts.iter().filter(|part| part.rows.contains(&row.key)) {
+            assert_eq!(part.event, row.event, "{}", session.printed_story());
             told += 1;
         }
     }
@@ -61,13 +53,10 @@ fn a_card_without_a_change_says_why() {
 }
 
 #[test]
-fn faults_that_affect_no_request_share_one_remark() {
-    let faults = ["1ms.split.N2", "2ms.heal", "3ms.split.N2", "4ms.heal", "6ms.crash.N1"];
-    let remarks = |faults| with_faults("two-phase-commit", 2, faults).what_if().unwrap().remarks;
-    let [one] = &remarks(&faults[2..])[..] else { panic!("not one remark about one cut") };
-    assert_eq!(one.lead, "One fault affects no request:");
-    let [both] = &remarks(&faults)[..] else { panic!("not one remark about two cuts") };
-    assert_eq!(both.lead, "Some faults affect no request:");
+fn faults_that_change_no_result_share_one_remark() {
+    let faults = ["1ms.split.N2", "2ms.heal", "3ms.split.N2", "4ms.heal"];
+    let remarks = with_faults("two-phase-commit", 2, &faults).what_if().unwrap().remarks;
+    let [both] = &remarks[..] else { panic!("not one remark about two cuts") };
     assert!(both.text.contains("cut at 1") && both.text.contains("cut at 3"), "{both:?}");
 }
 
@@ -79,44 +68,29 @@ fn only_a_retry_counts_as_the_same_message() {
 }
 
 #[test]
-fn the_first_message_or_request_that_a_fault_stops_gets_a_part() {
-    let cut = with_faults("failure-detector", 3, &["0.split.S3"]);
-    let first = cut.trace.letters.iter().find(|it| Some(it.name.from) == cut.trace.node("S3"));
-    let Ending::Lost(event, _) = first.unwrap().ending else { panic!("it crosses the cut") };
-    assert_eq!(event_of(&cut, EFFECT), Some(event));
-    assert_told(&with_faults("two-phase-commit", 2, &["0.disk.C.2s"]), EFFECT, "2.00\u{a0}s");
-    assert_told(&with_faults("paxos", 1, &["0.pause.C"]), EFFECT, "Acceptor C, which is paused");
-    assert_eq!(event_of(&with_faults("quorum", 2, &["0.crash.E"]), EFFECT), None);
-}
-
-#[test]
-fn the_story_says_when_the_script_overrides_a_fault() {
-    let paused = with_faults("quorum", 3, &["0.pause.C"]);
-    assert_told(&paused, "fault-added-ended", "ends your pause after 1\u{a0}ms");
-    let mark = paused.what_if().unwrap().headings[0].repaired.unwrap();
-    assert_eq!(mark.label, "Ended by the chapter");
+fn the_card_says_when_the_script_overrides_a_fault() {
+    let label = |session: Session| session.what_if().unwrap().headings[0].repaired.unwrap().label;
+    assert_eq!(label(with_faults("quorum", 3, &["0.pause.C"])), "Ended by the chapter");
     let cut = with_faults("version-vector", 3, &["50ms.split.C"]);
-    assert_told(&cut, "fault-added-ended", "ends your cut after 50\u{a0}ms");
-    assert_told(&with_faults("quorum", 2, &["0.crash.E"]), CLASH, "stopped it already");
+    assert!(label(cut).ends_with("by the chapter"));
+    assert_remarked(&with_faults("quorum", 2, &["0.crash.E"]), "crashes the same node");
     assert_told(&with_faults("quorum", 2, &["5ms.crash.E"]), "fault-added-void", "down already");
 }
 
 #[test]
 fn a_restart_before_the_delayed_crash_is_too_early() {
     let session = with_faults("two-phase-commit", 1, &["10ms.pause.C", "350ms.resume.C"]);
-    assert_eq!(session.trace.record(event_of(&session, CLASH).unwrap()).time.0, 300_000);
+    assert_eq!(session.trace.record(session.what_if().unwrap().remarks[0].event).time.0, 300_000);
     assert_remarked(&session, "restart comes too early");
 }
 
 #[test]
-fn a_fault_of_the_script_that_no_longer_happens_is_named() {
-    for (pattern, chapter, fault, omitted) in [
-        ("two-phase-commit", 1, "10ms.pause.C", "the chapter crashes the coordinator"),
-        ("idempotency", 2, "0.crash.S", "the chapter drops “Paid”"),
-    ] {
-        let story = with_faults(pattern, chapter, &[fault]).printed_story();
-        assert_eq!(story.matches(omitted).count(), 1, "{story}");
-    }
+fn a_crash_of_the_script_that_no_longer_happens_is_named_once() {
+    let omitted = "the chapter crashes the coordinator";
+    let session = with_faults("two-phase-commit", 1, &["10ms.pause.C"]);
+    assert_remarked(&session, omitted);
+    assert_eq!(session.printed_story().matches(omitted).count(), 1);
+    assert_eq!(with_faults("idempotency", 2, &["0.crash.S"]).what_if().unwrap().remarks, []);
 }
 
 #[test]
@@ -208,8 +182,8 @@ fn a_repair_says_that_it_ends_a_fault_of_the_script_too() {
         ("quorum", ["0.crash.E", "5ms.restart.E"], "the chapter would have stopped too"),
     ] {
         let session = with_faults(pattern, 2, &faults);
-        assert_told(&session, "fault-added-2", words);
         assert_remarked(&session, words);
+        assert_eq!(session.printed_story().matches(words).count(), 1);
     }
     let early = with_faults("federated-query", 2, &["2037ms.split.R2", "2100ms.heal"]);
     assert!(!early.printed_story().contains("Your repair"));
@@ -234,4 +208,19 @@ fn a_duplicate_that_is_lost_with_its_original_says_why() {
     let story = with_faults("two-phase-commit", 3, &["25ms.dup.N2-C.1"]).printed_story();
     let (_, reason) = story.split_once("Neither copy arrives.").expect(&story);
     assert!(reason.contains("because the coordinator is down"), "{story}");
+}
+
+#[test]
+fn two_faults_that_stop_the_same_request_are_explained_once() {
+    let card = at("quorum?chapter=2&do=20411us.crash.B~26411us.crash.A").what_if().unwrap();
+    let reason = &card.remarks[0].text;
+    assert_eq!(reason.matches("gets through").count(), 1, "{reason}");
+    assert!(reason.contains("three messages") && !reason.contains("later"), "{reason}");
+}
+
+#[test]
+fn a_fault_that_ends_the_run_early_says_so_before_its_result() {
+    assert_told(&at("vector-clock?chapter=3&do=42ms.pause.S1"), "fault-added", "run ends here");
+    let late = at("quorum?chapter=2&do=1s.split.A,B,C");
+    assert!(!text(&late, "fault-added").contains("run ends here"));
 }

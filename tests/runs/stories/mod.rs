@@ -2,6 +2,7 @@
 //! the adaptive story, `placed.rs` the chapter that the page shows, and each complete pattern
 //! has a file with its oracle.
 
+mod brevity;
 mod changes;
 mod coincidences;
 mod cold_opening;

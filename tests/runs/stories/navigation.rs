@@ -147,11 +147,9 @@ fn a_question_is_answered_after_a_harmless_fault_between_it_and_its_answer() {
     let asking = at(&format!("quorum?do={time}.crash.B&note=chapter.2&at=12"));
     let name = asking.question().unwrap().0.name;
     let mut session = answered(&asking);
-    for between in ["fault-added", "fault-added-effect"] {
-        assert_eq!(id(&session), between);
-        assert!(session.page().judged.is_empty());
-        session = next_part(&session);
-    }
+    assert_eq!(id(&session), "fault-added");
+    assert!(session.page().judged.is_empty());
+    session = next_part(&session);
     let judged = &session.page().judged[0].question;
     assert_eq!((judged.told.name, judged.verdict()), (name, Some(true)));
 }

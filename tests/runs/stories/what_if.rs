@@ -42,9 +42,9 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
     assert_eq!(crashed.part().unwrap().title, "Clinic B crashes");
     let card = crashed.what_if().unwrap();
     assert!(card.rows.iter().all(|row| !crashed.reveals(row.event)));
-    assert_eq!(card.explained_row(&crashed), None);
+    assert!(card.explained_rows(&crashed).is_empty());
     let read = crashed.update(&catalog(), Action::Go(card.rows[0].event));
-    assert!(card.explained_row(&read).unwrap().cause.contains("Clinics A, C, and D"));
+    assert!(card.explained_rows(&read)[0].cause.contains("Clinics A, C, and D"));
     assert_eq!(undone(&read).link, at("quorum?at=10").link);
 }
 
@@ -52,7 +52,7 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
 fn only_the_cause_of_a_changed_row_outlasts_its_part() {
     let explained_at_the_end = |link: &str| {
         let end = at(link).update(&catalog(), Action::End);
-        end.what_if().unwrap().explained_row(&end).map(|row| row.subject.clone())
+        end.what_if().unwrap().explained_rows(&end).first().map(|row| row.subject.clone())
     };
     assert_eq!(explained_at_the_end("lease?off=own-clock&note=chapter.2"), None);
     let canceled = explained_at_the_end("2pc?do=19.544ms.split.C&note=chapter.2");
@@ -120,14 +120,13 @@ fn the_blocked_bank_recovers_after_a_repair() {
 }
 
 #[test]
-fn show_me_opens_the_part_of_its_own_row() {
+fn the_rows_of_one_event_are_revealed_by_one_part() {
     let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
     let rows = blocked.what_if().unwrap().rows;
     assert_eq!(rows[0].event, rows[1].event);
-    for row in rows {
-        let shown = blocked.update(&catalog(), row.show(&blocked));
-        assert_eq!(shown.part().unwrap().title, row.subject);
-    }
+    let shown = blocked.update(&catalog(), Action::Go(rows[1].event));
+    assert_eq!(shown.part().unwrap().title, rows[0].subject);
+    assert!(rows.iter().all(|row| row.is_news(&shown)));
 }
 
 #[test]
@@ -135,7 +134,7 @@ fn a_fault_that_the_script_ends_is_marked_so() {
     let crashed = with(&at("quorum"), "crash.E");
     let repaired = crashed.what_if().unwrap().headings[0].repaired.unwrap();
     assert_eq!(repaired.label, "Repaired by the chapter");
-    assert!(crashed.trace.beats.iter().any(|part| part.at == Some(repaired.event)));
+    assert!(crashed.trace.beats.iter().any(|part| part.at >= Some(repaired.event)));
 }
 
 #[test]
@@ -196,12 +195,53 @@ fn a_full_card_keeps_the_request_that_breaks_the_guarantee() {
 }
 
 #[test]
-fn requests_that_fail_at_the_same_event_are_each_told() {
-    let crashed = at("message-queue?do=250ms.crash.B&note=chapter.2");
-    let parts = &crashed.chapter().unwrap().1.parts;
-    let told = parts.iter().filter(|part| part.id.starts_with("other-course"));
+fn requests_that_fail_at_the_same_event_are_each_explained() {
+    let end = at_end("message-queue?do=250ms.crash.B&note=chapter.2");
+    let card = end.what_if().unwrap();
     for person in ["Ana", "Ben"] {
-        assert!(told.clone().any(|part| part.text.contains(&format!("{person} gets"))), "{person}");
+        let rows = card.explained_rows(&end);
+        assert!(rows.iter().any(|row| row.subject.starts_with(person) && row.fails), "{person}");
+    }
+}
+
+#[test]
+fn the_card_counts_and_shows_every_changed_result() {
+    let end = at_end("caching?chapter=2&do=0.crash.D");
+    let card = end.what_if().unwrap();
+    assert_eq!(card.summary(&end).unwrap(), "5 of 5 results changed.");
+    assert_eq!(card.explained_rows(&end).len(), 5);
+    let crashed = at("leader-follower?chapter=2&do=0.crash.Ana");
+    let card = crashed.what_if().unwrap();
+    assert!(card.shown_rows(&crashed).iter().any(|row| row.subject == "Ben’s second reload"));
+}
+
+#[test]
+fn unchanged_results_beyond_the_room_are_counted_too() {
+    let end = at_end("caching?chapter=2&do=0.dup.A-C.1");
+    let card = end.what_if().unwrap();
+    assert_eq!((card.shown_rows(&end).len(), card.rows.len()), (4, 5));
+}
+
+#[test]
+fn a_much_longer_wait_for_another_price_is_worse() {
+    let rows = at("caching?chapter=2&do=260ms.crash.C~261ms.restart.C").what_if().unwrap().rows;
+    let crowd = rows.iter().find(|row| row.subject == "The 8 shoppers").unwrap();
+    assert_eq!((crowd.trend, crowd.fails), (Trend::Worse, false));
+}
+
+#[test]
+fn the_columns_name_the_change() {
+    for (change, with) in [
+        ("do=0.crash.B", "With the crash"),
+        ("do=0.crash.B~5ms.restart.B", "With the crash"),
+        ("do=0.split.B", "With the cut"),
+        ("do=0.drop.A-B.1", "With the loss"),
+        ("do=0.crash.B~0.pause.C", "With the faults"),
+        ("do=18ms.write.B.latex", "With your change"),
+        ("off=read-repair", "Without the rule"),
+    ] {
+        let card = at(&format!("quorum?{change}&note=chapter.2")).what_if().unwrap();
+        assert_eq!(card.column_labels()[1], with);
     }
 }
 
@@ -276,7 +316,7 @@ fn every_pattern_has_a_crash_that_makes_a_result_worse() {
 }
 
 #[test]
-fn the_order_and_the_summary_follow_only_the_revealed_rows() {
+fn the_rows_keep_their_places_and_the_summary_counts_the_revealed_ones() {
     let link = "quorum?do=20.411ms.split.E&note=chapter.2";
     let start = at(link);
     let card = start.what_if().unwrap();
@@ -286,15 +326,15 @@ fn the_order_and_the_summary_follow_only_the_revealed_rows() {
     assert_eq!(card.summary(&read).unwrap(), "No result has changed so far.");
     let end = at_end(link);
     assert_eq!(card.summary(&end).unwrap(), "1 of 2 results changed.");
-    assert_eq!(card.shown_rows(&end)[1].subject, READ);
+    assert_eq!(card.shown_rows(&end)[0].subject, READ);
 }
 
 #[test]
-fn a_changed_row_has_its_cause_open_unless_the_part_tells_it() {
+fn every_changed_row_has_its_cause_open() {
     let end = at_end("2pc?do=29.544ms.crash.C&note=chapter.2");
-    assert_eq!(end.part().unwrap().title, "The accounts");
     let card = end.what_if().unwrap();
-    assert!(card.explained_rows(&end).iter().map(|row| &row.subject).eq(["The transfer"]));
+    let explained = card.explained_rows(&end).into_iter().map(|row| &row.subject);
+    assert!(explained.eq(["The transfer", "The accounts"]));
 }
 
 #[test]

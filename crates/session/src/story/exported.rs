@@ -58,13 +58,14 @@ impl Session {
         let mut parts = Vec::new();
         for (part, narrated) in chapter.parts.iter().zip(&self.trace.beats) {
             if narrated.at.is_some() || !self.is_further_run() {
-                parts.push(self.exported_part(part, narrated.at.unwrap_or(ELSEWHERE)));
+                parts.push(self.exported_part(part, narrated));
             }
         }
         parts
     }
 
-    fn exported_part<'s>(&self, part: &'s ToldPart, event: u32) -> ExportedPart<'s> {
+    fn exported_part<'s>(&self, part: &'s ToldPart, narrated: &NarratedPart) -> ExportedPart<'s> {
+        let event = narrated.at.unwrap_or(ELSEWHERE);
         let ToldPart { id, title, text, detail, .. } = part;
         let is_elsewhere = event == ELSEWHERE || part.further_run("").is_some();
         if is_elsewhere && !self.is_further_run() {
@@ -81,7 +82,7 @@ impl Session {
             id,
             title,
             event: Some(event),
-            text: Some(part.pieces().map(|(piece, _)| piece).collect()),
+            text: Some(self.text_without_card(narrated)),
             marked_text: Some(text),
             detail: if detail.is_empty() { None } else { Some(detail) },
             question,

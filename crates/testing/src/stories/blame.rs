@@ -121,9 +121,15 @@ impl Blame {
             let ends = [it.name.from, it.name.to];
             it.sent_by < course.last && ends.iter().any(|node| course.nodes.contains(node))
         });
+        let stays_unread = |message: &Message| {
+            let pause = StretchKind::Paused(message.name.to);
+            let mut pauses = trace.stretches.iter().filter(|it| it.kind == pause);
+            matches!(message.ending, Ending::Open(None))
+                && pauses.any(|it| it.from <= course.last && self.means(trace, it))
+        };
         stops_a_node
             || self.is_reported(trace, course.last)
-            || own.any(|message| self.hits(trace, link, message))
+            || own.any(|message| self.hits(trace, link, message) || stays_unread(message))
     }
 
     /// Whether a node reports such a fault by `event`. A pattern's own faults leave no stretch.

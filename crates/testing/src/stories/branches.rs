@@ -76,13 +76,16 @@ impl Branches {
     fn add(&mut self, subject: &Subject, session: &Session) {
         self.labels.extend(labels_of(session));
         let printed = session.printed_story().replace("\n[", "\n\0[");
-        // The card only repeats the outcomes.
+        // Of the card, only the cause of a longer wait is not among the outcomes.
         let printed = printed.split("\nWhat if: ").next().unwrap_or_default();
         let (link, parts) = printed.split_once('\n').expect("a link and its parts");
         let outcomes = subject.outcomes(session);
         let outcomes = outcomes.iter().map(printed_outcome);
+        let rows = session.what_if().map(|card| card.rows).unwrap_or_default();
+        let changed = rows.into_iter().filter(|row| row.is_changed);
+        let causes = changed.map(|row| format!("On the card:\n  {}", row.cause));
         let mut new = String::new();
-        for block in parts.split('\0').map(String::from).chain(outcomes) {
+        for block in parts.split('\0').map(String::from).chain(outcomes).chain(causes) {
             // Each line counts by itself, or the combinations would multiply.
             let lines = block.lines().flat_map(|line| line.split_inclusive(". "));
             if lines.filter(|sentence| self.wordings.insert(wording(sentence))).count() > 0 {

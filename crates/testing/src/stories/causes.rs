@@ -2,7 +2,7 @@
 //!
 //! - Each obstacle that a cause blames exists by the row's event, and touches the row's request.
 //! - A changed row names a fault of the reader. Or it has a new cause, and follows from an earlier
-//!   row that names one.
+//!   row that names one, or from a repair that also ends a fault of the script.
 //! - No cell calls its result late, and each forecast comes true.
 
 use super::blame::{Blame, Course};
@@ -13,7 +13,7 @@ use crate::run::Trace;
 use crate::run::trace::RecordKind;
 use crate::sim::NodeId;
 use session::Session;
-use session::what_if::Row;
+use session::what_if::{Row, WhatIf};
 
 /// Number of cases at full effort.
 const CASES: u64 = 280;
@@ -59,7 +59,8 @@ impl Subject {
 
     fn cause_faults(&self, case: &Case, start: &Session) -> Vec<String> {
         let session = &case.session;
-        let rows = &session.what_if().expect("a card").rows;
+        let WhatIf { rows, remarks, .. } = &session.what_if().expect("a card");
+        let overreach = remarks.iter().find(|remark| remark.text.starts_with("Your repair"));
         let [usual, now] = [start, session].map(|it| self.outcomes(it));
         let names = self.names(&session.trace);
         let is_own = |blame: &Blame| case.faults.iter().any(|it| blame.kind.comes_from(it));
@@ -81,8 +82,9 @@ impl Subject {
                     report(&format!("{blame:?} does not touch the request"));
                 }
             }
-            let follows = row.cause != usual_cause
-                && rows.iter().any(|other| other.event <= row.event && names_a_fault(other));
+            let has_origin = overreach.is_some_and(|remark| remark.event <= row.event)
+                || rows.iter().any(|other| other.event <= row.event && names_a_fault(other));
+            let follows = row.cause != usual_cause && has_origin;
             if row.is_changed && !names_a_fault(row) && !follows {
                 report("the cause names no fault of the reader");
             }

@@ -182,7 +182,7 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let bare = options.clone().filter(|(option, _)| option.parse::<f64>().is_ok());
     faults.extend(bare.map(|(option, _)| format!("{}: “{option}” has no unit", part.id)));
     // The title of a fault names its nodes.
-    let title = (part.title, if part.id.starts_with(ADDED_FAULTS) { 80 } else { 45 });
+    let title = (part.title, if is_added && part.id.contains("fault") { 80 } else { 45 });
     let labels = quiz.map(|quiz| (quiz.question, 110)).chain(options).chain([title]);
     let long = labels.filter(|(text, most)| text.chars().count() > *most);
     faults.extend(long.map(|(text, most)| format!("over {most} characters: {text}")));

@@ -97,6 +97,10 @@ impl Subject {
             if row.cause.is_empty() && rows.iter().any(|own| own.key == row.key) {
                 faults.push(format!("no cause for {}: {}", row.subject, row.now));
             }
+            let mut parts = shown_parts(changed).into_iter().map(|(_, part)| part);
+            if parts.any(|part| !part.rows.is_empty() && part.text.contains(&row.cause)) {
+                faults.push(format!("a part repeats the cause of {}", row.subject));
+            }
             if row.now == row.usual {
                 faults.push(format!("the cells hide the change of {}", row.subject));
             }

@@ -1,14 +1,20 @@
 //! Completes two outcomes of one row that differ only in a figure. A pattern sees one run at a
 //! time, so only this comparison may call a result late.
 
-use crate::lesson::telling::{Holdup, Outcome};
+use crate::lesson::telling::{Holdup, Outcome, Row};
 use crate::live::duration;
 use crate::sim::Span;
 
 /// Ranks the outcomes by their figures, shows a wait in both cells, and names its cause.
 pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
     let (Some(usual_row), Some(row)) = (&mut usual.row, &mut now.row) else { return };
-    let Some([before, after]) = row.changed_amounts(usual_row) else { return };
+    let Some([before, after]) = row.changed_amounts(usual_row) else {
+        // Two results that are equally right still differ in the figure that their cells show.
+        if let Some(amounts) = shown_amounts(usual_row, row).filter(|_| usual.harm == now.harm) {
+            [usual.harm.cost, now.harm.cost] = amounts;
+        }
+        return;
+    };
     usual.harm.cost = before;
     now.harm.cost = after;
     if row.measure.is_some_and(|measure| measure.is_wait) {
@@ -20,6 +26,13 @@ pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
     if let Some(holdup) = added_holdup(usual, now).filter(|_| after > before) {
         now.cause = holdup.sentence.clone();
     }
+}
+
+/// Returns the figures in the cells of both rows, if they differ by more than their tolerance.
+fn shown_amounts(usual: &Row, now: &Row) -> Option<[u64; 2]> {
+    let (before, after) = usual.measure.zip(now.measure).filter(|(it, _)| !it.is_wait)?;
+    let amounts = [before.amount, after.amount];
+    (before.amount.abs_diff(after.amount) > before.tolerance).then_some(amounts)
 }
 
 /// Returns the wait that has grown the most. The script's own faults cost time in both runs.

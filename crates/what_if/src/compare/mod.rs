@@ -41,8 +41,7 @@ impl Comparison {
 
     /// Returns the usual outcome with the row of `outcome`.
     pub fn usual_of(&self, outcome: &Outcome) -> Option<&Outcome> {
-        let key = key_of(outcome)?;
-        self.usual.iter().find(|usual| key_of(usual) == Some(key))
+        outcome_in(&self.usual, key_of(outcome)?)
     }
 
     /// Whether `outcome` differs from the usual one. One without a row cannot be compared.
@@ -53,8 +52,7 @@ impl Comparison {
 
     /// Returns the harm of the usual outcome with this row.
     pub fn usual_harm(&self, key: &str) -> Option<Harm> {
-        let has_key = |it: &&Outcome| it.row.as_ref().is_some_and(|row| row.key == key);
-        Some(self.usual.iter().find(has_key)?.harm)
+        Some(outcome_in(&self.usual, key)?.harm)
     }
 
     /// Whether the run has requests, and all of them end as usual before `onset`.
@@ -82,8 +80,12 @@ fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {
     outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_lasting))
 }
 
+pub(crate) fn outcome_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Outcome> {
+    outcomes.iter().find(|outcome| key_of(outcome) == Some(key))
+}
+
 pub fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {
-    outcomes.iter().filter_map(|outcome| outcome.row.as_ref()).find(|row| row.key == key)
+    outcome_in(outcomes, key)?.row.as_ref()
 }
 
 /// Whether `outcome` is about the state in which the run ends.

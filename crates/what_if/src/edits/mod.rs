@@ -6,8 +6,7 @@ pub(crate) mod baselines;
 pub(crate) mod kept_requests;
 pub mod scripts;
 
-use crate::compare::Comparison;
-use crate::compare::first_difference;
+use crate::compare::{Comparison, first_difference, outcome_in};
 use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
 use crate::lesson::telling::AnyStory;
@@ -74,6 +73,11 @@ impl Edits {
     /// until the first call, because most changes of a setting do not load the outcomes' chunk.
     pub fn comparison(&self, story: &dyn AnyStory, trace: &Trace) -> &Comparison {
         self.comparison.get_or_init(|| Comparison::new(story, trace, self.baseline.as_deref()))
+    }
+
+    /// Returns the cause in the row with this key, once the outcomes are compared.
+    pub fn cause_in(&self, key: &str) -> Option<&str> {
+        Some(&outcome_in(&self.comparison.get()?.now, key)?.cause)
     }
 
     /// Whether the edits get a **What if** card.

@@ -15,6 +15,9 @@ use crate::run::trace::{Ending, Message, RecordKind, Stretch, StretchKind};
 use crate::sim::fault::MessageFault;
 use crate::sim::time::{NodeId, Span};
 
+/// Any fault shifts the random delays of later messages, by about this much.
+const SHORTEST_TOLD_WAIT: Span = Span::ms(1);
+
 pub struct NoChange<'t> {
     pub texts: FaultTexts<'t>,
     pub baseline: &'t Trace,
@@ -35,6 +38,7 @@ impl NoChange<'_> {
     pub fn explain(&self, edits: &Edits, comparison: &Comparison) -> Option<String> {
         let mut sentences = Vec::new();
         let mut may_delay = false;
+        let mut losses = Vec::new();
         for fault in edits.faults.iter().filter(|fault| !fault.is_repair()) {
             let all = hits(fault, self.texts.trace, self.baseline);
             let mut own = all.clone();
@@ -48,27 +52,18 @@ impl NoChange<'_> {
                 sentences.extend(self.without_hits(fault));
             } else if own.is_empty() {
                 sentences.push(self.lost_anyway(fault, &all));
+            } else if matches!(own[0], (_, Hit::Lost(_))) {
+                losses.push((fault, own));
             } else {
                 sentences.extend(self.with_hits(fault, &own));
             }
         }
+        sentences.extend(self.losses(&losses));
         if may_delay {
             sentences.extend(self.waits(comparison, edits.onset()));
         }
         sentences.dedup();
         (!sentences.is_empty()).then(|| sentences.join(" "))
-    }
-
-    /// Says so if `fault` is a cut or a stop that meets nothing, whatever other faults change.
-    pub fn idleness(&self, fault: &Addition) -> Option<String> {
-        let stretch = fault.stretch(self.texts.trace)?;
-        let is_silent = match stretch.kind {
-            StretchKind::Cut(_) => true,
-            StretchKind::Down(node) | StretchKind::Paused(node) => self.unsent(stretch, node) == 0,
-            _ => false,
-        };
-        let is_idle = is_silent && hits(fault, self.texts.trace, self.baseline).is_empty();
-        self.without_hits(fault).filter(|_| is_idle)
     }
 
     /// Says so if the run without `fault` has the same crash, only later.
@@ -96,8 +91,10 @@ impl NoChange<'_> {
         format!("Your fault first affects {it}, but not in a way that alters a result.")
     }
 
+    /// Returns a clause that begins with ", but", or nothing if `missed` has no substitute.
     fn substitute(&self, missed: &Message) -> String {
-        substitute(self.texts, self.baseline, missed)
+        let clause = substitute(self.texts, self.baseline, missed);
+        clause.map(|clause| format!(", but {clause}")).unwrap_or_default()
     }
 
     fn without_hits(&self, fault: &Addition) -> Option<String> {
@@ -132,18 +129,13 @@ impl NoChange<'_> {
         Some(first + &node.map(|node| self.silence(stretch, node)).unwrap_or_default())
     }
 
-    /// Returns the number of messages that a stopped node would have sent.
-    fn unsent(&self, stretch: &Stretch, node: NodeId) -> usize {
+    /// Says what a stopped node would have sent.
+    fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
         let count_in = |run: &Trace| {
             let own = run.letters.iter().filter(|it| it.name.from == node);
             own.filter(|it| is_during(self.texts.trace, stretch, it.sent)).count()
         };
-        count_in(self.baseline).saturating_sub(count_in(self.texts.trace))
-    }
-
-    /// Says what a stopped node would have sent.
-    fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
-        match self.unsent(stretch, node) {
+        match count_in(self.baseline).saturating_sub(count_in(self.texts.trace)) {
             0 => " It has nothing to send in that time either.".to_string(),
             count => format!(
                 " No result needs the {} that it would have sent in that time.",
@@ -219,27 +211,39 @@ impl NoChange<'_> {
         format!("Your {noun} hits only {it}, which is lost without it too.")
     }
 
+    /// Tells the lost messages of all faults at once, because they often share their substitute.
+    fn losses(&self, faults: &[(&Addition, Vec<(u32, Hit)>)]) -> Option<String> {
+        let hits = faults.iter().flat_map(|(_, hits)| hits);
+        let lost = hits.filter_map(|(event, hit)| match hit {
+            Hit::Lost(message) => Some((event, message)),
+            _ => None,
+        });
+        let (_, first) = lost.clone().min_by_key(|(event, _)| *event)?;
+        let receiver = self.texts.noun(first.name.to);
+        let it = self.texts.message(first);
+        let substitute = self.substitute(first);
+        let messages = match lost.count() {
+            1 => return Some(format!("{it} does not reach {receiver}{substitute}.")),
+            count => counted(count, "message"),
+        };
+        let stop = match faults {
+            [(only, _)] => format!("Your {} stops", only.noun()),
+            _ => "Your faults stop".to_string(),
+        };
+        Some(format!("{stop} {messages}. The first is {it} to {receiver}{substitute}."))
+    }
+
     fn with_hits(&self, fault: &Addition, hits: &[(u32, Hit)]) -> Option<String> {
         let texts = self.texts;
         let noun = fault.noun();
-        let is_message = |hit: &Hit| matches!(hit, Hit::Lost(_) | Hit::Queued(_));
-        let count = hits.iter().filter(|(_, hit)| is_message(hit)).count();
-        let messages = counted(count, "message");
         let (event, first) = *hits.first()?;
         Some(match first {
-            Hit::Lost(message) if count == 1 => {
-                let receiver = texts.noun(message.name.to);
-                let it = texts.message(message);
-                format!("{it} does not reach {receiver}{}.", self.substitute(message))
-            }
-            Hit::Lost(message) => {
-                let it = texts.message(message);
-                let substitute = self.substitute(message);
-                format!("Your {noun} stops {messages}. The first is {it}{substitute}.")
-            }
+            Hit::Lost(_) => return None,
             Hit::Queued(message) => {
                 let receiver = texts.noun(message.name.to);
                 if arrival(message).is_some() {
+                    let queued = hits.iter().filter(|(_, hit)| matches!(hit, Hit::Queued(_)));
+                    let messages = counted(queued.count(), "message");
                     format!("Your pause holds up {messages}, which {receiver} handles afterwards.")
                 } else {
                     let it = texts.message(message);
@@ -249,7 +253,10 @@ impl NoChange<'_> {
             Hit::Delayed(message) => {
                 let wait = duration(texts.trace.record(event).time.since(message.sent));
                 let it = texts.message(message);
-                format!("{it} arrives after {wait}{}.", self.substitute(message))
+                match substitute(texts, self.baseline, message) {
+                    Some(clause) => format!("{it} still arrives after {wait}, and {clause}."),
+                    None => format!("{it} is not lost, and arrives after {wait}."),
+                }
             }
             Hit::Repeated(message) => texts.repetition(event, message),
             Hit::Postponed(node, act) if act.event.is_some() && act.void.is_none() => {
@@ -279,10 +286,7 @@ impl NoChange<'_> {
                 return None;
             }
         }
-        let (wait, subject) = longest?;
-        if wait.0 == 0 {
-            return Some("No result on this card has to wait for that.".to_string());
-        }
+        let (wait, subject) = longest.filter(|(wait, _)| *wait >= SHORTEST_TOLD_WAIT)?;
         Some(format!("The result of “{subject}” is the same, but comes {} later.", duration(wait)))
     }
 }

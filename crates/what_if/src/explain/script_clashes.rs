@@ -1,5 +1,5 @@
-//! Finds where the chapter's own faults and repairs interfere with the reader's: they end one, they
-//! have no effect because of one, or they no longer happen.
+//! Finds where the reader's faults and repairs interfere with the chapter's own: one of those no
+//! longer happens, comes too early, or is ended too.
 
 use super::fault_texts::FaultTexts;
 use super::impact::usual_act;
@@ -8,16 +8,13 @@ use crate::edits::additions::Addition;
 use crate::live::duration;
 use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Ending, Message, PlannedIntervention, Stretch, StretchKind};
-use crate::sim::simulation::Loss;
+use crate::run::trace::{PlannedIntervention, Stretch, StretchKind};
 use crate::sim::time::{NodeId, Span};
 use std::cell::OnceCell;
 use std::mem::discriminant;
 
-#[derive(Clone)]
 pub struct Clash {
     pub event: u32,
-    pub title: &'static str,
     pub text: String,
 }
 
@@ -28,7 +25,7 @@ pub struct Clashes<'t> {
     edits: &'t Edits,
     /// The intervals of the faults that are not the reader's.
     scripted: Vec<&'t Stretch>,
-    preempted: OnceCell<Vec<Clash>>,
+    preempted: OnceCell<Vec<u32>>,
 }
 
 impl<'t> Clashes<'t> {
@@ -43,15 +40,9 @@ impl<'t> Clashes<'t> {
         Some(Clashes { texts, trace, baseline, edits, scripted, preempted: OnceCell::new() })
     }
 
-    /// Returns the steps of the script that end a fault of the reader.
-    pub fn endings(&self) -> Vec<Clash> {
-        let mut all: Vec<_> = self.edits.faults.iter().filter_map(|it| self.ending(it)).collect();
-        all.dedup_by_key(|clash| clash.event);
-        all
-    }
-
-    /// Returns the script's crashes and pauses of nodes that the reader has stopped already.
-    pub fn preempted(&self) -> &[Clash] {
+    /// Returns the events of the script's crashes and pauses of nodes that the reader has stopped
+    /// already.
+    fn preempted(&self) -> &[u32] {
         let find = || self.trace.acts.iter().filter_map(|act| self.preemption(act)).collect();
         self.preempted.get_or_init(find)
     }
@@ -66,10 +57,9 @@ impl<'t> Clashes<'t> {
         let is_ended = |it: &&Stretch| repair.is_repair() && it.to == Some(repair.event);
         let own =
             self.edits.faults.iter().filter_map(|it| it.stretch(self.trace)).find(is_ended)?;
-        let is_covered = |clash: &Clash| {
-            let node = self.trace.record(clash.event).node;
-            (own.from..repair.event).contains(&clash.event)
-                && node == self.trace.record(repair.event).node
+        let is_covered = |event: &u32| {
+            let node = self.trace.record(*event).node;
+            (own.from..repair.event).contains(event) && node == self.trace.record(repair.event).node
         };
         let effect = if self.scripted().any(|it| is_ended(&it)) {
             "reconnects the whole network, so it also ends the chapter’s own cut"
@@ -86,7 +76,7 @@ impl<'t> Clashes<'t> {
         if self.edits.departure.is_some() || !self.trace.end.is_final() {
             return None;
         }
-        let (usual_event, action) = self.omitted_fault().or_else(|| self.omitted_loss())?;
+        let (usual_event, action) = self.omitted_fault()?;
         let time = self.baseline.record(usual_event).time;
         let event = self.trace.event_at(time);
         let text = format!(
@@ -94,37 +84,13 @@ impl<'t> Clashes<'t> {
              that lead there, and your run takes another course.",
             duration(Span(time.0))
         );
-        let title = "The chapter leaves out a fault";
-        Some(Clash { event: event.max(self.edits.onset()), title, text })
+        Some(Clash { event: event.max(self.edits.onset()), text })
     }
 
-    fn ending(&self, fault: &Addition) -> Option<Clash> {
-        let stretch = fault.stretch(self.trace)?;
-        let event = stretch.to.filter(|end| !self.is_by_reader(*end))?;
-        // A protocol may restart a node by itself.
-        self.trace.record(event).act?;
-        let action = self.action(self.trace, event)?;
-        let span = self.trace.record(event).time.since(self.trace.record(stretch.from).time);
-        let when = if span.0 == 0 { "at once".into() } else { format!("after {}", duration(span)) };
-        let own = fault.noun();
-        let text = format!("The chapter itself {action} here, which ends your {own} {when}.");
-        Some(Clash { event, title: "The chapter ends your fault", text })
-    }
-
-    fn preemption(&self, act: &PlannedIntervention) -> Option<Clash> {
+    fn preemption(&self, act: &PlannedIntervention) -> Option<u32> {
         let event = self.newly_void(act)?;
-        let verb = match self.trace.fault_kind(event)? {
-            FaultKind::Crash => "crash",
-            FaultKind::Pause => "pause",
-            _ => return None,
-        };
-        let node = self.trace.record(event).node?;
-        let own = self.stoppage(node, event)?.noun();
-        let text = format!(
-            "The chapter would {verb} {} at this point, but your {own} has stopped it already.",
-            self.texts.noun(node)
-        );
-        Some(Clash { event, title: "Your fault came first", text })
+        let is_stop = matches!(self.trace.fault_kind(event)?, FaultKind::Crash | FaultKind::Pause);
+        (is_stop && self.has_stopped(self.trace.record(event).node?, event)).then_some(event)
     }
 
     fn early_repair(&self, act: &PlannedIntervention) -> Option<Clash> {
@@ -143,7 +109,7 @@ impl<'t> Clashes<'t> {
             "Your fault delays the chapter’s own {fault}, but not the {repair} that should follow \
              it. So that {repair} comes too early, and has no effect."
         );
-        Some(Clash { event, title: "The chapter’s repair comes too early", text })
+        Some(Clash { event, text })
     }
 
     /// Compares the numbers of faults of each kind, because a script may choose its node by role.
@@ -158,38 +124,12 @@ impl<'t> Clashes<'t> {
         let usual = self.baseline.stretches.iter().rfind(is_omitted)?;
         let action = match usual.kind {
             StretchKind::Down(node) => format!("crashes {}", self.texts.noun(node)),
-            _ => self.action(self.baseline, usual.from)?,
+            StretchKind::Paused(node) => format!("pauses {}", self.texts.noun(node)),
+            StretchKind::Cut(_) => "cuts the network".to_string(),
+            StretchKind::Skewed(node) => format!("sets the clock of {}", self.texts.noun(node)),
+            StretchKind::Slow(node) => format!("sets the disk speed of {}", self.texts.noun(node)),
         };
         Some((usual.from, action))
-    }
-
-    fn omitted_loss(&self) -> Option<(u32, String)> {
-        let is_dropped = |it: &&Message| matches!(it.ending, Ending::Lost(_, Loss::Dropped));
-        let usual = self.baseline.letters.iter().find(is_dropped)?;
-        let is_sent = |it: &Message| it.name.to == usual.name.to && it.label == usual.label;
-        if self.trace.letters.iter().any(|it| is_dropped(&it) || is_sent(it)) {
-            return None;
-        }
-        let texts = FaultTexts { trace: self.baseline, ..self.texts };
-        Some((usual.sent_by, format!("drops {}", texts.message(usual))))
-    }
-
-    /// Words the fault or repair at `event` of either run, as in "restarts Node A".
-    fn action(&self, trace: &Trace, event: u32) -> Option<String> {
-        let kind = trace.fault_kind(event)?;
-        let Some(node) = trace.record(event).node else {
-            let verb = if kind == FaultKind::Repair { "repairs" } else { "cuts" };
-            return Some(format!("{verb} the network"));
-        };
-        let verb = match kind {
-            FaultKind::Crash => "crashes",
-            FaultKind::Restart => "restarts",
-            FaultKind::Pause => "pauses",
-            FaultKind::Resume => "resumes",
-            FaultKind::Clock => "sets the clock of",
-            _ => "sets the disk speed of",
-        };
-        Some(format!("{verb} {}", self.texts.noun(node)))
     }
 
     /// Returns the event of a step of the script that has an effect only in the baseline.
@@ -198,13 +138,13 @@ impl<'t> Clashes<'t> {
         usual_act(self.baseline, act)?.void.is_none().then_some(event)
     }
 
-    /// Returns the reader's crash or pause that has stopped `node` at `event`.
-    fn stoppage(&self, node: NodeId, event: u32) -> Option<&Addition> {
+    /// Whether a crash or a pause of the reader has stopped `node` at `event`.
+    fn has_stopped(&self, node: NodeId, event: u32) -> bool {
         let stops = |it: &Stretch| {
             [StretchKind::Down(node), StretchKind::Paused(node)].contains(&it.kind)
                 && (it.from..it.to.unwrap_or(u32::MAX)).contains(&event)
         };
-        self.edits.faults.iter().find(|fault| fault.stretch(self.trace).is_some_and(stops))
+        self.edits.faults.iter().any(|fault| fault.stretch(self.trace).is_some_and(stops))
     }
 
     fn scripted(&self) -> impl Iterator<Item = &Stretch> {

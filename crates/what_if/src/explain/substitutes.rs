@@ -8,18 +8,17 @@ use crate::run::Trace;
 use crate::run::trace::{Message, Record, RecordKind};
 use crate::sim::time::NodeId;
 
-/// Returns a clause that begins with ", but", or nothing if `missed` has no substitute.
-pub(super) fn substitute(texts: FaultTexts, baseline: &Trace, missed: &Message) -> String {
+/// Returns a clause about the substitute of `missed`, if it has one.
+pub(super) fn substitute(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
     let deadline = arrival(missed).unwrap_or(u32::MAX);
     let is_sooner = |it: &&Message| arrival(it).is_some_and(|event| event < deadline);
     let originals = texts.trace.letters.iter().filter(|it| it.copy_of.is_none());
     let arrived: Vec<&Message> = originals.filter(is_sooner).collect();
-    let clause = repetition(texts.trace, baseline, missed, &arrived)
+    repetition(texts.trace, baseline, missed, &arrived)
         .or_else(|| other_replies(texts.trace, baseline, missed, &arrived))
         .or_else(|| needless(texts, baseline, missed))
         .or_else(|| other_receivers(texts, missed, &arrived))
-        .or_else(|| only_noted(texts, baseline, missed));
-    clause.map(|clause| format!(", but {clause}")).unwrap_or_default()
+        .or_else(|| only_noted(texts, baseline, missed))
 }
 
 /// Finds a retry, or the next periodic message. A look-alike may serve another request.

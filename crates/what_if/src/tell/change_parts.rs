@@ -1,5 +1,5 @@
-//! Gives a part to each of the reader's faults and switched-off rules, to each clash with the
-//! chapter's script, and to a limit that cuts the run off.
+//! Gives a part to each of the reader's faults and switched-off rules, and to a limit that cuts the
+//! run off.
 
 use super::length::shorten;
 use super::outcome_parts::OUTCOME;
@@ -7,12 +7,11 @@ use super::{Teller, first_use, numbered};
 use crate::compare::{first_difference, limit};
 use crate::edits::additions::Addition;
 use crate::explain::fault_texts::FaultTexts;
-use crate::explain::script_clashes::Clashes;
 use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
+use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
 
 // These ids begin with `ADDED_FAULTS`, so their parts may follow a question.
-const ENDED: &str = "fault-added-ended";
-const CLASH: &str = "fault-added-clash";
 const VOID: &str = "fault-added-void";
 const LIMIT: &str = "fault-added-limit";
 const WHY_A_RULE: &str = "This run goes without it. Here is why the rule exists:";
@@ -24,9 +23,8 @@ impl Teller<'_> {
             telling.cut_at(telling.parts.partition_point(|it| it.event < self.trace.last()).max(1));
         }
         self.tell_faults(telling);
+        self.tell_results(telling);
         self.tell_void_faults(telling);
-        self.tell_consequences(telling);
-        self.tell_clashes(telling);
         self.tell_rules(telling);
         telling.parts.iter_mut().filter(|it| it.id.starts_with(ADDED_FAULTS)).for_each(shorten);
         self.tell_limit(telling);
@@ -39,20 +37,33 @@ impl Teller<'_> {
         }
     }
 
-    pub(super) fn texts(&self) -> FaultTexts<'_> {
-        FaultTexts { story: self.story, trace: self.trace }
-    }
-
     fn tell_faults(&self, telling: &mut Telling) {
-        let texts = self.texts();
-        let clashes = Clashes::new(texts, self.edits);
+        let texts = FaultTexts { story: self.story, trace: self.trace };
         for (number, fault) in self.edits.faults.iter().enumerate() {
+            if telling.parts.iter().any(|part| self.tells_crash(part, fault)) {
+                continue;
+            }
             let id = numbered(ADDED_FAULTS, number);
             let part = ToldPart::new(id, fault.event, label(texts.title(fault)));
             let text = self.instant_repair(fault).unwrap_or_else(|| texts.meaning(fault));
-            let overreach = clashes.as_ref().and_then(|it| it.overreach(fault));
-            self.insert_cause(telling, part).say(text).say(overreach.unwrap_or_default());
+            self.insert_cause(telling, part).say(text);
         }
+    }
+
+    /// Whether `part` usually tells a crash of the script, and now tells `fault` in its place.
+    fn tells_crash(&self, part: &ToldPart, fault: &Addition) -> bool {
+        let victim = |trace: &Trace, event: u32| {
+            trace.record(event).node.filter(|_| trace.fault_kind(event) == Some(FaultKind::Crash))
+        };
+        let usual = self.edits.baseline.as_deref().zip(self.usual_event_of(part));
+        let usual_victim = usual.and_then(|(baseline, event)| victim(baseline, event));
+        part.event == fault.event
+            && usual_victim.is_some()
+            && usual_victim == victim(self.trace, fault.event)
+    }
+
+    fn usual_event_of(&self, part: &ToldPart) -> Option<u32> {
+        Some(self.usual_parts.iter().find(|usual| usual.id == part.id)?.event)
     }
 
     /// Explains a repair that comes at the time of all the faults that it ends.
@@ -77,20 +88,6 @@ impl Teller<'_> {
             let part = ToldPart::new(numbered(VOID, number), fault.injected, title);
             let text = format!("“{}” changes nothing here, because {why}.", fault.description);
             self.insert_cause(telling, part).say(text);
-        }
-    }
-
-    fn tell_clashes(&self, telling: &mut Telling) {
-        let Some(clashes) = Clashes::new(self.texts(), self.edits) else { return };
-        let mut others = clashes.preempted().to_vec();
-        others.extend(clashes.early_repairs());
-        // A chapter that fits has its own words for the run, and the card has the rest.
-        others.extend(clashes.omission().filter(|_| !telling.fits));
-        for (id, all) in [(ENDED, clashes.endings()), (CLASH, others)] {
-            for (number, clash) in all.into_iter().enumerate() {
-                let part = ToldPart::new(numbered(id, number), clash.event, clash.title);
-                self.insert_cause(telling, part).say(clash.text);
-            }
         }
     }
 
@@ -120,15 +117,15 @@ impl Teller<'_> {
     }
 
     /// Inserts a part about a change before those that show its effect, but not as the first.
-    pub(super) fn insert_cause<'p>(
-        &self,
-        telling: &'p mut Telling,
-        mut part: ToldPart,
-    ) -> &'p mut ToldPart {
+    fn insert_cause<'p>(&self, telling: &'p mut Telling, mut part: ToldPart) -> &'p mut ToldPart {
         part.event = part.event.max(telling.parts[0].event);
+        // A part about the state at some time moves to a fault that is added at that time.
+        let has_moved = |other: &ToldPart| {
+            self.usual_event_of(other).is_some_and(|usual| self.counterpart_of(usual) < part.event)
+        };
         let is_before = |other: &&ToldPart| {
-            other.event < part.event
-                || (other.event == part.event && other.id.starts_with(ADDED_FAULTS))
+            let stays_ahead = other.id.starts_with(ADDED_FAULTS) || has_moved(other);
+            other.event < part.event || (other.event == part.event && stays_ahead)
         };
         let index = telling.parts.iter().skip(1).take_while(is_before).count() + 1;
         self.insert(telling, index, part)

@@ -3,9 +3,9 @@
 use crate::lesson::telling::ToldPart;
 
 /// Maximum number of words in a part's text.
-pub(super) const WORDS_MAX: usize = 55;
+const WORDS_MAX: usize = 55;
 
-pub(super) fn words(text: &str) -> usize {
+fn words(text: &str) -> usize {
     text.split_terminator(' ').count()
 }
 
@@ -19,6 +19,4 @@ pub(super) fn shorten(part: &mut ToldPart) {
     let fitting = ends.take_while(|end| words(&text[..*end]) <= WORDS_MAX);
     let (shown, rest) = text.split_at(fitting.last().unwrap_or(text.len()));
     part.say(shown).detail(rest.trim_start());
-    // The card then shows the whole cause.
-    part.rows.clear();
 }

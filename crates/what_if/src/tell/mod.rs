@@ -1,13 +1,14 @@
 //! Tells a changed run of a chapter that is a function of its run.
 //!
 //! The pattern writes the parts, for any settings. This folder adds one for each of the reader's
-//! faults, and one for each outcome that those parts leave out. It selects and places whole texts,
-//! and never joins or compares sentences.
+//! faults, and a few for the results that those parts leave out. A part says what happened, and the
+//! card says why. Only a result that no card shows keeps its cause in its part.
 
 mod change_parts;
-mod consequence_parts;
 mod length;
 mod outcome_parts;
+mod result_parts;
+mod script_parts;
 
 use crate::edits::Edits;
 use crate::edits::scripts::Place;
@@ -40,6 +41,8 @@ struct Teller<'t> {
     layout_cues: &'static [&'static str],
     trace: &'t Trace,
     edits: &'t Edits,
+    /// The parts of the run without the reader's additions, if there are any.
+    usual_parts: &'t [ToldPart],
     writers: Option<PartWriters>,
 }
 
@@ -63,13 +66,15 @@ pub fn tell(
     if !telling.fits || edits.baseline.is_some() {
         telling.lacks_outcomes = writers.is_none();
         let layout_cues = lesson.retellings().layout_cues;
-        let teller = Teller { story, layout_cues, trace, edits, writers };
+        let baseline = edits.baseline.as_ref().filter(|_| edits.onset() > 0);
+        let usual = baseline.map(|it| story.tell(function, it).parts).unwrap_or_default();
+        let teller = Teller { story, layout_cues, trace, edits, usual_parts: &usual, writers };
         // A further run's function may give up after it has begun its last part.
         if let Some(part) = further.filter(|_| !telling.fits) {
             let id = written[chapter.last_of_run(part)].id;
             telling.cut_at(telling.parts.iter().take_while(|part| part.id != id).count());
         }
-        teller.restore_earlier_parts(&mut telling, function);
+        teller.restore_earlier_parts(&mut telling);
         teller.cut(&mut telling);
         match further {
             Some(part) => {
@@ -194,18 +199,13 @@ impl Teller<'_> {
         self.tell_limit(telling);
     }
 
-    /// Puts back the parts before the reader's first addition that the story's `function` has
-    /// left out because of a later fact. Both runs are the same until then.
-    fn restore_earlier_parts(
-        &self,
-        telling: &mut Telling,
-        function: (usize, Option<&'static str>),
-    ) {
+    /// Puts back the parts before the reader's first addition that the story's function has left
+    /// out because of a later fact. Both runs are the same until then.
+    fn restore_earlier_parts(&self, telling: &mut Telling) {
         let onset = self.edits.onset();
-        let Some(baseline) = self.edits.baseline.as_ref().filter(|_| onset > 0) else { return };
-        let usual = self.story.tell(function, baseline).parts;
+        let usual = self.usual_parts;
         let is_usual = |part: &ToldPart| usual.iter().any(|other| other.id == part.id);
-        for part in &usual {
+        for part in usual {
             let event = self.counterpart_of(part.event);
             let replaces =
                 |own: &ToldPart| own.id == part.id || (own.event == event && !is_usual(own));

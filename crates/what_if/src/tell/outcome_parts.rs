@@ -1,11 +1,11 @@
-//! Gives a part to each outcome that the written parts leave out. Its title is the outcome's
-//! subject, and its text is the result and the cause, as the pattern wrote them. Short outcomes of
-//! one event share a part.
+//! Gives a part to each outcome that neither the written parts nor a card show, as after a change
+//! of a setting. Its title is the outcome's subject, and its text is the result and the cause, as
+//! the pattern wrote them.
 
-use super::length::{WORDS_MAX, shorten, words};
+use super::length::shorten;
 use super::{Teller, numbered};
 use crate::compare::{Comparison, is_lasting, newly_broken};
-use crate::lesson::telling::{Outcome, Telling, ToldPart, label};
+use crate::lesson::telling::{Outcome, Row, Telling, ToldPart, label};
 use crate::sim::sorted::sort_by_key;
 
 pub(super) const OUTCOME: &str = "other-course";
@@ -14,68 +14,22 @@ const OTHER_SETTINGS: &str = "other-settings";
 const ORIGINAL_RUN: &str = "Play the original run";
 /// Maximum number of parts about outcomes.
 const PARTS_MAX: usize = 4;
-/// An outcome with at most this many words says little more than its row.
-const SHORT_WORDS_MAX: usize = 25;
-/// The title of a part about several outcomes.
-const SHARED_TITLE: &str = "The results";
 
 /// Returns the title of the part about `outcome`.
 fn title_of(outcome: &Outcome) -> &'static str {
     outcome.row.as_ref().map_or("What happens next", |row| label(row.subject.as_str()))
 }
 
-fn tell(part: &mut ToldPart, outcome: &Outcome) {
-    part.say(&outcome.result);
-    for sentence in outcome.cause.split_inclusive(". ").map(str::trim_end) {
-        if !part.text.contains(sentence) {
-            part.say(sentence);
-        }
-    }
-    part.rows.extend(outcome.row.iter().map(|row| row.key.clone()));
-    shorten(part);
-}
-
-/// Adds `outcome` to `part` if one of them is short, and returns whether there was room. The card
-/// has the cause if only the result fits.
-fn merge(part: &mut ToldPart, outcome: &Outcome) -> bool {
-    let told = words(&part.text);
-    let result = words(&outcome.result);
-    let whole = result + words(&outcome.cause);
-    if told.min(whole) > SHORT_WORDS_MAX || !part.detail.is_empty() {
-        return false;
-    }
-    if told + whole <= WORDS_MAX {
-        tell(part, outcome);
-    } else if whole <= SHORT_WORDS_MAX && told + result <= WORDS_MAX {
-        part.say(&outcome.result);
-    } else {
-        return false;
-    }
-    part.title = SHARED_TITLE;
-    true
-}
-
 impl Teller<'_> {
     pub(super) fn tell_outcomes(&self, telling: &mut Telling) {
-        let comparison = self.comparison();
         let is_about_settings = telling.fits && !telling.has_what_if;
         let id = if is_about_settings { OTHER_SETTINGS } else { OUTCOME };
-        let mut parts: Vec<ToldPart> = Vec::new();
-        for outcome in self.untold(telling, comparison) {
-            let mut event = self.event_of(outcome);
-            if is_lasting(outcome) {
-                event = event.max(self.last_told(telling));
-            }
-            let previous = parts.last_mut().filter(|it| telling.has_what_if && it.event == event);
-            if !previous.is_some_and(|part| merge(part, outcome)) {
-                let mut part = ToldPart::new(numbered(id, parts.len()), event, title_of(outcome));
-                tell(&mut part, outcome);
-                parts.push(part);
-            }
-        }
-        for part in parts {
+        let told = telling.parts.last().map_or(0, |part| part.event);
+        for (number, outcome) in self.untold(telling, told).into_iter().enumerate() {
+            let part = self.part_about(numbered(id, number), outcome);
             self.insert(telling, place_for(telling, part.event), part);
         }
+        self.tell_scripted_faults(telling, told);
         // The card has its own way back.
         let needs_way_back = !telling.fits && !telling.has_what_if;
         if let Some(last) = telling.parts.last_mut().filter(|_| needs_way_back) {
@@ -89,11 +43,7 @@ impl Teller<'_> {
         let comparison = self.comparison();
         let changed = comparison.now.iter().find(|outcome| comparison.is_changed(outcome));
         let mut part = match changed.or(comparison.now.iter().max_by_key(|it| it.event)) {
-            Some(outcome) => {
-                let mut part = ToldPart::new(id, self.event_of(outcome), title_of(outcome));
-                tell(&mut part, outcome);
-                part
-            }
+            Some(outcome) => self.part_about(id, outcome),
             None => super::own_run(id, self.trace.last()),
         };
         if !self.edits.has_what_if() {
@@ -106,38 +56,48 @@ impl Teller<'_> {
         self.edits.comparison(self.story, self.trace)
     }
 
-    /// Returns the event of the last written part, or of the last one about a fault.
-    fn last_told(&self, telling: &Telling) -> u32 {
-        let mut last = telling.parts.last().map(|part| part.event);
-        for fault in &self.edits.faults {
-            let hit = self.first_hit(fault).map(|(event, _)| event);
-            last = last.max(Some(fault.event)).max(hit).max(fault.end(self.trace));
-        }
-        last.unwrap_or(0)
+    pub(super) fn part_about(&self, id: &'static str, outcome: &Outcome) -> ToldPart {
+        let mut part = ToldPart::new(id, self.event_of(outcome), title_of(outcome));
+        self.append(&mut part, outcome);
+        part
     }
 
-    fn event_of(&self, outcome: &Outcome) -> u32 {
+    /// Appends the result of `outcome` to `part`, and its cause unless the card has that.
+    pub(super) fn append(&self, part: &mut ToldPart, outcome: &Outcome) {
+        part.say(&outcome.result);
+        if let Some(row) = self.row_on_card(outcome) {
+            part.rows.push(row.key.clone());
+        } else {
+            part.say(&outcome.cause);
+        }
+        shorten(part);
+    }
+
+    pub(super) fn row_on_card<'o>(&self, outcome: &'o Outcome) -> Option<&'o Row> {
+        outcome.row.as_ref().filter(|_| self.edits.has_what_if())
+    }
+
+    pub(super) fn event_of(&self, outcome: &Outcome) -> u32 {
         outcome.event.max(self.edits.onset()).max(self.trace.opening)
     }
 
     /// Returns the outcomes that get a part, in order, and normally one for each event. Unchanged
-    /// ones count only after the last written part, if the chapter has stopped early or the card
-    /// has their rows. The scene then shows each result when the card does.
-    fn untold<'c>(&self, telling: &Telling, comparison: &'c Comparison) -> Vec<&'c Outcome> {
-        let told = telling.parts.last().map_or(0, |part| part.event);
+    /// ones count only after `told`, the event of the last written part, if the chapter has stopped
+    /// early or a fault may have affected them.
+    fn untold(&self, telling: &Telling, told: u32) -> Vec<&Outcome> {
+        let comparison = self.comparison();
         // A setting such as the number of nodes changes the final state without doing any harm.
         let broken = self.edits.baseline.as_ref().and_then(|it| newly_broken(self.trace, it));
-        let tells_state = telling.has_what_if || !telling.fits || broken.is_some();
-        let all = comparison.now.iter().filter(|outcome| tells_state || !is_lasting(outcome));
+        let tells_state = !telling.fits || broken.is_some();
+        let off_card = comparison.now.iter().filter(|it| self.row_on_card(it).is_none());
+        let all = off_card.filter(|outcome| tells_state || !is_lasting(outcome));
         let changed =
             all.clone().filter(|it| comparison.is_changed(it) && !self.is_written(telling, it));
         let onset = self.edits.onset();
-        let goes_on = !telling.fits || (telling.has_what_if && !comparison.is_late(onset));
+        let goes_on = !telling.fits || telling.has_what_if;
         let remaining = all.filter(|it| goes_on && it.event > told && it.event >= onset);
         let is_harm = |outcome: &Outcome| is_lasting(outcome) && comparison.is_changed(outcome);
-        // After a fault, each changed request is told, even if several end together.
-        let requests = changed.clone().filter(|it| telling.has_what_if && !is_lasting(it));
-        let mut chosen: Vec<&Outcome> = requests.collect();
+        let mut chosen: Vec<&Outcome> = Vec::new();
         for outcome in changed.chain(remaining) {
             // Lasting harm is told even if a request ends at the same event.
             let mut rivals = chosen.iter().filter(|other| !is_harm(outcome) || is_lasting(other));

@@ -27,7 +27,7 @@ fn crashes_stay_in_the_chapter_and_are_undone_one_by_one() {
     assert_eq!(page.count("[data-test=now], [data-test=undo], [data-test=differs]"), 0);
     crash(&page, 2);
     page.wait_count(HEADING, 2);
-    page.wait_text(CARD, "Without your faults");
+    page.wait_text(CARD, "Without the faults");
     page.click(UNDO);
     page.wait_count(HEADING, 1);
     page.wait_text(HEADING, "Clinic B");
@@ -45,12 +45,11 @@ fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
     page.wait_text(".fault-card .cause", "Clinic");
     let now = page.text("[data-test=now]");
     assert_eq!(page.text("[data-test=usual]"), now);
-    page.wait_text("[data-test=what-if-news][role=status]", &format!("With your fault: {now}"));
+    page.wait_text("[data-test=what-if-news][role=status]", &format!("With the crash: {now}"));
     assert_eq!(page.count(".predict, .verdict"), 0, "the question has lapsed");
     page.click(REVEAL);
     page.wait_gone(REVEAL);
-    page.wait_text(".telling h2", "Up-to-date charts");
-    page.click("[data-test=why][aria-expanded=false]");
+    page.wait_text(".fault-card .explained", "Up-to-date charts");
     page.wait_count(".fault-card .cause", 1);
     page.click("[data-test=why][aria-expanded=false]");
     page.wait_count(".fault-card .cause", 2);
@@ -187,7 +186,7 @@ fn a_revealed_row_is_in_view_and_folds_the_answered_question() {
     for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
         let page = Page::open_sized(link, width, height);
         page.wait_for(CARD);
-        page.click(".bar[data-test=beat]:nth-child(8)");
+        page.click(".bar[data-test=beat]:nth-child(7)");
         assert_eq!(page.count("[data-test=fault-summary]"), 0);
         page.click("[data-test=option]");
         page.wait_text("[data-test=fault-summary]", "No result has changed so far");
@@ -259,4 +258,41 @@ fn the_card_says_and_announces_why_no_result_changes() {
         page.wait_text(css, "is lost without it too");
     }
     assert!(is_in_view(&page, "[data-test=fate]"));
+}
+
+#[test]
+fn the_part_its_changed_rows_and_what_is_broken_are_in_view_together() {
+    const LAST_CAUSE: &str = ".explained:not(:has(~ .explained)) .cause";
+    for (width, height) in [(1440, 790), (1366, 650)] {
+        for (link, title) in [
+            ("#/2pc?chapter=2&do=37919us.crash.C&at=end", "The transfer"),
+            ("#/quorum?chapter=2&do=26411us.crash.D&at=end", "Up-to-date charts"),
+            ("#/idempotency?chapter=2&do=150ms.crash.S&at=end", "purchase"),
+        ] {
+            let page = Page::open_sized(link, width, height);
+            page.wait_text(".telling h2", title);
+            page.wait_for(LAST_CAUSE);
+            for css in [".telling h2", ".explained .cause", LAST_CAUSE, "[data-test=now-broken]"] {
+                assert!(page.count(css) == 0 || is_in_view(&page, css), "{css} of {link}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_button_shows_the_results_that_have_no_room() {
+    let page = Page::open("#/caching?chapter=2&do=0.dup.A-C.1");
+    page.wait_count("[data-test=fault-row]", 4);
+    page.click("[data-test=more-results]");
+    page.wait_count("[data-test=fault-row]", 5);
+    assert_eq!(page.count("[data-test=more-results]"), 0);
+}
+
+#[test]
+fn a_folded_card_keeps_the_cause_of_the_current_part() {
+    let page = Page::open(BLOCKED_BANK);
+    page.click(LAST_PART);
+    page.wait_count(".fault-card .cause", 2);
+    page.click("[data-test=fold-what-if]");
+    page.wait_text(".fault-card.folded .fault-remark", "A prepared node waits");
 }

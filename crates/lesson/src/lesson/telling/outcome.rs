@@ -12,8 +12,8 @@ pub struct Outcome {
     pub event: u32,
     /// The result, such as "Ana gets no page."
     pub result: String,
-    /// The cause that the run records. It follows the result in a part, and stands alone under the
-    /// outcome's row. May be empty.
+    /// The cause that the run records. It stands alone under the outcome's row, and follows the
+    /// result in a part where there is no card. May be empty.
     pub cause: String,
     #[doc(hidden)]
     pub row: Option<Row>,

@@ -24,7 +24,7 @@ pub struct ToldPart {
     pub words: Vec<(String, Color)>,
     /// The index of the part of the unchanged chapter that this one stands for.
     pub origin: Option<usize>,
-    /// The keys of the **What if** card's rows whose results and causes it tells.
+    /// The keys of the **What if** card's rows whose results it tells.
     #[doc(hidden)]
     pub rows: Vec<String>,
     /// The question that this part answers, until the part before it takes it.

@@ -108,6 +108,7 @@ const OTHER_RUNS: &[&str] = &[
     changed!(2, "do=2.056723s.split.FA1,FA2"),
     changed!(2, "do=9s.split.P2,R2"),
     changed!(3, "~0.delay.M-FB1.1.3s"),
+    "centralised=on&replicas=1&do=3.8s.crash.FB1~6.42568s.restart.FB1&note=chapter.1",
 ];
 
 const SUBJECT: Subject = Subject {

@@ -5,12 +5,13 @@ use super::facts::leases::{Grant, Margin, has_clock_fault, has_renewed, time_lef
 use super::facts::requests::{Fate, Trade, Update};
 use super::facts::{first_event, next_stretch};
 use super::wording::{
-    NODE_A, NODE_B, TRADERS, drift, grantor, grantor_focus, rounded, second_token, without_fencing,
+    NODE_A, NODE_B, TRADERS, drift, grantor, grantor_focus, marked_token, rounded, second_token,
+    without_fencing,
 };
 use super::{Run, chapter_scripts, takeover};
 use crate::Lease;
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Note, Why};
+use crate::engine::message::{Loss, Note, Why};
 use crate::engine::roles::{A, B};
 use crate::engine::safety_margin::true_span;
 use crate::kit::words::capitalize;
@@ -39,7 +40,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
         stops_first(run, story, grant),
         first_write(run, story, grant),
         same_price(run, story),
-        renews(run, story),
+        renews(run, story).or(lapses(run, story)),
         no_write(run, story),
     ];
     // The settings decide the order of the first renewal and the requests.
@@ -248,6 +249,31 @@ fn renews(run: &Run, story: &mut Telling) -> Option<()> {
              holder that is cut off from the coordinator stops before another node may start.",
         );
     }
+    Some(())
+}
+
+/// Tells that Node A reaches its deadline before any node or connection has failed.
+fn lapses(run: &Run, story: &mut Telling) -> Option<()> {
+    let lease = run.settings;
+    let is_early = |event: &u32| run.trace.stretches.iter().all(|fault| fault.from > *event);
+    let is_lapse = |by, it: &Note| by == A && matches!(it, Note::Lost { why: Loss::Expired, .. });
+    let lapse = first_event(run, 0, &is_lapse).filter(is_early)?;
+    let again = Grant::after(run, lapse).filter(|it| it.to == A && is_early(&it.at));
+    let at = again.map_or(lapse, |grant| grant.at);
+    let part = story.part("lapses", at, "The holder misses its deadline").focus(NODE_A);
+    part.say(format!("A renewal must be confirmed within {}, but", lease.term()));
+    if lease.renew >= lease.term() {
+        part.say(format!("[[Node A]] would renew only after {}.", lease.renew));
+    } else {
+        part.say("no such reply reaches [[Node A]] in time.");
+    }
+    match again {
+        Some(grant) => {
+            let token = marked_token(part, grant.token);
+            part.say(format!("So it has stopped and asked for a new lease, which has {token}."))
+        }
+        None => part.say("So it stops using the lease, and needs a new one."),
+    };
     Some(())
 }
 

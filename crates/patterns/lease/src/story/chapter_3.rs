@@ -59,12 +59,17 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     (late.token > 0).then_some(())?;
     let sends = |_, note: &Note| matches!(note, Note::Writing { op, .. } if *op == late.op);
     let sent = first_event(run, late.began, &sends);
-    if sent.unwrap_or(late.ended) < pause.from {
-        return None;
+    let has_left = sent.unwrap_or(late.ended) < pause.from;
+    if has_left {
+        harmless_pause(run, story, pause, late);
+    } else {
+        worst_pause(run.settings, story, pause);
     }
-    worst_pause(run.settings, story, pause);
     let newer = Update::stored(run, B, 96).filter(|it| it.token > 0)?;
     others_move_on(run, story, pause, newer)?;
+    if has_left {
+        return None;
+    }
     old_holder(run, story, pause, sent?)?;
     late_write_arrives(run.settings, story, late)?;
     both_ask(run, story, late, sent?)
@@ -102,6 +107,16 @@ fn worst_pause(lease: &Lease, story: &mut Telling, pause: &Stretch) {
          collection)."
         ),
     );
+}
+
+fn harmless_pause(run: &Run, story: &mut Telling, pause: &Stretch, write: Update) {
+    let part = story.part("worst-pause", pause.from, "A pause after the write").focus(NODE_A);
+    part.say("[[Node A]] [[pauses]], as any program can for seconds.");
+    if write.fate == Fate::Stored && !expires(run, 0, write.ended) {
+        part.say("But it has already sent its write of $95, so fencing has no late write to stop.");
+    } else {
+        part.say("Its write of $95 is no longer waiting to be sent.");
+    }
 }
 
 fn others_move_on(run: &Run, story: &mut Telling, pause: &Stretch, newer: Update) -> Option<()> {

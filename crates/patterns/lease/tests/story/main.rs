@@ -54,6 +54,11 @@ const OTHER_RUNS: &[&str] = &[
     paused!("off=reject-lower"),
     "deadline=100ms&retry=80ms&delay=60ms&latency=constant&note=chapter.2",
     "renew=5s&deadline=1.01s&note=chapter.2",
+    "renew=4s&note=chapter.2",
+    "renew=4s&retry=2s&do=0.drop.A-L.2&note=chapter.2",
+    "retry=2s&do=0.drop.A-L.2&note=chapter.2",
+    paused!("work=0"),
+    paused!("work=0", "~0.delay.A-S.2.7s"),
     // Faults
     unleased!("do=0.delay.T1-A.1.448ms"),
     unleased!("do=0.drop.A-S.1"),

@@ -11,8 +11,8 @@ use crate::kit::words::capitalize;
 use crate::lesson::telling::Obstacle;
 use crate::live::duration;
 use crate::run::trace::StretchKind;
-use crate::sim::NodeId;
-use pieces::causes::{barrier, because, clause, hindrance, messages, noun};
+use crate::sim::{NodeId, Time};
+use pieces::causes::{barrier, because, clause, hindrance, holdups, messages, noun, setbacks};
 
 /// The way of one customer's orders. Numbers are events.
 struct Journey {
@@ -117,7 +117,11 @@ impl Journey {
                 stretch.to.filter(|it| *it <= until && run.trace.record(*it).time >= start)?;
             let is_packer = stretch.kind == StretchKind::Down(run.settings.node_of(self.packer));
             if is_packer && !run.settings.queue {
-                return Some("By luck, the call arrives only after Packer 1 has restarted.".into());
+                let pause = holdups(run, Time(0), self.began).first().map(|it| it.obstacle);
+                let why = because(run, pause, self.shipped);
+                return Some(format!(
+                    "By luck, the call arrives only after Packer 1 has restarted{why}."
+                ));
             }
             let span = duration(Some(run.span(stretch.from, end)).filter(|it| it.0 > 0)?);
             if node == run.settings.node_of(self.packer) && !run.settings.is_on(Line::Rebalance) {
@@ -224,6 +228,15 @@ fn timeout(run: &Run, packer: PackerId, event: u32) -> String {
     format!("{packer} is {state} and times out{}", after.unwrap_or_default())
 }
 
+/// Returns a clause about the return of `packer` at `event`, with any cut that has kept it away.
+fn rejoining(run: &Run, packer: PackerId, event: u32) -> String {
+    let node = run.settings.node_of(packer);
+    let faults = setbacks(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER));
+    let cut = faults.into_iter().rfind(|it| matches!(it, Obstacle::Cut(..)));
+    let after = cut.map(|it| format!(", after {}", clause(run, it, event)));
+    format!("{packer} rejoins and causes a rebalance{}", after.unwrap_or_default())
+}
+
 fn has_open_poll(run: &Run, node: NodeId, event: u32) -> bool {
     broker_at(run, event).is_some_and(|it| it.polls.contains_key(&run.settings.packer_at(node)))
 }
@@ -273,7 +286,8 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> Option<String> {
     let reason = match nearest {
         _ if crash(run, worker, from).is_some_and(|it| it.from < to) => format!("{worker} crashes"),
         Some((at, packer, Cause::Silent)) => timeout(run, packer, at),
-        other => format!("{} rejoins and causes a rebalance", other?.1),
+        Some((at, packer, _)) => rejoining(run, packer, at),
+        None => return None,
     };
     let journey = Journey { taken: to, shipped: to, ..Journey::of(run, &[order])? };
     let outage = journey.outage(run).filter(|_| matches!(nearest, Some((.., Cause::Joined))));

@@ -120,7 +120,11 @@ impl Session {
         let mut all = Vec::new();
         if self.stops_at(event) {
             for part in self.own_parts().filter(|part| part.at == Some(event)) {
-                all.push(Rest::new(self.at_own_part(part), part.title, part.text.clone()));
+                all.push(Rest::new(
+                    self.at_own_part(part),
+                    part.title,
+                    self.text_without_card(part),
+                ));
             }
         }
         for note in self.notes.iter().filter(|note| note.at == event) {
@@ -132,7 +136,7 @@ impl Session {
 
     fn part_rest(self) -> Rest {
         let part = &self.trace.beats[self.parts_shown().saturating_sub(1)];
-        let (title, text) = (part.title, part.text.clone());
+        let (title, text) = (part.title, self.text_without_card(part));
         Rest::new(self, title, text)
     }
 

@@ -1,16 +1,21 @@
 //! The page's labels for the card's columns and buttons. They name the kind of the reader's change.
 
 use super::WhatIf;
+use crate::link::intervention::Act;
+use crate::sim::fault::MessageFault;
+use what_if::Addition;
 
 impl WhatIf {
     /// Returns the headings of the columns for the run without the changes, and the one with them.
-    pub fn column_labels(&self) -> [&'static str; 2] {
-        match (self.edits.rules.len(), self.headings.len()) {
-            (1, _) => ["With the rule", "Without the rule"],
-            (2.., _) => ["With the rules", "Without the rules"],
-            _ if !self.has_only_faults() => ["Without your change", "With your change"],
-            (_, 1) => ["Without your fault", "With your fault"],
-            _ => ["Without your faults", "With your faults"],
+    pub fn column_labels(&self) -> [String; 2] {
+        let labels = |change: &str| [format!("Without {change}"), format!("With {change}")];
+        let fault = self.edits.faults.iter().find(|it| !it.is_repair());
+        match (self.edits.rules.len(), fault.filter(|_| self.edits.requests.is_empty())) {
+            (1, _) => ["With the rule", "Without the rule"].map(String::from),
+            (2.., _) => ["With the rules", "Without the rules"].map(String::from),
+            (_, None) => labels("your change"),
+            (_, Some(only)) if self.headings.len() == 1 => labels(&format!("the {}", kind(only))),
+            _ => labels("the faults"),
         }
     }
 
@@ -30,8 +35,13 @@ impl WhatIf {
             "Remove fault"
         }
     }
+}
 
-    fn has_only_faults(&self) -> bool {
-        self.edits.requests.is_empty() && self.edits.faults.iter().any(|it| !it.is_repair())
+fn kind(fault: &Addition) -> &'static str {
+    match fault.act {
+        Act::Message(_, MessageFault::Drop) => "loss",
+        Act::Message(_, MessageFault::Duplicate) => "duplicate",
+        Act::Message(_, MessageFault::Delay(_) | MessageFault::Hold) => "delay",
+        _ => fault.noun(),
     }
 }

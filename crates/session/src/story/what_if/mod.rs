@@ -21,7 +21,7 @@ use crate::Session;
 use crate::lesson::algorithm::Rule;
 use crate::link::Link;
 use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
+use crate::run::trace::{NarratedPart, PropertyStatus};
 use std::rc::Rc;
 use what_if::{Comparison, Edits, FaultTexts, broken, first_use, newly_broken};
 
@@ -57,7 +57,8 @@ pub struct Luck {
 
 impl WhatIf {
     /// The remark about a [late](WhatIf::is_late) fault.
-    pub const LATE: &str = "Every request has already ended.";
+    pub const LATE: &str =
+        "Each request has its result before your last change, so only the final state can differ.";
 
     /// Returns the remark about luck, once it gives no row away.
     pub fn revealed_luck(&self, session: &Session) -> Option<&Luck> {
@@ -81,13 +82,7 @@ impl Session {
         let comparison = edits.comparison(story, &self.trace);
         let texts = FaultTexts { story, trace: &self.trace };
         let headings = self.headings(edits, texts);
-        let violation = newly_broken(&self.trace, baseline).and_then(|it| match it.standing {
-            PropertyStatus::Broken(event, _) => Some(event),
-            _ => None,
-        });
-        let mut rows = rows::table(comparison, edits, texts, violation);
-        let (_, telling) = self.chapter()?;
-        rows::wait_for_parts(&mut rows, comparison, telling);
+        let rows = rows::table(comparison, edits, texts, self.chapter()?.1);
         let broken = now_broken([&self.trace, baseline], edits, &rows);
         let spared = edits.rules.last().filter(|_| broken.is_none());
         let card = WhatIf {
@@ -100,7 +95,19 @@ impl Session {
             remarks: Vec::new(),
             edits: edits.clone(),
         };
-        Some(WhatIf { remarks: card.find_remarks(texts, telling), ..card })
+        Some(WhatIf { remarks: card.find_remarks(texts), ..card })
+    }
+
+    /// Returns the text of `part` for a place without the card, such as a film. A result then
+    /// keeps its cause.
+    #[doc(hidden)]
+    pub fn text_without_card(&self, part: &NarratedPart) -> String {
+        let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
+        let key = told.and_then(|told| told.rows.first());
+        match key.and_then(|key| self.place.edits()?.cause_in(key)) {
+            None | Some("") => part.text.clone(),
+            Some(cause) => format!("{} {cause}", part.text),
+        }
     }
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.

@@ -2,7 +2,6 @@
 
 use super::WhatIf;
 use crate::Session;
-use crate::lesson::telling::Telling;
 use what_if::{Clashes, FaultTexts, NoChange, limit_notice};
 
 const SIDE_EFFECT: &str = "Side effect:";
@@ -24,16 +23,13 @@ impl WhatIf {
         self.remarks.iter().filter(|it| session.reveals(it.event) && !is_told(it)).collect()
     }
 
-    pub(super) fn find_remarks(&self, texts: FaultTexts, telling: &Telling) -> Vec<Remark> {
+    pub(super) fn find_remarks(&self, texts: FaultTexts) -> Vec<Remark> {
         if let Some(text) = limit_notice(texts.trace, &self.edits) {
             return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
         }
         let mut all = Vec::from_iter(self.why_no_change(texts));
-        all.extend(self.idle_faults(texts));
         if let Some(clashes) = Clashes::new(texts, &self.edits) {
-            // A chapter that does not fit has a part for it.
-            let omission = clashes.omission().filter(|_| telling.fits);
-            for clash in clashes.early_repairs().into_iter().chain(omission) {
+            for clash in clashes.early_repairs().into_iter().chain(clashes.omission()) {
                 all.push(Remark { lead: SIDE_EFFECT, text: clash.text, event: clash.event });
             }
             for repair in &self.edits.faults {
@@ -43,23 +39,6 @@ impl WhatIf {
             }
         }
         all
-    }
-
-    /// Names those of several faults that no changed request can come from.
-    fn idle_faults(&self, texts: FaultTexts) -> Option<Remark> {
-        let faults = Vec::from_iter(self.edits.faults.iter().filter(|it| !it.is_repair()));
-        let is_needed = faults.len() > 1 && self.rows.iter().any(|row| row.is_changed);
-        let baseline = self.edits.baseline.as_deref().filter(|_| is_needed)?;
-        // A late fault has its own notice.
-        let timely = &faults[..faults.len() - usize::from(self.is_late)];
-        let idle = timely.iter().filter_map(|fault| NoChange { texts, baseline }.idleness(fault));
-        let reasons: Vec<String> = idle.collect();
-        let lead = match reasons.len() {
-            0 => return None,
-            1 => "One fault affects no request:",
-            _ => "Some faults affect no request:",
-        };
-        Some(Remark { lead, text: reasons.join(" "), event: texts.trace.last() })
     }
 
     fn why_no_change(&self, texts: FaultTexts) -> Option<Remark> {

@@ -1,15 +1,15 @@
-//! Selects the rows of the **What if** card, their order, and those whose causes are shown.
+//! Builds the rows of the **What if** card, and selects those that are shown with their causes.
 
 use super::WhatIf;
+use crate::Session;
 use crate::lesson::telling::{Harm, Outcome, Telling};
 use crate::run::trace::Source;
-use crate::sim::sorted::sort_by_key;
-use crate::{Action, Session};
 use std::cmp::Ordering;
 use what_if::{Comparison, Edits, FaultTexts, is_lasting, row_in, sent_just_before};
 
-const ROWS_MAX: usize = 4;
-const PRESENTED_ROWS_MAX: usize = 2;
+/// Number of rows up to which the card adds less important ones, in the column and on a slide.
+const USUAL_ROWS: usize = 4;
+const PRESENTED_ROWS: usize = 2;
 /// The cell of a request that only the other run has.
 const NOT_MADE: &str = "Not made";
 
@@ -21,6 +21,8 @@ pub struct Row {
     pub usual: String,
     pub now: String,
     pub is_changed: bool,
+    /// Whether a part tells its result, and leaves the cause to the card.
+    pub is_told: bool,
     pub trend: Trend,
     /// Whether the result is wrong or missing even without the change.
     pub usually_fails: bool,
@@ -66,12 +68,12 @@ impl Trend {
     }
 }
 
-/// Returns the rows for `edits`. `violation` is the event that newly breaks a guarantee.
+/// Returns the rows for `edits`, in the pattern's order.
 pub(super) fn table(
     comparison: &Comparison,
     edits: &Edits,
     texts: FaultTexts,
-    violation: Option<u32>,
+    telling: &Telling,
 ) -> Vec<Row> {
     let onset = edits.onset();
     // A request without an outcome of its own may still be under way after the last one.
@@ -82,7 +84,8 @@ pub(super) fn table(
     for outcome in &comparison.now {
         let Some(row) = &outcome.row else { continue };
         let is_changed = comparison.is_changed(outcome);
-        if is_changed || (shows_unchanged && outcome.event >= since) {
+        let is_told = telling.parts.iter().any(|part| part.rows.contains(&row.key));
+        if is_changed || is_told || (shows_unchanged && outcome.event >= since) {
             let trend = Trend::between(comparison.usual_harm(&row.key), outcome.harm);
             rows.push(Row {
                 key: row.key.clone(),
@@ -90,6 +93,7 @@ pub(super) fn table(
                 usual: row_in(&comparison.usual, &row.key).map_or(NOT_MADE, |it| &it.cell).into(),
                 now: row.cell.clone(),
                 is_changed,
+                is_told,
                 trend: if is_changed { trend } else { Trend::Same },
                 usually_fails: usually_fails(&row.key),
                 fails: outcome.harm.failures > 0,
@@ -106,15 +110,13 @@ pub(super) fn table(
             usual: row.cell.clone(),
             now: NOT_MADE.to_string(),
             is_changed: true,
+            is_told: false,
             trend: Trend::Different,
             usually_fails: usually_fails(&row.key),
             fails: false,
             event: texts.trace.last(),
             cause: why_not_made(edits, texts),
         });
-    }
-    while rows.len() > ROWS_MAX {
-        rows.remove(least_important(comparison, &rows, violation));
     }
     rows
 }
@@ -147,76 +149,32 @@ fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
     }
 }
 
-/// Keeps each row about the final state covered until the part that tells it.
-pub(super) fn wait_for_parts(rows: &mut [Row], comparison: &Comparison, telling: &Telling) {
-    for row in rows {
-        let is_lasting = row_in(&comparison.now, &row.key).is_some_and(|it| it.is_lasting);
-        let part = telling.parts.iter().find(|part| is_lasting && part.rows.contains(&row.key));
-        row.event = part.map_or(row.event, |part| part.event);
-    }
-}
-
-/// Returns the index of the last unchanged row. If all have changed, lasting harm and the request
-/// that breaks a guarantee outrank the last request.
-fn least_important(comparison: &Comparison, rows: &[Row], violation: Option<u32>) -> usize {
-    let is_request = |row: &Row| row_in(&comparison.now, &row.key).is_none_or(|it| !it.is_lasting);
-    let unchanged = rows.iter().rposition(|row| !row.is_changed);
-    let request = rows.iter().rposition(|row| is_request(row) && Some(row.event) != violation);
-    unchanged.or(request).unwrap_or(rows.len() - 1)
-}
-
 impl Row {
-    /// Whether a part of the story tells this row's result and cause.
-    pub fn has_own_part(&self, session: &Session) -> bool {
-        self.own_part(session).is_some()
-    }
-
-    /// Returns the action of **Show me**. The parts of several rows can share an event.
-    pub fn show(&self, session: &Session) -> Action {
-        match self.own_part(session).and_then(|id| session.link_to_part(id)) {
-            Some(link) => Action::Open(Box::new(link)),
-            None => Action::Go(self.event),
-        }
-    }
-
-    /// Whether the current part tells this row's result and cause.
-    pub fn is_being_told(&self, session: &Session) -> bool {
-        session.part().is_some_and(|part| part.rows.contains(&self.key))
-    }
-
-    /// Whether the current part has revealed this row, or tells it.
+    /// Whether the current part has revealed this row.
     pub fn is_news(&self, session: &Session) -> bool {
-        session.reveals(self.event) && (!self.is_past(session) || self.is_being_told(session))
-    }
-
-    /// Whether the story has moved on from the part that revealed this row.
-    fn is_past(&self, session: &Session) -> bool {
         let since = self.event..session.cursor;
-        session.trace.beats.iter().filter_map(|part| part.at).any(|event| since.contains(&event))
+        let mut parts = session.trace.beats.iter().filter_map(|part| part.at);
+        session.reveals(self.event) && !parts.any(|event| since.contains(&event))
     }
 
-    fn own_part(&self, session: &Session) -> Option<&'static str> {
-        let mut parts = session.chapter()?.1.parts.iter();
-        Some(parts.find(|part| part.rows.contains(&self.key) && part.event == self.event)?.id)
+    /// Whether the reader needs its cause to understand the run.
+    pub fn is_essential(&self) -> bool {
+        self.is_changed || self.is_told
     }
 }
 
 impl WhatIf {
-    /// Returns the rows that the page has room for. A slide prefers changed ones. A changed row
-    /// moves up once it is revealed, because its place would give it away. The newest is nearest
-    /// to the story's text.
+    /// Returns the rows that are shown until the reader asks for all. The column has every
+    /// essential row, and a slide has room only for those that a part tells.
     pub fn shown_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows: Vec<&Row> = self.rows.iter().collect();
-        while session.is_presented() && rows.len() > PRESENTED_ROWS_MAX {
-            rows.remove(rows.iter().rposition(|row| !row.is_changed).unwrap_or(rows.len() - 1));
+        let room = if session.is_presented() { PRESENTED_ROWS } else { USUAL_ROWS };
+        while rows.len() > room {
+            let minor = rows.iter().rposition(|row| !row.is_essential());
+            let untold = rows.iter().rposition(|row| session.is_presented() && !row.is_told);
+            let Some(index) = minor.or(untold) else { break };
+            rows.remove(index);
         }
-        sort_by_key(&mut rows, |row| {
-            if row.is_changed && session.reveals(row.event) {
-                u32::from(!row.is_news(session)) + u32::from(!row.is_being_told(session))
-            } else {
-                u32::MAX
-            }
-        });
         rows
     }
 
@@ -233,27 +191,16 @@ impl WhatIf {
         }
     }
 
-    /// Returns the rows whose causes are open: the changed ones, unless the current part tells
-    /// that cause. A slide or an embed has room for only one.
+    /// Returns the rows whose causes are open: the essential ones that are revealed, or else the
+    /// latest one of the current part.
     pub fn explained_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows = self.shown_rows(session);
-        rows.retain(|row| row.is_changed && session.reveals(row.event));
-        if rows.is_empty() || session.is_presented() || session.embedded() {
-            return Vec::from_iter(self.explained_row(session));
+        rows.retain(|row| session.reveals(row.event) && !row.cause.is_empty());
+        if rows.iter().any(|row| row.is_essential()) {
+            rows.retain(|row| row.is_essential());
+            return rows;
         }
-        rows.retain(|row| !row.cause.is_empty() && !row.is_being_told(session));
-        rows
-    }
-
-    /// Returns the latest revealed row whose cause the story does not tell. A changed row outranks
-    /// the others, whose causes show for one part only.
-    pub fn explained_row(&self, session: &Session) -> Option<&Row> {
-        let revealed =
-            self.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
-        // A part that has waited for the answer to a question is later than its row.
-        let is_told = |row: &Row| row.has_own_part(session) || row.is_being_told(session);
-        let untold = revealed.filter(|row| !row.cause.is_empty() && !is_told(row));
-        let current = untold.filter(|row| row.is_changed || !row.is_past(session));
-        current.rev().max_by_key(|row| (row.is_changed, row.event))
+        let news = rows.into_iter().filter(|row| row.is_news(session));
+        Vec::from_iter(news.rev().max_by_key(|row| row.event))
     }
 }

@@ -113,9 +113,16 @@ fn waits(facts: &Facts, service: NodeId) -> Vec<Wait> {
     all
 }
 
+/// Returns what stops `service` at the instant of the event `from`. A crash outweighs a pause that
+/// begins at the same time.
+fn stop_at(facts: &Facts, service: NodeId, from: u32) -> Option<Trouble> {
+    let trace = facts.run.trace;
+    facts.trouble(service, from, trace.event_at(trace.record(from).time))
+}
+
 /// Returns the opening of a sentence about the service's clients, which says how `wait` begins.
 fn occasion(facts: &Facts, Wait { service, from, .. }: Wait) -> String {
-    let what = match facts.trouble(service, from, from) {
+    let what = match stop_at(facts, service, from) {
         _ if facts.trouble(GATEWAY, from, from).is_some() => "is out of reach, like every service",
         _ if facts.is_on_standby(service, from + 1) => "depends on the standby",
         Some(Trouble::Crash) => "has crashed",
@@ -148,8 +155,7 @@ fn several_causes(facts: &Facts, waits: &[Wait]) -> String {
             || open_alarm(facts, wait.service, wait.from)
                 .is_some_and(|alarm| holdup(facts, Order::Failover, &alarm, wait.to).is_some())
     };
-    let state =
-        |it: &Wait| facts.trouble(it.service, it.from, it.from).map_or("replaced", Trouble::state);
+    let state = |it: &Wait| stop_at(facts, it.service, it.from).map_or("replaced", Trouble::state);
     let [first, last] = [&waits[0], &waits[waits.len() - 1]].map(state);
     match waits.iter().rfind(has_other_cause) {
         Some(wait) => format!("A further fault adds to their wait. {}", cause(facts, *wait)),
@@ -180,7 +186,7 @@ fn cause(facts: &Facts, wait: Wait) -> String {
 
 /// Says from when the silence behind `alarm` counts, if its service stops at `outage`.
 fn silence_start(facts: &Facts, alarm: &Alarm, outage: u32) -> String {
-    let kind = match facts.trouble(alarm.service, outage, outage) {
+    let kind = match stop_at(facts, alarm.service, outage) {
         Some(Trouble::Crash) => "crash",
         Some(Trouble::Pause) => "pause",
         None => "outage",
@@ -205,7 +211,7 @@ fn slow_failover(facts: &Facts, Wait { service, from, to }: Wait) -> String {
     let blindness = facts.trouble(MONITOR, from, alarm.map_or(to, |alarm| alarm.at));
     let is_unknown = !facts.settings.is_enabled(Line::FirstHeartbeat)
         && facts.last_heartbeat_of(service, from).is_none();
-    let state = facts.trouble(service, from, from).map_or("starting", Trouble::state);
+    let state = stop_at(facts, service, from).map_or("starting", Trouble::state);
     let stopped = format!("{} was {state}", name(service));
     match (alarm, blindness.map(Trouble::state)) {
         (Some(_), Some(state)) => {

@@ -8,9 +8,9 @@ use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Message, Note};
 use crate::kit::words::{capitalize, dollars};
 use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending};
+use crate::run::trace::{self, Ending, StretchKind};
 use crate::scene::format::price;
-use crate::sim::Time;
+use crate::sim::{NodeId, Time};
 use crate::story::Run;
 use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
@@ -79,12 +79,14 @@ fn proceeds(run: &Run, start: u32, ending: Ending, holdup: Option<Obstacle>) -> 
     let Ending::Arrived(event) = ending else { return None };
     let (_, note) = first_note(run, event, &|_| true).filter(|(at, _)| *at == event)?;
     let &Note::Sold { shares, expected, paid, ref answer, .. } = note else { return None };
-    let source = run.settings.source_of(run.trace.record(run.trace.record(event).cause?).node?);
+    let feed = run.trace.record(run.trace.record(event).cause?).node?;
+    let source = run.settings.source_of(feed);
     let (origin, lag) = price_origin(run, answer, source, start)?;
     let wait = holdup.map(|it| format!("she waits, because {}.", clause(run, it, event)));
     let lag = lag.filter(|_| paid != expected);
     let lag = lag.map(|it| format!("her price is behind because {}.", clause(run, it, event)));
-    let fault = wait.or(no_fall(run, event)).or(lag);
+    let standstill = standstill(run, feed, event).filter(|_| paid != expected);
+    let fault = wait.or(no_fall(run, event)).or(lag).or(standstill);
     let fault = fault.map(|it| format!(" {}", capitalize(&it))).unwrap_or_default();
     let mut cause = format!("She relies on {} from {origin}", price(expected));
     if paid == expected {
@@ -125,4 +127,14 @@ fn price_origin(
         Origin::Cache => ("the engine's cache".to_string(), None),
         _ => (noun(run, read.from), lag),
     })
+}
+
+/// Says so if `feed` has been stopped before `event` for long enough to miss a change of prices.
+fn standstill(run: &Run, feed: NodeId, event: u32) -> Option<String> {
+    let stops = [StretchKind::Down(feed), StretchKind::Paused(feed)];
+    let mut own = run.trace.stretches.iter().filter(|it| stops.contains(&it.kind));
+    let is_long = |from, to| to < event && run.span(from, to) >= run.settings.tick;
+    let stop = own.find(|it| it.to.is_some_and(|to| is_long(it.from, to)))?;
+    let obstacle = outage(run.trace, feed, stop.from, stop.from)?;
+    Some(format!("the live price stood still while {}.", clause(run, obstacle, event)))
 }

@@ -138,7 +138,7 @@ pub(super) fn why_unwritten(run: &Run, stale: Clinics, all: &[Request], event: u
         (paused, format!("{} paused", subject(paused, "is", "are"))),
         (unsent, format!("the write was not sent to {}", named(unsent))),
         (unhindered, format!("{} did not keep the write", named(unhindered))),
-        (down, format!("{} down during the write", subject(down, "was", "were"))),
+        (down, format!("{} crashed before the write could arrive", named(down))),
     ]);
     format!("{}.", capitalize(&why))
 }

@@ -3,7 +3,7 @@
 use super::obstacles::{skipped_line, skipped_rule};
 use super::{Transaction, sentences};
 use crate::engine::algorithm::Line;
-use crate::engine::message::{Note, Why};
+use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, account, node};
 use crate::kit::words::capitalize;
@@ -28,7 +28,7 @@ impl Transaction<'_> {
         let end = self.last_change();
         let mut commits = self.decisions(Decision::Commit);
         commits.retain(|(event, ..)| *event <= end);
-        let detour = commits.iter().find_map(|&(_, by, why)| match why {
+        let detour = commits.iter().find_map(|&(event, by, why)| match why {
             Why::Terminated if by != COORDINATOR => Some(format!(
                 "{} hears no decision and takes over. It commits, because PRECOMMIT shows that \
                  all voted yes.",
@@ -40,6 +40,9 @@ impl Transaction<'_> {
             ),
             Why::Told(peer) if peer != COORDINATOR => {
                 Some(format!("COMMIT comes from {} instead of the coordinator.", node(peer)))
+            }
+            Why::Told(_) if self.is_answer_to_question(event) => {
+                Some(format!("{} asks for the decision, and the answer is COMMIT.", node(by)))
             }
             _ => None,
         });
@@ -58,6 +61,14 @@ impl Transaction<'_> {
             "Every node votes yes and receives COMMIT."
         };
         cause.to_string()
+    }
+
+    /// Whether the decision that a node applies at `event` is the reply to a question of its own.
+    fn is_answer_to_question(&self, event: u32) -> bool {
+        let trace = self.run.trace;
+        let sending = trace.record(event).cause.map(|cause| trace.record(cause));
+        let received = sending.and_then(|record| record.message);
+        received.is_some_and(|id| matches!(self.run.end.payloads[id as usize], Message::Ask { .. }))
     }
 
     pub(super) fn why_aborted(&self) -> String {

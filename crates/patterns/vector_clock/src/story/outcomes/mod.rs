@@ -11,7 +11,8 @@ use crate::engine::message::Note;
 use crate::engine::slot::likes;
 use crate::kit::words::capitalize;
 use crate::lesson::telling::{Obstacle, Outcome};
-use crate::sim::{NodeId, Span};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{NodeId, Span, Status};
 use pieces::causes;
 
 /// The shortest delay that a user notices.
@@ -19,7 +20,10 @@ const NOTICED: Span = Span::ms(100);
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let taps = taps::find(run);
-    let mut all = Vec::from_iter(run.settings.ids().map(|id| phones::outcome(run, &taps, id)));
+    let mut ids = Vec::from_iter(run.settings.ids());
+    // A wrong count says more than the phone of a stopped server, so it comes first.
+    sort_by_key(&mut ids, |id| u32::from(run.end.status(*id) != Status::Up));
+    let mut all = Vec::from_iter(ids.into_iter().map(|id| phones::outcome(run, &taps, id)));
     all.extend(taps::outcome(run, &taps));
     all.push(servers(run, &taps));
     all.extend(comments(run));

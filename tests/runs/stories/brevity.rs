@@ -1,0 +1,140 @@
+//! Checks that a changed chapter says each thing once: a part tells what happened, and the
+//! **What if** card tells why.
+
+use super::changes::{at, ids, text};
+use super::open;
+use patternscope::lesson::telling::ToldPart;
+use patternscope::session::{Action, Session};
+use test_catalog::{catalog, has_quotas};
+use testing::page::send;
+
+/// Returns the parts of the run itself from its first fault on, without further runs.
+fn from_the_fault(session: &Session, event: u32) -> Vec<&ToldPart> {
+    let parts = session.chapter().unwrap().1.parts.iter();
+    let own = parts.filter(|part| part.further_run("").is_none());
+    own.skip_while(|part| part.event < event).collect()
+}
+
+fn is_added(part: &ToldPart) -> bool {
+    part.id.starts_with("fault-added") || part.id.starts_with("other-")
+}
+
+fn words(part: &ToldPart) -> usize {
+    part.title.split(' ').count() + part.text.split(' ').count()
+}
+
+fn median(mut values: Vec<usize>) -> usize {
+    values.sort();
+    values[values.len() / 2]
+}
+
+/// Crashes a running node at the chapter's middle part, preferably the one that acts there.
+fn crashed_halfway(start: &Session) -> Session {
+    let stops = start.stops();
+    let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].at));
+    let cast = &start.trace.cast;
+    let acting = start.trace.record(before.cursor).node.map(|node| &cast[node.index()]);
+    let crash = |code: &str| send(&catalog(), &before, Action::AddAct(format!("crash.{code}")));
+    let mut all = acting.into_iter().chain(cast).map(|actor| crash(&actor.code));
+    all.find(Session::has_what_if).unwrap()
+}
+
+#[test]
+fn after_a_crash_in_each_chapter_the_story_is_short_and_the_card_has_the_causes() {
+    let mut part_counts = Vec::new();
+    let mut word_counts = Vec::new();
+    let mut changed_rows = 0;
+    for lesson in catalog().iter().filter(|it| has_quotas(it.about().name)) {
+        for chapter in lesson.storyboard().unwrap().chapters {
+            let crashed = crashed_halfway(&open(chapter.link(lesson.about().name)));
+            let story = crashed.printed_story();
+            let parts = from_the_fault(&crashed, crashed.cursor);
+            part_counts.push(parts.len());
+            word_counts.push(parts.iter().map(|part| words(part)).sum());
+            assert!(parts.iter().filter(|part| is_added(part)).count() <= 3, "{story}");
+            let card = crashed.what_if().unwrap();
+            for row in card.rows.iter().filter(|row| !row.cause.is_empty()) {
+                let repeats = |id: &str| text(&crashed, id).contains(&row.cause);
+                assert!(!parts.iter().any(|part| repeats(part.id)), "{story}");
+            }
+            let end = crashed.update(&catalog(), Action::Go(parts.last().unwrap().event));
+            for row in card.rows.iter().filter(|row| row.is_changed) {
+                changed_rows += 1;
+                assert!(card.explained_rows(&end).contains(&row), "{}: {story}", row.subject);
+                assert!(row.event <= end.cursor, "{}: {story}", row.subject);
+            }
+        }
+    }
+    assert_eq!(part_counts.len(), 45);
+    assert!(changed_rows >= 45, "only {changed_rows} rows change");
+    let [parts, words] = [part_counts, word_counts].map(median);
+    assert!(parts <= 3 && words <= 75, "the median is {parts} parts and {words} words");
+}
+
+#[test]
+fn only_the_first_and_the_last_change_get_a_part() {
+    let crashed = at("caching?chapter=2&do=0.crash.D");
+    let mut changes: Vec<u32> = crashed.what_if().unwrap().rows.iter().map(|it| it.event).collect();
+    changes.sort();
+    changes.dedup();
+    assert!(changes.len() > 2);
+    let parts = crashed.chapter().unwrap().1.parts.iter();
+    let results = parts.filter(|part| part.id.starts_with("other-course")).map(|part| part.event);
+    assert!(results.eq([changes[0], changes[changes.len() - 1]]), "{}", crashed.printed_story());
+}
+
+#[test]
+fn a_result_at_the_event_of_its_fault_joins_that_part() {
+    let crashed = at("quorum?chapter=2&do=26411us.crash.D");
+    assert!(text(&crashed, "fault-added").ends_with("Doctor 2 cannot open the chart."));
+    assert!(!ids(&crashed).contains(&"other-course-2"));
+}
+
+#[test]
+fn a_chapters_part_about_the_crash_replaces_the_general_one() {
+    let holder = at("lease?chapter=2&do=2500ms.crash.A");
+    assert!(ids(&holder).contains(&"holder-crashes") && !ids(&holder).contains(&"fault-added"));
+    assert!(ids(&at("lease?chapter=2&do=2500ms.crash.B")).contains(&"fault-added"));
+}
+
+#[test]
+fn a_chapter_that_stops_early_keeps_the_request_with_its_lesson() {
+    let end = at("isolation?chapter=1&do=220ms.crash.A").update(&catalog(), Action::End);
+    let card = end.what_if().unwrap();
+    let lesson = card.explained_rows(&end).into_iter().find(|it| it.cause.contains("dirty read"));
+    assert!(lesson.is_some_and(|row| row.is_told && !row.is_changed), "{}", end.printed_story());
+}
+
+#[test]
+fn a_wrong_count_is_told_rather_than_the_phone_of_the_crashed_server() {
+    let crashed = at("vector-clock?chapter=2&do=12ms.crash.S1");
+    assert!(crashed.trace.beats.iter().any(|part| part.text.contains("Server 2 ends with")));
+}
+
+#[test]
+fn a_result_keeps_its_cause_wherever_there_is_no_card() {
+    let crashed = at("2pc?chapter=2&do=37919us.crash.C");
+    let row = &crashed.what_if().unwrap().rows[0];
+    let part = crashed.trace.beats.iter().find(|part| part.name == "other-course").unwrap();
+    assert_eq!(part.text, "The transfer never finishes.");
+    assert_eq!(crashed.text_without_card(part), format!("{} {}", part.text, row.cause));
+    let unrepaired = at("quorum?read_repair=off&note=chapter.2");
+    assert!(text(&unrepaired, "other-settings").contains("Read repair"));
+}
+
+#[test]
+fn a_stored_link_to_a_removed_part_keeps_its_event() {
+    let link = "2pc?chapter=2&do=37919us.crash.C";
+    for event in 1..=at(link).trace.last() {
+        for number in 1..=2 {
+            let stored = at(&format!("{link}&at={event}.{number}"));
+            assert_eq!((stored.cursor, stored.complaints().count()), (event, 0));
+        }
+    }
+}
+
+#[test]
+fn a_fault_at_the_time_of_a_part_follows_that_part() {
+    let crashed = ids(&at("leader-follower?chapter=3&do=310ms.crash.Ben"));
+    assert_eq!(crashed[1..3], ["fails-too-soon", "fault-added"]);
+}

@@ -1,5 +1,5 @@
 //! The frames of a film, which is an exported GIF or video, and the limit on its length. The
-//! session chooses the clips, their words and their pace (`crates/session/src/playback/footage.rs`).
+//! session chooses the clips and their pace (`crates/session/src/playback/footage.rs`).
 
 use patternscope::draw::Scene;
 use patternscope::run::Trace;

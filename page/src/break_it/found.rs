@@ -1,7 +1,7 @@
 //! The box that explains a run that **Break it** found, and offers its remedy. It starts the run's
 //! story when that opens, and appears once the story is told. In free play, it leads to that story.
 
-use super::risk::missing_rules;
+use crate::algorithm::optional_rules::rules_off;
 use crate::browser::href;
 use crate::drawer::{Change, use_drawer};
 use crate::panel::Panel;
@@ -13,7 +13,7 @@ use crate::widgets::scroll::scroll_into_view;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::found_run::story_link;
-use patternscope::session::{Action, Time};
+use patternscope::session::{Action, Session, Time};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -29,11 +29,7 @@ pub fn Found(panel: &Panel) -> Html {
             let at = Some(time.max(Time(1)).exact().to_string());
             story_link(lesson, &Link { at, ..session.link.clone() })
         });
-        let mut run = session.found_run(lesson)?;
-        if let Some(rules) = missing_rules(session).filter(|_| session.found_time().is_some()) {
-            run.text = format!("{} {}", rules.text, run.text);
-        }
-        Some((run, session.remedy(lesson), story))
+        Some((session.found_run(lesson)?, session.remedy(lesson), story))
     });
     use_start(panel, experiment);
     let is_story = session.tells_finding();
@@ -45,7 +41,9 @@ pub fn Found(panel: &Panel) -> Html {
     let plain = Link { notes: Vec::new(), ..session.link.clone() };
     html! {
         <section class="found" aria-label="Result of Break it" data-test="found">
-            <div role="status"><h2>{ &run.title }</h2><p>{ prose(&run.text) }</p></div>
+            <div role="status">
+                <h2>{ &run.title }</h2><p>{ prose(&run.text) }</p>{ missing_rule(session) }
+            </div>
             if !is_story {
                 <button class="button square small bare" aria-label="Dismiss"
                     onclick={panel.on(Action::Open(Box::new(plain)))}>{ icon("cross") }</button>
@@ -65,6 +63,18 @@ pub fn Found(panel: &Panel) -> Html {
                 }
             </p>
         </section>
+    }
+}
+
+/// Explains the first rule that is off in a run that fails.
+fn missing_rule(session: &Session) -> Html {
+    let story = catalog().get(&session.link.pattern).and_then(|lesson| lesson.story());
+    let rule = rules_off(session).into_iter().find_map(|line| story?.rule_off(line.id));
+    html! {
+        if let Some(rule) = rule.filter(|_| session.found_time().is_some()) {
+            <p data-test="found-rule">
+                <b>{ format!("{}. ", rule.title) }</b>{ prose(rule.text) }</p>
+        }
     }
 }
 

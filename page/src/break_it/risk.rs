@@ -49,7 +49,7 @@ fn not_guaranteed(verdict: &Verdict) -> String {
 
 /// The guarantee that a switched-off rule protects stays promised, so that its violation is blamed
 /// on the rule.
-pub(super) fn missing_rules(session: &Session) -> Option<Risk> {
+fn missing_rules(session: &Session) -> Option<Risk> {
     let lines = rules_off(session);
     lines.iter().find(|line| line.rule.is_some())?;
     let mut names: Vec<String> = lines.iter().map(|line| rule_name(session, line)).collect();

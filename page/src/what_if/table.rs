@@ -63,15 +63,19 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
             }));
         })
     };
-    let row = |(index, row): (usize, &Row)| {
-        if session.reveals(row.event) {
-            revealed(session, row, explained, toggle(index, row))
-        } else {
-            covered(panel, row)
-        }
-    };
     let is_complete = completed.as_ref() == Some(card);
     let rows = if is_complete { card.0.rows.iter().collect() } else { card.0.shown_rows(session) };
+    let is_open = |row: &Row| session.reveals(row.event) && explained.contains(&row.key);
+    let row = |(index, row): (usize, &&Row)| {
+        if !session.reveals(row.event) {
+            return covered(panel, row);
+        }
+        // Rows with one cause share it, below the last of them.
+        let is_shared =
+            rows.get(index + 1).is_some_and(|next| is_open(next) && next.cause == row.cause);
+        let cause = Some(row.cause.as_str()).filter(|_| is_open(row) && !is_shared);
+        revealed(session, row, (explained, cause), toggle(index, row))
+    };
     let has_more = rows.len() < card.0.rows.len();
     let complete = completed.setter();
     let all = card.clone();
@@ -83,7 +87,7 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
                     for label in card.0.column_labels() { <th scope="col">{ label }</th> }
                 </tr>
             </thead>
-            { for rows.into_iter().enumerate().map(row) }
+            { for rows.iter().enumerate().map(row) }
             if has_more {
                 <tfoot>
                     <tr>
@@ -126,7 +130,7 @@ fn covered(panel: &Panel, row: &Row) -> Html {
 fn revealed(
     session: &Session,
     row: &Row,
-    explained: &[String],
+    (explained, cause): (&[String], Option<&str>),
     toggle: Callback<MouseEvent>,
 ) -> Html {
     let has_cause = !row.cause.is_empty();
@@ -161,8 +165,8 @@ fn revealed(
                     </div>
                 </td>
             </tr>
-            if is_explained && has_cause {
-                <tr><td class="cause" colspan="3">{ prose(&row.cause) }</td></tr>
+            if let Some(cause) = cause.filter(|_| has_cause) {
+                <tr><td class="cause" colspan="3">{ prose(cause) }</td></tr>
             }
         </tbody>
     }

@@ -183,3 +183,24 @@ fn a_decision_that_a_node_has_asked_for_is_named() {
     let delayed = row(&at("2pc?chapter=2&do=47919us.delay.C-N1.2.20ms"), "The transfer").cause;
     assert!(!delayed.contains("asks"), "{delayed}");
 }
+
+#[test]
+fn a_question_closes_once_the_script_has_done_what_it_announces() {
+    // The coordinator restarts at event 7, and the delay takes effect at event 8.
+    let link = "2pc?chapter=1&do=15ms.delay.C-N1.2.200ms";
+    assert!(at(&format!("{link}&at=6")).question().is_some());
+    assert!(at(&format!("{link}&at=8")).question().is_none());
+}
+
+#[test]
+fn a_message_that_is_dropped_twice_is_told_once() {
+    let session = at("vector-clock?chapter=3&do=0.drop.S1-S2.1~0.drop.S1-S2.1");
+    let parts = session.trace.beats.iter().filter(|part| part.name.starts_with("fault-added"));
+    assert_eq!(parts.count(), 1);
+}
+
+#[test]
+fn another_price_is_not_better_for_coming_sooner() {
+    let look = row(&at("caching?chapter=2&do=520ms.pause.D"), "Ana's second look");
+    assert!(look.is_changed && look.trend.word() == "different", "{look:?}");
+}

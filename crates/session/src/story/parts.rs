@@ -43,11 +43,21 @@ impl Session {
 
     /// Whether `part` is current: the cursor has reached its event, but no later event that has a
     /// part. Parts that share an event are all current. A part about a fault does not count, so a
-    /// reader can crash a node and then answer the question.
+    /// reader can crash a node and then answer the question, unless the script has gone on by then.
     pub(crate) fn is_current_part(&self, part: &NarratedPart) -> bool {
         let now = self.beat_now().and_then(|now| now.at);
         let mut others = self.trace.beats.iter().filter(|other| !is_about_faults(other));
         let is_over = others.any(|other| part.at < other.at && other.at <= now);
-        part.at.is_some_and(|at| at <= self.cursor) && !is_over
+        let is_outdated =
+            part.at.zip(now).is_some_and(|(at, now)| self.script_acts_between(at, now));
+        part.at.is_some_and(|at| at <= self.cursor) && !is_over && !is_outdated
+    }
+
+    /// Whether a changed chapter makes a request or a fault of its own between two events.
+    fn script_acts_between(&self, earlier: u32, later: u32) -> bool {
+        let Some(edits) = self.place.edits() else { return false };
+        let is_readers = |event: u32| edits.faults.iter().any(|fault| fault.injected == event);
+        let mut events = self.trace.acts.iter().filter_map(|act| act.event);
+        events.any(|event| earlier < event && event < later && !is_readers(event))
     }
 }

@@ -31,6 +31,10 @@ pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
 /// Returns the figures in the cells of both rows, if they differ by more than their tolerance.
 fn shown_amounts(usual: &Row, now: &Row) -> Option<[u64; 2]> {
     let (before, after) = usual.measure.zip(now.measure).filter(|(it, _)| !it.is_wait)?;
+    // Another result, such as another price, is not better for coming sooner.
+    if after.amount < before.amount && now.value != now.cell {
+        return None;
+    }
     let amounts = [before.amount, after.amount];
     (before.amount.abs_diff(after.amount) > before.tolerance).then_some(amounts)
 }

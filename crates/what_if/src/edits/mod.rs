@@ -159,7 +159,8 @@ impl Edits {
             if is_request(lesson, &addition.act) {
                 self.depart_at(planned.event.unwrap_or(addition.event + 1));
                 self.requests.push(addition);
-            } else if planned.event.is_some() && planned.void.is_none() {
+            } else if planned.event.is_some() && planned.void.is_none() && !self.repeats(&addition)
+            {
                 self.faults.push(addition);
             } else {
                 self.idle.push(addition);
@@ -169,6 +170,11 @@ impl Edits {
         for (time, _) in missing.into_iter().filter_map(|text| split_time(text)) {
             self.depart_at_time(trace, time);
         }
+    }
+
+    /// Whether an earlier fault does the same at the same event, as when a message is dropped twice.
+    fn repeats(&self, addition: &Addition) -> bool {
+        self.faults.iter().any(|fault| fault.act == addition.act && fault.event == addition.event)
     }
 
     /// Finds the lines of the default script that only one of the runs skips.

@@ -82,7 +82,8 @@ fn proceeds(run: &Run, start: u32, ending: Ending, holdup: Option<Obstacle>) -> 
     let feed = run.trace.record(run.trace.record(event).cause?).node?;
     let source = run.settings.source_of(feed);
     let (origin, lag) = price_origin(run, answer, source, start)?;
-    let wait = holdup.map(|it| format!("she waits, because {}.", clause(run, it, event)));
+    let effect = if paid == expected { "she waits" } else { "the price has time to move" };
+    let wait = holdup.map(|it| format!("{effect}, because {}.", clause(run, it, event)));
     let lag = lag.filter(|_| paid != expected);
     let lag = lag.map(|it| format!("her price is behind because {}.", clause(run, it, event)));
     let standstill = standstill(run, feed, event).filter(|_| paid != expected);

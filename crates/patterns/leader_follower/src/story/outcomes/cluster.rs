@@ -150,7 +150,7 @@ pub(super) fn followers(run: &Run) -> Outcome {
             .costing(idle as u64)
     };
     if let Some(cause) = why_leaderless(run) {
-        return row(total, cause).failed();
+        return row(total, format!("A follower needs a leader to keep up. {cause}")).failed();
     }
     let (leader, newest) = newest_leader(run.end.world);
     let mut causes = Vec::new();

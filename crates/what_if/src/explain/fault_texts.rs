@@ -1,7 +1,8 @@
 //! The title and the meaning of each fault or repair of the reader. The meaning is the pattern's
-//! if it has one, and otherwise one that is true in every pattern.
+//! if it has one, and otherwise one that is true in every pattern. Also words a message's fate.
 
 use super::clock_texts;
+use super::impact::keeps_state;
 use crate::edits::additions::Addition;
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::{AnyStory, Disturbance};
@@ -9,8 +10,9 @@ use crate::link::intervention::Act;
 use crate::link::intervention::Target::{self, Node};
 use crate::live::duration;
 use crate::run::Trace;
-use crate::run::trace::{Message, PlannedIntervention};
+use crate::run::trace::{Ending, Message, PlannedIntervention};
 use crate::sim::fault::MessageFault;
+use crate::sim::simulation::Loss;
 use crate::sim::time::NodeId;
 
 /// Maximum number of nodes that a text lists.
@@ -149,6 +151,35 @@ impl FaultTexts<'_> {
             return lost;
         }
         lost + " The other direction stays open, and neither side is told about the cut."
+    }
+
+    pub(super) fn loss(self, message: &Message) -> String {
+        let it = self.message(message);
+        let receiver = self.noun(message.name.to);
+        match message.ending {
+            Ending::Lost(_, Loss::Down) => format!("{it} is lost, because {receiver} is down."),
+            Ending::Lost(_, Loss::Cut) => {
+                format!("{it} is lost at the cut, on its way to {receiver}.")
+            }
+            _ => format!("{it} is lost on its way to {receiver}."),
+        }
+    }
+
+    /// Tells how a node reacts to the second copy of `message`, which arrives at `event`.
+    pub(super) fn repetition(self, event: u32, message: &Message) -> String {
+        let node = message.name.to;
+        let is_unmoved = keeps_state(self.trace, node, event);
+        let has_sequel = self.trace.records.iter().any(|it| it.cause == Some(event));
+        let sent = self.trace.record(event).sent.first();
+        let reaction = match sent.map(|id| self.quoted(&self.trace.letters[*id as usize])) {
+            Some(reply) if is_unmoved => format!("It sends {reply}, but its state stays the same."),
+            Some(reply) => format!("It reacts by sending {reply}."),
+            None if has_sequel => "It handles this copy too.".to_string(),
+            None if is_unmoved => "It ignores this copy.".to_string(),
+            None => "It sends no immediate reply.".to_string(),
+        };
+        let receiver = capitalize(&self.noun(node));
+        format!("{receiver} gets {} a second time. {reaction}", self.message(message))
     }
 
     /// Names a message with its sender.

@@ -3,7 +3,6 @@
 mod clock_texts;
 pub(crate) mod fault_texts;
 pub(crate) mod impact;
-mod message_texts;
 pub(crate) mod no_change;
 pub(crate) mod script_clashes;
 mod substitutes;

@@ -10,7 +10,6 @@ use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{PlannedIntervention, Stretch, StretchKind};
 use crate::sim::time::{NodeId, Span};
-use std::cell::OnceCell;
 use std::mem::discriminant;
 
 pub struct Clash {
@@ -25,35 +24,29 @@ pub struct Clashes<'t> {
     edits: &'t Edits,
     /// The intervals of the faults that are not the reader's.
     scripted: Vec<&'t Stretch>,
-    preempted: OnceCell<Vec<u32>>,
+    /// The events of the script's crashes and pauses of nodes that the reader has stopped already.
+    preempted: Vec<u32>,
 }
 
 impl<'t> Clashes<'t> {
-    /// Returns `None` unless the reader has added a fault.
-    pub fn new(texts: FaultTexts<'t>, edits: &'t Edits) -> Option<Clashes<'t>> {
-        let baseline = edits.baseline.as_deref().filter(|_| !edits.faults.is_empty())?;
+    /// Returns the clashes of the reader's faults and repairs, if there are any.
+    pub fn find(texts: FaultTexts<'t>, edits: &'t Edits) -> Vec<Clash> {
+        let baseline = edits.baseline.as_deref().filter(|_| !edits.faults.is_empty());
+        let Some(baseline) = baseline else { return Vec::new() };
         let trace = texts.trace;
         let mut scripted: Vec<&Stretch> = trace.stretches.iter().collect();
         for own in edits.faults.iter().filter_map(|fault| fault.stretch(trace)) {
             scripted.retain(|it| *it != own);
         }
-        Some(Clashes { texts, trace, baseline, edits, scripted, preempted: OnceCell::new() })
-    }
-
-    /// Returns the events of the script's crashes and pauses of nodes that the reader has stopped
-    /// already.
-    fn preempted(&self) -> &[u32] {
-        let find = || self.trace.acts.iter().filter_map(|act| self.preemption(act)).collect();
-        self.preempted.get_or_init(find)
-    }
-
-    /// Returns the script's repairs that come before their faults.
-    pub fn early_repairs(&self) -> Vec<Clash> {
-        self.trace.acts.iter().filter_map(|act| self.early_repair(act)).collect()
+        let mut it = Clashes { texts, trace, baseline, edits, scripted, preempted: Vec::new() };
+        it.preempted = trace.acts.iter().filter_map(|act| it.preemption(act)).collect();
+        let early_repairs = trace.acts.iter().filter_map(|act| it.early_repair(act));
+        let overreaches = edits.faults.iter().filter_map(|repair| it.overreach(repair));
+        early_repairs.chain(it.omission()).chain(overreaches).collect()
     }
 
     /// Says so if the reader's `repair` also ends a fault of the script.
-    pub fn overreach(&self, repair: &Addition) -> Option<String> {
+    fn overreach(&self, repair: &Addition) -> Option<Clash> {
         let is_ended = |it: &&Stretch| repair.is_repair() && it.to == Some(repair.event);
         let own =
             self.edits.faults.iter().filter_map(|it| it.stretch(self.trace)).find(is_ended)?;
@@ -63,16 +56,17 @@ impl<'t> Clashes<'t> {
         };
         let effect = if self.scripted().any(|it| is_ended(&it)) {
             "reconnects the whole network, so it also ends the chapter’s own cut"
-        } else if self.preempted().iter().any(is_covered) {
+        } else if self.preempted.iter().any(is_covered) {
             "brings back a node that the chapter would have stopped too"
         } else {
             return None;
         };
-        Some(format!("Your repair {effect}. That alone can change later results."))
+        let text = format!("Your repair {effect}. That alone can change later results.");
+        Some(Clash { event: repair.event, text })
     }
 
     /// Returns the first fault of the script that no longer happens.
-    pub fn omission(&self) -> Option<Clash> {
+    fn omission(&self) -> Option<Clash> {
         if self.edits.departure.is_some() || !self.trace.end.is_final() {
             return None;
         }
@@ -114,11 +108,10 @@ impl<'t> Clashes<'t> {
 
     /// Compares the numbers of faults of each kind, because a script may choose its node by role.
     fn omitted_fault(&self) -> Option<(u32, String)> {
-        let preempted = self.preempted().len();
         let is_omitted = |usual: &&Stretch| {
             let is_alike = |it: &&Stretch| discriminant(&it.kind) == discriminant(&usual.kind);
             let expected = self.baseline.stretches.iter().filter(is_alike).count();
-            self.scripted().filter(is_alike).count() + preempted < expected
+            self.scripted().filter(is_alike).count() + self.preempted.len() < expected
                 && self.scripted().all(|it| it.kind != usual.kind)
         };
         let usual = self.baseline.stretches.iter().rfind(is_omitted)?;

@@ -4,8 +4,6 @@ use super::WhatIf;
 use crate::Session;
 use what_if::{Clashes, FaultTexts, NoChange, limit_notice};
 
-const SIDE_EFFECT: &str = "Side effect:";
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
     /// The words before the text.
@@ -28,15 +26,8 @@ impl WhatIf {
             return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
         }
         let mut all = Vec::from_iter(self.why_no_change(texts));
-        if let Some(clashes) = Clashes::new(texts, &self.edits) {
-            for clash in clashes.early_repairs().into_iter().chain(clashes.omission()) {
-                all.push(Remark { lead: SIDE_EFFECT, text: clash.text, event: clash.event });
-            }
-            for repair in &self.edits.faults {
-                if let Some(text) = clashes.overreach(repair) {
-                    all.push(Remark { lead: SIDE_EFFECT, text, event: repair.event });
-                }
-            }
+        for clash in Clashes::find(texts, &self.edits) {
+            all.push(Remark { lead: "Side effect:", text: clash.text, event: clash.event });
         }
         all
     }

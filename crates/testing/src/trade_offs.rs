@@ -133,6 +133,19 @@ impl Subject {
         faults
     }
 
+    /// Whether `settings` are valid once a need's button has moved those that depend on them.
+    fn can_set(&self, query: &str, settings: &str) -> bool {
+        let asked = self.link(settings).params;
+        let changes: Vec<_> = asked.iter().map(|it| (it.0.as_str(), Some(it.1.as_str()))).collect();
+        let start = self.link(query);
+        let Ok(applied) = setting_change::apply(self.lesson, (&start, &start), &changes) else {
+            return false;
+        };
+        // The change clamps a value that is out of range, which would hide the mistake.
+        let link = changes.iter().fold(applied.link, |link, it| link.with_param(it.0, it.1));
+        self.lesson.params().resolve(&link.params).1.is_empty()
+    }
+
     fn picture_faults(&self, query: &str, name: &str) -> Vec<String> {
         let ((sheet, all), mut faults) = (self.measured(query, name, 1), Vec::new());
         let Some(now) = sheet.now else { return vec!["the present value has no cell".into()] };
@@ -150,8 +163,7 @@ impl Subject {
             }
         }
         for need in &sheet.picture.needs {
-            let link = self.link(&format!("{query}&{}", need.settings));
-            if !self.lesson.params().resolve(&link.params).1.is_empty() {
+            if !self.can_set(query, &need.settings) {
                 faults.push(format!("the settings for “{}” are invalid", need.title));
             }
         }

@@ -46,7 +46,7 @@ fn own_parts(trace: &Trace, event: Option<u32>) -> impl Iterator<Item = &Narrate
     trace.beats.iter().filter(move |part| part.at == event && part.name != ENDING)
 }
 
-/// Tells the last faults and repairs up to the event `end`, in the pattern's own words if it has any.
+/// Tells the last faults and repairs up to the event `end`, in the pattern's words if it has any.
 fn fault_parts(trace: &Trace, end: u32) -> Vec<NarratedPart> {
     let general = faults(trace, &[]);
     let before_end = general.iter().filter(|fault| fault.at < Some(end));

@@ -172,7 +172,7 @@ impl Edits {
         }
     }
 
-    /// Whether an earlier fault does the same at the same event, as when a message is dropped twice.
+    /// Whether an earlier fault does the same at the same event, such as dropping one message.
     fn repeats(&self, addition: &Addition) -> bool {
         self.faults.iter().any(|fault| fault.act == addition.act && fault.event == addition.event)
     }

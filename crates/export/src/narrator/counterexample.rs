@@ -3,6 +3,7 @@
 
 use super::ending::ending;
 use super::outcomes::{outcome_of, report};
+use super::unrepaired::UNREPAIRED;
 use super::{faults, part};
 use crate::kit::words::capitalize;
 use crate::lesson::narration::ENDING;
@@ -53,7 +54,7 @@ fn fault_parts(trace: &Trace, end: u32) -> Vec<NarratedPart> {
     let mut parts: Vec<NarratedPart> =
         before_end.filter_map(|fault| own_parts(trace, fault.at).next()).cloned().collect();
     parts.extend(faults(trace, &parts));
-    parts.retain(|fault| fault.at <= Some(end));
+    parts.retain(|fault| fault.at <= Some(end) && fault.name != UNREPAIRED);
     sort_by_key(&mut parts, |part| part.at);
     parts.split_off(parts.len().saturating_sub(CAUSES_MAX))
 }

@@ -6,6 +6,8 @@ use crate::run::trace::{Ending, NarratedPart, StretchKind, Trace};
 use crate::sim::SortedSet;
 use crate::sim::time::NodeId;
 
+pub(super) const UNREPAIRED: &str = "fault-unrepaired";
+
 /// A connection, as its sender and receiver.
 type Connection = (NodeId, NodeId);
 
@@ -31,7 +33,7 @@ pub(super) fn unrepaired(trace: &Trace) -> Option<NarratedPart> {
     ];
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
     let text = (!sentences.is_empty()).then(|| sentences.join(" "))?;
-    Some(part("fault-unrepaired", "What is not repaired", text, trace.last()))
+    Some(part(UNREPAIRED, "What is not repaired", text, trace.last()))
 }
 
 /// Returns the nodes that `cut` separates from all others, in both directions. Of two nodes,

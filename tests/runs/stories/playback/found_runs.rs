@@ -34,6 +34,7 @@ fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
     assert_eq!(end.cursor, failure, "{}", start.link);
     assert_eq!(end.found_time(), open(found).found_time());
     assert!(clips.iter().all(|session| session.question().is_none()));
+    assert!(start.trace.beats.iter().all(|part| part.title != "What is not repaired"));
     let read = clips.iter().filter(|it| it.is_reading()).map(|it| it.cursor);
     let stops: Vec<u32> = start.stops().iter().map(|stop| stop.at).collect();
     assert!(read.chain([failure]).eq(stops), "{} does not rest at each part", start.link);

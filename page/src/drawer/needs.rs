@@ -84,8 +84,8 @@ fn needed_place(session: &Session) -> Option<Place> {
     if session.exercise.is_some() {
         return asks_for_delay(session).then(|| Tab::Diagram.into());
     }
-    // A chapter's text is about the scene alone.
-    if session.chapter().is_some() {
+    // The text of a chapter or a counterexample is about the scene alone.
+    if session.chapter().is_some() || session.tells_finding() {
         return None;
     }
     if session.breaks_a_rule() {

@@ -66,6 +66,7 @@ fn a_link_with_unsafe_settings_or_a_rule_off_offers_the_search() {
     page.wait_text("[data-test=risk]", "A rule is off: “");
     page.click("[data-test=risk] [data-test=break-it]");
     page.wait_text("[data-test=found]", "overdrawn");
+    page.wait_gone(".drawer");
     page.assert_no_console_errors();
 }
 

@@ -90,8 +90,6 @@ fn the_space_bar_plays_after_a_click_and_presses_what_the_tab_key_reached() {
     panels::unfold(&page, "faults");
     panels::add(&page, "crash");
     page.wait_until("the crash", "location.hash.includes('crash.A')");
-    // The fault's part and the chapter's next one share an event, so there is nothing to play yet.
-    page.press(' ');
     page.wait_text(".telling", "The holder crashes");
     page.wait_during("playing", PLAYING, || page.press(' '));
     assert_eq!(page.link().matches("crash.A").count(), 1, "{}", page.link());

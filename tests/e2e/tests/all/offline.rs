@@ -189,26 +189,27 @@ fn a_newer_version_is_offered_and_never_forced() {
     site.check_for_update_until("the offer", "document.querySelector('[data-test=update]')");
     site.page.wait_text("[data-test=update]", "A new version is ready.");
     assert_eq!(site.page.exec(SNAPSHOT), snapshot, "nothing moves and nothing is loaded");
+    // One step shows two deliveries of the same kind.
     site.page.click("[data-test=forward]");
-    site.wait_event(6);
-    site.page.wait_until("the address", "location.hash == '#/quorum?at=6'");
+    site.wait_event(7);
+    site.page.wait_until("the address", "location.hash == '#/quorum?at=7'");
     site.page.click("[data-test=update-later]");
     site.page.wait_gone("[data-test=update]");
     assert!(caches.iter().all(|name| site.caches().contains(name)), "the old one still works");
 
     site.page.reload();
-    site.wait_event(6);
+    site.wait_event(7);
     if site.version() == new {
         // Firefox may release the old version between the two page loads. No running page was
         // forced to update.
         assert_eq!(site.page.browser(), Browser::Firefox, "a reload is not a yes");
-        assert_eq!(site.page.link(), "#/quorum?at=6");
+        assert_eq!(site.page.link(), "#/quorum?at=7");
         return;
     }
     site.page.click("[data-test=update-now]");
     site.page.wait_until("the new version", &format!("document.head.innerHTML.includes('{new}')"));
-    site.wait_event(6);
-    assert_eq!(site.page.link(), "#/quorum?at=6");
+    site.wait_event(7);
+    assert_eq!(site.page.link(), "#/quorum?at=7");
     site.page.wait_until("a kept page", "navigator.serviceWorker.controller");
     assert!(site.caches().iter().all(|name| name.ends_with(new)), "the old one is forgotten");
     assert_eq!(site.page.count("[data-test=update]"), 0);

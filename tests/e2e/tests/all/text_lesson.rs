@@ -12,7 +12,10 @@ fn a_prediction_precedes_the_runs_and_outlasts_a_visit_to_their_pattern() {
     let page = Page::open_animated("#/consistency?part=7");
     page.wait_for(SCENE);
     page.wait_count("[data-test=option]", 3);
-    assert_eq!([TEXT, ".show-outcome", ".more-detail"].map(|css| page.count(css)), [0; 3]);
+    assert_eq!([TEXT, ".more-detail"].map(|css| page.count(css)), [0; 2]);
+    // The outcomes only keep their room.
+    let shown = "return [...document.querySelectorAll('.show-outcome')].map((it) => it.innerText)";
+    assert_eq!(page.exec(shown), serde_json::json!(["", ""]));
     page.press('3');
     page.wait_text(NEXT, "Skip the wait");
     page.click(NEXT);

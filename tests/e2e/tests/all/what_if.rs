@@ -123,11 +123,11 @@ fn the_older_card_folds_and_undoing_the_setting_keeps_the_fault() {
 
 #[test]
 fn a_setting_leaves_the_card_open_once_every_result_is_revealed() {
-    let page = Page::open("#/sharding?chapter=2&do=119.268ms.split.C");
+    let page = Page::open("#/two-phase-commit?chapter=2&do=37919us.crash.C");
     page.wait_for(CARD);
     page.click(LAST_PART);
     page.wait_gone(REVEAL);
-    panels::choose(&page, "#key-placement", "mod");
+    page.click("[data-test='key-participants+1']");
     page.wait_for("[data-test=fold-change][aria-expanded=true]");
     assert_eq!(page.count("[data-test=fold-what-if][aria-expanded=true]"), 1);
 }

@@ -102,7 +102,7 @@ impl<'r> Way<'r> {
         let budget_ms = self.max_ms - self.opening_ms;
         let is_too_long = |takes: &[Take]| self.goal.is_some() && total_ms(takes) > budget_ms;
         let mut takes = self.takes(&passages, WAITS_MAX_MS);
-        if is_too_long(&takes) {
+        if is_too_long(&takes) || subtitles::lacks_words(&takes) {
             takes = self.takes(&passages, SHORT_WAITS_MAX_MS);
         }
         while is_too_long(&takes) && self.shorten(&mut passages) {

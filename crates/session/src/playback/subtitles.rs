@@ -76,7 +76,13 @@ pub(super) fn total_ms(takes: &[Take]) -> f64 {
     takes.iter().map(Take::ms).sum()
 }
 
-/// Tells the takes that a way cannot do without. `has_goal` adds the last one.
+/// Whether a way is too long to go without words, and has none to tell.
+pub(super) fn lacks_words(takes: &[Take]) -> bool {
+    total_ms(takes) > SILENCE_MAX_MS && takes.iter().all(|take| take.words.is_none())
+}
+
+/// Tells the takes that a way cannot do without. `has_goal` adds the last one. Any other way adds
+/// the last one that has words, because the next way may begin with a silence.
 pub(super) fn add_needed(takes: &mut [Take], has_goal: bool) {
     if total_ms(takes) <= SILENCE_MAX_MS {
         return;
@@ -87,7 +93,11 @@ pub(super) fn add_needed(takes: &mut [Take], has_goal: bool) {
         .into_iter()
         .for_each(Take::tell);
     takes.iter_mut().filter(|take| take.is_new && take.is_cause).for_each(Take::tell);
-    takes.last_mut().filter(|_| has_goal).into_iter().for_each(Take::tell);
+    takes
+        .iter_mut()
+        .rfind(|take| has_goal || take.words.is_some())
+        .into_iter()
+        .for_each(Take::tell);
     let mut silence = 0..0;
     while silence.end < takes.len() {
         silence.end += 1;

@@ -63,7 +63,10 @@ fn flight_faults(pair: &[Frame]) -> Vec<String> {
             faults.push(format!("{name} flies backward"));
         }
         let is_flying = new.fraction > old.fraction && new.flight.is_in_transit();
-        if is_flying && old.opacity == new.opacity && old.content.label != new.content.label {
+        // A label may gain its request's name once a second request makes it ambiguous.
+        let is_named = new.content.label.ends_with(&format!(": {}", old.content.label));
+        let is_other = old.content.label != new.content.label && !is_named;
+        if is_flying && old.opacity == new.opacity && is_other {
             faults.push(format!("{name} was “{}” a moment earlier", old.content.label));
         }
     }

@@ -1,6 +1,6 @@
-//! Records the README's GIF from the built page: the bank gets a third participant, a step shows a
-//! vote, and the commit point plays. Then the coordinator crashes before that point, and the
-//! **What if** card shows the result. The argument is the file to write.
+//! Records the README's GIF from the built page: a step shows a vote, the commit point plays, and
+//! the money moves. Then the coordinator crashes before that point, and the **What if** card shows
+//! the result. The argument is the file to write.
 
 #[allow(dead_code, reason = "only the page reports a file's size while it grows")]
 #[path = "../../../../../page/src/film/gif_writer.rs"]
@@ -16,19 +16,13 @@ fn main() -> Result<(), Box<dyn Error>> {
     let file = env::args_os().nth(1).ok_or("expected the path of the GIF to write")?;
     let mut recorder = Recorder::open("#/two-phase-commit");
     recorder.hold(1200);
-    add_a_participant(&mut recorder);
     play_until_the_votes(&mut recorder);
     show_the_commit_point(&mut recorder);
+    move_the_money(&mut recorder);
     crash_the_coordinator(&mut recorder);
     show_the_result(&mut recorder);
     recorder.page.assert_no_console_errors();
     Ok(fs::write(file, recorder.into_gif()?)?)
-}
-
-fn add_a_participant(recorder: &mut Recorder) {
-    recorder.click("[data-test='key-participants+1']");
-    recorder.page.wait_for("[data-test=change][aria-busy=false]");
-    recorder.hold(2200);
 }
 
 fn play_until_the_votes(recorder: &mut Recorder) {
@@ -50,8 +44,14 @@ fn show_the_commit_point(recorder: &mut Recorder) {
     recorder.hold(2500);
 }
 
+fn move_the_money(recorder: &mut Recorder) {
+    recorder.click("[data-test=beat-next]");
+    recorder.page.wait_text("[data-test=beat-count]", "Part 7 of");
+    recorder.hold(2000);
+}
+
 fn crash_the_coordinator(recorder: &mut Recorder) {
-    for part in [5, 4] {
+    for part in [6, 5, 4] {
         recorder.click_and_hurry("[data-test=beat-back]");
         recorder.page.wait_text("[data-test=beat-count]", &format!("Part {part} of"));
     }

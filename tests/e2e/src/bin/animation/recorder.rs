@@ -15,7 +15,7 @@ const HURRIED_SPEED: u32 = 3;
 /// How long a ring marks the target of a click.
 const POINT_MS: u32 = 500;
 /// Limit on the frames after one click.
-const MAX_FRAMES: u32 = 200;
+const MAX_FRAMES: u32 = 320;
 
 struct Frame {
     png: Vec<u8>,

@@ -48,12 +48,24 @@ pub fn all_patterns(catalog: &Catalog) -> String {
     let defaults = common.resolve(&[]).0;
     let shared = common.iter().map(|param| setting(param, &defaults));
     let sections: String = lessons.map(|it| Pattern::new(it).section(&common)).collect();
+    let options =
+        COMMON_OPTIONS.map(|(name, word, about)| [format!("`{name}={word}`"), about.to_owned()]);
     format!(
-        "{}Every pattern has these settings:\n\n{}{sections}",
+        "{}Every pattern has these settings:\n\n{}These options mean the same in every pattern \
+         that does not explain them:\n\n{}{sections}",
         table(["Pattern", "Name", "Aliases"], index),
-        table(SETTING, shared)
+        table(SETTING, shared),
+        table(["Option", "Meaning"], options)
     )
 }
+
+/// The options that most patterns describe in the same words, which the page gives only once.
+const COMMON_OPTIONS: [(&str, &str, &str); 4] = [
+    ("latency", "constant", "always the mean"),
+    ("latency", "uniform", "between half the mean and one and a half times the mean"),
+    ("latency", "exponential", "so varied that messages overtake each other"),
+    ("mistake", "none", "every rule is kept"),
+];
 
 const SETTING: [&str; 4] = ["Setting", "Values", "Default", "Meaning"];
 
@@ -66,7 +78,11 @@ fn setting(param: &Param, values: &Values) -> Row<4> {
         }
         Kind::Choice(words) => {
             if !words.iter().all(|(word, _)| ["on", "off"].contains(word)) {
-                meaning.extend(words.iter().map(|(word, about)| format!("<br>`{word}`: {about}")));
+                for (word, about) in words.iter() {
+                    if !COMMON_OPTIONS.contains(&(param.name, word, about)) {
+                        meaning += &format!("<br>`{word}`: {about}");
+                    }
+                }
             }
             code_list(words.iter().map(|(word, _)| *word))
         }

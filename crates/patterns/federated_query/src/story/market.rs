@@ -40,7 +40,10 @@ pub(super) fn fall(run: &Run, story: &mut Telling, id: &'static str, feed: &Feed
     }
     let part = story.part(id, feed.fall, "The market drops");
     let has_result = Query::find(run, 1).is_some_and(|first| first.received < feed.fall);
-    part.say(if has_result { "The manager has her first result. Then the" } else { "The" });
+    let is_cut = state.is_cut && run.settings.replicas > 1;
+    // The part has room for only one of the two.
+    let tells_result = has_result && !is_cut;
+    part.say(if tells_result { "The manager has her first result. Then the" } else { "The" });
     let role = match run.settings.feeds().len() {
         1 => "the only price source".to_string(),
         feeds => format!("one of {} price sources", spelled(feeds)),
@@ -53,6 +56,9 @@ pub(super) fn fall(run: &Run, story: &mut Telling, id: &'static str, feed: &Feed
         part.say(format!("but the copy is stale: it still says {old}."));
     } else {
         part.focus(&feed.keys[..1]).cues(&[FEED]).say("but the feed has no copy to go stale.");
+    }
+    if is_cut {
+        part.say(format!("The feed's {replica} is also cut off from its primary."));
     }
     Some(())
 }

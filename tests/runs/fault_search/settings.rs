@@ -150,7 +150,9 @@ fn a_failure_is_called_allowed_only_with_every_rule_on() {
         let searched = Search::new(lesson, &link, &[name.to_string()], RUNS).finish();
         assert!(searched.has_failed, "{text}");
         let session = Session::open(&catalog(), searched.found.expect(text).link).unwrap();
-        let title = session.found_run(lesson).unwrap().title;
+        let found = session.found_run(lesson).unwrap();
+        let title = found.title;
         assert_eq!(title == "A known limit, not a bug", is_allowed, "{text}: {title}");
+        assert!(is_allowed || found.text.contains("ordinary use is enough"), "{}", found.text);
     }
 }

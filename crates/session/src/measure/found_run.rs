@@ -122,7 +122,12 @@ impl Session {
                 let cause = "the events of the story and the added interventions are";
                 ("This run breaks it".to_string(), cause.to_string())
             }
-            0 => ("It breaks without a fault".to_string(), "bad timing is".to_string()),
+            0 => {
+                // A missing rule may fail however the messages are timed.
+                let has_rules = keeps_every_rule(lesson, &self.link);
+                let cause = if has_rules { "bad timing is" } else { "ordinary use is" };
+                ("It breaks without a fault".to_string(), cause.to_string())
+            }
             1 => ("One fault breaks it".to_string(), format!("{} is", counted(&faults))),
             count => {
                 let title = format!("{} faults break it", capitalize(&number_word(count)));

@@ -83,6 +83,12 @@ impl Pictures {
         transition.ms() + if lit.items == self.end.items { 0.0 } else { SETTLING_MS }
     }
 
+    /// Returns these pictures for a move that follows a wait.
+    fn after_wait(&self) -> Pictures {
+        let action = self.action.as_ref().map(|(it, lit)| (it.after_wait(), lit.clone()));
+        Pictures { action, ..Pictures::between(self.before.clone(), self.end.clone()) }
+    }
+
     fn action_frame(&self, from: &Scene, (trace, event): (&Trace, u32), share: f64) -> Scene {
         let Some((transition, lit)) = &self.action else {
             return frame(from, &with_arrivals(from, &self.end, trace, event), share);
@@ -185,6 +191,9 @@ impl Clip {
                 let mut from = from.clone();
                 remove_labels(&mut from);
                 pictures.action_frame(&from, (trace, self.to), share)
+            }
+            _ if self.is_continuation || self.wait_ms > 0.0 => {
+                pictures.after_wait().action_frame(from, (trace, self.to), share)
             }
             _ => pictures.action_frame(from, (trace, self.to), share),
         }

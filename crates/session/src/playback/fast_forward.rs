@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 /// This many stale passages in a row are fast-forwarded, even if there is time for them.
 const STALE_MAX: usize = 4;
-/// The least time of a fast-forward.
+/// The least time of a fast-forward with all its pictures.
 const FAST_FORWARD_MS: f64 = 1_600.0;
 /// Number of pictures in a fast-forward. More would flicker.
 const PICTURES: u32 = 6;
@@ -90,12 +90,14 @@ impl Way<'_> {
             Some(summary) => format!("Fast forward: {summary}").into(),
             None => "Fast forward".into(),
         };
+        let picture_ms = reading_ms(&label) / f64::from(count);
+        let move_ms = picture_ms.max(FAST_FORWARD_MS / f64::from(PICTURES));
         let mut clips = Vec::new();
         for index in 0..count {
             let end = self.run.glimpse(event(index + 1));
             let pictures = picture.zip(end.clone()).map(|(old, new)| Pictures::between(old, new));
             clips.push(Clip {
-                move_ms: reading_ms(&label).max(FAST_FORWARD_MS) / f64::from(count),
+                move_ms,
                 subtitle: Some(label.clone()),
                 pictures: pictures.map(Rc::new),
                 ..Clip::new(Kind::FastForward, event(index), event(index + 1))

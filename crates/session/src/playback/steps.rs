@@ -181,10 +181,22 @@ impl Steps<'_> {
 
     fn stands_alone(&self, event: u32) -> bool {
         let session = self.session;
-        // In a long run, this bounds the search for the next change.
-        let is_milestone =
-            session.trace.last() > 2 * CLASSIFIED_MAX && event.is_multiple_of(CLASSIFIED_MAX);
-        session.steps_by_event(self.run.viewing) || is_milestone || session.is_landmark(event)
+        session.steps_by_event(self.run.viewing)
+            || session.is_landmark(event)
+            || self.is_milestone(event)
+    }
+
+    /// Whether `event` bounds a step in a long run. One that shows nothing does so only after a
+    /// long search for the next change.
+    fn is_milestone(&self, event: u32) -> bool {
+        let is_long = self.session.trace.last() > 2 * CLASSIFIED_MAX;
+        if !is_long || !event.is_multiple_of(CLASSIFIED_MAX) {
+            return false;
+        }
+        let searched = event.saturating_sub(CLASSIFIED_MAX) + 1..event;
+        searched.is_empty()
+            || self.is_visible(event)
+            || !searched.rev().any(|earlier| self.is_visible(earlier))
     }
 
     fn is_visible(&self, event: u32) -> bool {

@@ -55,6 +55,8 @@ pub struct Transition {
     flights: Flights,
     /// The path and the turn of each item and each child that changes.
     turns: Vec<(String, Turn)>,
+    /// The turn of anything else that differs when the move begins.
+    unlisted: Turn,
     /// The time at which each turn ends.
     ends: [f64; 5],
 }
@@ -98,7 +100,15 @@ impl Transition {
         for (index, ms) in (1..).zip(TURN_MS) {
             ends[index] = ends[index - 1] + if is_used[index] { share * ms } else { 0.0 };
         }
-        Transition { flights, turns, ends }
+        Transition { flights, turns, unlisted: Turn::Opening, ends }
+    }
+
+    /// Returns the schedule for when a wait has come between the two scenes. The wait has done the
+    /// opening. It may also have run a countdown down that the move sets back to where it was.
+    pub fn after_wait(&self) -> Transition {
+        let opening_ms = self.ends[0] - self.flights.arrival_ms;
+        let ends = self.ends.map(|end| end - opening_ms);
+        Transition { unlisted: Turn::Own, ends, ..self.clone() }
     }
 
     /// Returns the duration at normal speed.
@@ -157,9 +167,10 @@ impl Transition {
         Some(item)
     }
 
-    /// Returns the turn of an item. One that is not listed is left over from an interrupted move.
+    /// Returns the turn of an item. One that is not listed is left over from an interrupted move,
+    /// or from a wait.
     fn turn(&self, path: &str) -> Turn {
-        self.turns.iter().find(|(own, _)| own == path).map_or(Turn::Opening, |(_, turn)| *turn)
+        self.turns.iter().find(|(own, _)| own == path).map_or(self.unlisted, |(_, turn)| *turn)
     }
 
     /// Returns how far the items of `turn` have changed. A turn without time of its own shares

@@ -65,15 +65,20 @@ pub fn add_landings(scene: &mut Scene, effects: &[Rc<Effect>]) {
 
 /// Returns `from`, the scene of `event`, with a hidden copy of each earlier message that only `to`
 /// draws: one that had ended by then, or a dot that had left. In a transition, it then fades in
-/// instead of flying again.
+/// instead of flying again. One that had left and is lost now flies first, like any arrival.
 pub fn with_past(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {
     let mut scene = from.clone();
     for new in to.visible_capsules().filter(|new| counterpart(from, new).is_none()) {
         let Some(message) = trace.letters.get(new.flight.id as usize) else { continue };
         let has_ended =
             matches!(message.ending, Ending::Arrived(at) | Ending::Lost(at, _) if at <= event);
-        if has_ended || is_moving_dot(new) && message.sent_by <= event {
+        let has_left = message.sent_by <= event;
+        if has_ended || has_left && is_moving_dot(new) {
             scene.capsules.push(Capsule { opacity: 0.0, ..new.clone() });
+        } else if has_left && new.flight.progress == Progress::Lost {
+            let mut sent = Capsule { fraction: 0.0, opacity: 0.0, ..new.clone() };
+            sent.flight.progress = Progress::Moving(0.0);
+            scene.capsules.push(sent);
         }
     }
     scene

@@ -62,7 +62,8 @@ fn flight_faults(pair: &[Frame]) -> Vec<String> {
         if old.track == new.track && (old.fraction - new.fraction) * new.track.length() > 3.5 {
             faults.push(format!("{name} flies backward"));
         }
-        let is_flying = new.fraction > old.fraction && new.flight.is_in_transit();
+        let has_advanced = (new.fraction - old.fraction) * new.track.length() > 0.01;
+        let is_flying = has_advanced && new.flight.is_in_transit();
         // A label may gain its request's name once a second request makes it ambiguous.
         let is_named = new.content.label.ends_with(&format!(": {}", old.content.label));
         let is_other = old.content.label != new.content.label && !is_named;

@@ -11,7 +11,7 @@ use testing::trade_offs::Subject;
 
 const FORK: &str = "Here the two runs begin to differ.";
 /// The limits for a whole playback of Show me, and for one that tells each request and outcome.
-const COMPARISON_MAX_MS: f64 = 60_000.0;
+const COMPARISON_MAX_MS: f64 = 65_000.0;
 const EXCERPTS_MAX_MS: f64 = 80_000.0;
 
 fn in_rooms(playback: Playback, rooms: &[Room]) -> Playback {

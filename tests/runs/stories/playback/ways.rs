@@ -118,6 +118,20 @@ fn a_way_is_short_keeps_the_rules_of_motion_and_ends_before_its_text() {
 }
 
 #[test]
+fn a_countdown_changes_only_after_a_message_has_arrived_or_is_lost() {
+    for link in [
+        // The wait runs the entry's lifetime down, and the delayed update sets it back.
+        "caching?on_write=update&do=0.delay.A-C.1.500ms~100ms.write.A.35~300ms.write.B.30\
+         ~1s.read.B&skip=all&at=8",
+        // The requests for the lease are drawn only once they are lost.
+        "lease?latency=constant&do=1s.update.A.95~0.delay.A-S.2.7s~0.drop.A-S.3~0.drop.A-S.4\
+         ~1.5s.cut.A-L~6s.update.B.96&skip=all&at=45",
+    ] {
+        assert_eq!(faults(LAPTOP, &Link::parse(link)), [""; 0]);
+    }
+}
+
+#[test]
 fn the_first_step_of_a_kind_plays_alone_and_its_repeats_together() {
     // Three clinics store the write at events 5 to 7.
     let (clips, _) = watch(&at("quorum?at=2"), Action::Onward);

@@ -240,6 +240,14 @@ impl Driver {
         }
     }
 
+    /// Prepares for another document. Only Firefox needs to know.
+    pub fn announce_leaving(&self) -> Result<(), String> {
+        match self.browser {
+            Browser::Firefox => firefox::announce_leaving(self).map_err(error_summary),
+            Browser::Chromium | Browser::WebKit => Ok(()),
+        }
+    }
+
     /// Reapplies the emulation, because Firefox loses part of it when it opens another document.
     /// WebKit loses its error listeners.
     pub fn reapply_emulation(&self) -> Result<(), String> {

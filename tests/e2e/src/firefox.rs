@@ -18,6 +18,7 @@ pub const DRIVER_ARGS: [&str; 2] = ["--allow-system-access", "--websocket-port=0
 
 const LISTEN: &str = include_str!("firefox/listen.js");
 const ERRORS: &str = include_str!("firefox/errors.js");
+const LEAVE: &str = "window.leftDocuments.add(gBrowser.selectedBrowser.innerWindowID)";
 const CLEAR: &str = "const browser = gBrowser.selectedBrowser;
     browser.purgeSessionHistory();
     for (const name of ['width', 'height']) {
@@ -49,6 +50,11 @@ pub fn add_capabilities(all: &mut Capabilities) {
 /// Starts recording the console.
 pub fn record_console(driver: &Driver) -> Result<(), CmdError> {
     privileged(driver, LISTEN, Vec::new()).map(drop)
+}
+
+/// Notes that the current document is about to be left, so that its canceled loads are no errors.
+pub fn announce_leaving(driver: &Driver) -> Result<(), CmdError> {
+    privileged(driver, LEAVE, Vec::new()).map(drop)
 }
 
 /// Forgets the tab's history and viewport.

@@ -124,6 +124,7 @@ impl Page {
     /// Loads an absolute URL, for tests that run their own server.
     #[track_caller]
     pub fn visit_url(&self, url: &str) {
+        unwrap_or_fail("announce the visit", self.driver.announce_leaving());
         self.once("leave the page", async |client| {
             match client.execute(MAKE_WAY, vec![json!(url)]).await {
                 Ok(Value::Bool(true)) => Ok(()),
@@ -143,6 +144,7 @@ impl Page {
 
     #[track_caller]
     pub fn reload(&self) {
+        unwrap_or_fail("announce the reload", self.driver.announce_leaving());
         self.once("reload the page", async |client| client.refresh().await);
         self.reapply_emulation();
         self.wait_loaded();

@@ -3,7 +3,7 @@ const found = window.heard;
 window.heard = [];
 for (const message of Services.console.getMessageArray()) {
   if (!(message instanceof Ci.nsIScriptError)) continue;
-  const refused = ["Script Loader", "CSP_CSPViolation"].includes(message.category);
+  const refused = message.category === "CSP_CSPViolation";
   const isError = !(message.flags & Ci.nsIScriptError.warningFlag);
   // Ignore errors from the browser itself.
   if ((isError || refused) && message.sourceName.startsWith("http")) {

@@ -1,6 +1,7 @@
 //! Tests the harness itself in the selected browser.
 
 use std::fs;
+use std::net::TcpListener;
 use std::panic::{self, AssertUnwindSafe};
 
 use e2e::{Browser, Key, Page};
@@ -34,6 +35,24 @@ fn errors_of_every_kind_are_seen_once() {
     assert!(!errors.iter().any(|error| error.contains("mere")), "{errors:#?}");
     if page.browser() == Browser::Chromium {
         page.assert_no_console_errors();
+    }
+}
+
+#[test]
+fn a_script_that_still_loads_when_its_page_is_left_is_no_error_but_a_missing_one_is() {
+    let page = open("left", "<body>");
+    let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let address = silent.local_addr().expect("an address");
+    let leaves: [fn(&Page); 2] = [|page| page.visit("#next"), Page::reload];
+    for (number, leave) in leaves.into_iter().enumerate() {
+        page.exec(&format!("import('./gone-{number}.js').catch(() => window.failed = true)"));
+        page.wait_until("the missing script", "window.failed");
+        page.exec(&format!("import('http://{address}/slow-{number}.js').catch(() => {{}})"));
+        let _unanswered = silent.accept().expect("a request");
+        leave(&page);
+        let errors = page.console_errors();
+        assert!(errors.iter().any(|error| error.contains("gone-")), "{errors:#?}");
+        assert!(!errors.iter().any(|error| error.contains("slow-")), "{errors:#?}");
     }
 }
 

@@ -103,7 +103,9 @@ window.watch = (() => {
     clearInterval(playing);
     const begin = performance.now();
     document.querySelector(css).click();
-    while (!find("found") && !find("search")?.textContent.includes("A run failed")) {
+    // The address shows that the run has opened. The result follows only after its story.
+    const hasOpened = () => location.hash.includes("note=breaks");
+    while (!hasOpened() && !find("search")?.textContent.includes("A run failed")) {
       if (find("none-found")) throw new Error(`no failing run for ${location.hash}`);
       await new Promise((done) => setTimeout(done, 5));
     }

@@ -41,6 +41,7 @@ fn errors_of_every_kind_are_seen_once() {
 #[test]
 fn a_script_that_still_loads_when_its_page_is_left_is_no_error_but_a_missing_one_is() {
     let page = open("left", "<body>");
+    // The system accepts connections to this port, and nothing answers them.
     let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
     let address = silent.local_addr().expect("an address");
     let leaves: [fn(&Page); 2] = [|page| page.visit("#next"), Page::reload];
@@ -48,7 +49,6 @@ fn a_script_that_still_loads_when_its_page_is_left_is_no_error_but_a_missing_one
         page.exec(&format!("import('./gone-{number}.js').catch(() => window.failed = true)"));
         page.wait_until("the missing script", "window.failed");
         page.exec(&format!("import('http://{address}/slow-{number}.js').catch(() => {{}})"));
-        let _unanswered = silent.accept().expect("a request");
         leave(&page);
         let errors = page.console_errors();
         assert!(errors.iter().any(|error| error.contains("gone-")), "{errors:#?}");

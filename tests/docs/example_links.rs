@@ -86,6 +86,13 @@ fn the_readme_has_an_example_of_every_complete_pattern() {
 }
 
 #[test]
+fn the_readme_names_trunk_serve_right_below_its_first_command() {
+    let readme = super::manual::read("README.md");
+    let (_, rest) = readme.split_once("cargo xtask serve").expect("the first command");
+    assert!(rest.lines().take(5).any(|line| line.contains("`trunk serve`")));
+}
+
+#[test]
 fn links_are_found_in_spans_destinations_and_blocks() {
     let markdown = "`raft?nodes=3` `seed=2` [a](http://host/#/lease) [b](http://host/x?y=1)\n\
                     ```sh\npatternscope 'quorum?r=1&w=1'\n```";

@@ -61,6 +61,7 @@ mod saved_progress;
 mod search_index;
 mod share;
 mod shortcuts;
+mod speed;
 mod stage;
 mod storage_warning;
 mod story;

@@ -7,6 +7,7 @@ use crate::after_paint::after_paint;
 use crate::browser::{read_in_tab, write_in_tab};
 use crate::chunks::{LATER, are_loaded, is_loaded};
 use crate::owner::tab;
+use crate::speed;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::undo::History;
 use patternscope::chunk;
@@ -103,8 +104,10 @@ impl App {
     pub(super) fn apply(&mut self, action: Action) -> bool {
         let Some(before) = self.session() else { return false };
         let update = UPDATE.get().unwrap_or(Session::update);
-        let mut next =
+        speed::follow(&before, &action);
+        let next =
             before.update_paced(&self.catalog, action.clone(), self.player.viewing(), update);
+        let mut next = speed::applied_to(next);
         if !are_loaded(&next.missing_chunks()) {
             // Playing on would leave the action's moment, and so cancel it.
             self.route = Route::Lesson(Session::clone(&before).at_rest().into());
@@ -231,7 +234,7 @@ impl App {
         };
         self.linked = self.linked.next(view.tab.as_deref());
         let mut next = self.as_linked(opened, Link::parse(&text), &view).paced();
-        next = crate::example::with_way_back(next, before.as_deref());
+        next = speed::applied_to(crate::example::with_way_back(next, before.as_deref()));
         // A found run rests at its failure.
         let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
         let is_moment = origin == Origin::Outside && next.link.at.is_some();

@@ -40,7 +40,7 @@ fn path_of(name: &str) -> PathBuf {
 }
 
 /// Compares `text` with the golden file `name`, or rewrites the file if `UPDATE=1`.
-fn check(name: &str, text: &str) -> Result<(), String> {
+pub(crate) fn check(name: &str, text: &str) -> Result<(), String> {
     let path = path_of(name);
     if std::env::var_os("UPDATE").is_some_and(|update| update == "1") {
         let folder = fs::create_dir_all(path.with_file_name(""));

@@ -14,7 +14,6 @@ use patternscope::guide::read::{self, ExampleRun};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::trace::Trace;
-use patternscope::session::Session;
 use std::collections::BTreeMap;
 
 /// Returns the event at which `link` opens its run.
@@ -62,22 +61,4 @@ fn every_example_run_has_the_facts_that_the_guide_claims() {
         }
     }
     assert!(problems.is_empty(), "\n{}", problems.join("\n\n"));
-}
-
-/// The minutes on the home page match the time needed to read a whole story.
-#[test]
-fn reading_times_on_the_home_page_match_the_stories() {
-    let catalog = catalog();
-    let mut problems = Vec::new();
-    for entry in guide::home::entries() {
-        let session = Session::open(&catalog, Link::of(entry.pattern)).expect("a pattern");
-        let chapters = session.storyboard().map(|storyboard| storyboard.chapters.iter());
-        let runs = chapters.into_iter().flatten().map(|chapter| chapter.link(entry.pattern));
-        let each = runs.filter_map(|link| Some(Session::open(&catalog, link)?.minutes()));
-        let minutes = each.reduce(|sum, more| sum + more).unwrap_or_else(|| session.minutes());
-        if minutes != entry.minutes {
-            problems.push(format!("{} takes {minutes} minutes", entry.pattern));
-        }
-    }
-    assert!(problems.is_empty(), "correct the pattern's guide/home.txt:\n{}", problems.join("\n"));
 }

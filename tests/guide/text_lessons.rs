@@ -34,7 +34,8 @@ fn only_the_starred_option_agrees_with_the_run() {
 fn each_side_steps_forward_to_its_own_event_and_stays_there() {
     for part in all().iter().flat_map(|lesson| &lesson.parts) {
         let playback = Playback::of_excerpts(sides(part));
-        let positions = (0..=playback.step(playback.end)).map(|it| playback.step_position(it));
+        let next = |position: &f64| (*position < playback.end).then(|| playback.next(*position));
+        let positions = std::iter::successors(Some(0.0), next);
         for (index, side) in playback.shown.sides.iter().enumerate() {
             let events: Vec<u32> =
                 positions.clone().map(|position| playback.moment(index, position).0).collect();

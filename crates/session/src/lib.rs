@@ -91,7 +91,7 @@ pub use opening::shared_view::SharedView;
 #[doc(hidden)]
 pub use playback::live_picture::LivePicture;
 #[doc(hidden)]
-pub use playback::{clip, footage, narrator::Narrator, narrator::Subtitle, viewed::Viewing};
+pub use playback::{clip, displayed_run::Viewing, footage, narrator::Narrator, narrator::Subtitle};
 #[doc(hidden)]
 pub use reducer::{mode::Mode, undo::Undo};
 

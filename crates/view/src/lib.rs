@@ -26,6 +26,8 @@ pub mod icons;
 mod label_placement;
 #[doc(hidden)]
 pub mod labels;
+#[doc(hidden)]
+pub mod narration;
 pub mod ring;
 pub mod shapes;
 pub mod stage;

@@ -17,8 +17,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Params, Run, Shot, Tone,
-    Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, NarrationTable, Params,
+    Run, Shot, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Ignores, Update};
@@ -65,6 +65,10 @@ impl Lesson for SequenceNumber {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         Vec::new()
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        NarrationTable::new(|| include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -2,6 +2,7 @@
 
 use super::Shared;
 use crate::browser::window;
+use crate::by_address::ByAddress;
 use crate::widgets::player::reduced_motion;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -37,6 +38,7 @@ pub enum Msg {
 /// A playback at one position.
 #[derive(Clone, PartialEq)]
 pub struct Clock {
+    /// During and after a step, it shows only that step.
     pub playback: Shared,
     pub position: f64,
     /// Whether it plays on its own, and not for a single step.
@@ -48,6 +50,8 @@ pub struct Clock {
 
 struct State {
     playback: Shared,
+    /// The playback of the latest step, until the reader plays or seeks.
+    stepped: Option<Shared>,
     position: f64,
     /// The position at which it pauses, while it plays.
     target: Option<f64>,
@@ -59,8 +63,14 @@ struct State {
 impl State {
     fn new(playback: &Shared, opening: Opening) -> State {
         let playback = playback.clone();
-        let mut state =
-            State { playback, position: 0.0, target: None, is_step: false, last_frame_ms: None };
+        let mut state = State {
+            playback,
+            stepped: None,
+            position: 0.0,
+            target: None,
+            is_step: false,
+            last_frame_ms: None,
+        };
         state.update(Msg::Open(opening));
         state
     }
@@ -70,17 +80,62 @@ impl State {
         let earlier = std::mem::replace(&mut self.playback, playback.clone());
         let like = |position: f64| playback.0.position_like(&earlier.0, position);
         (self.position, self.target) = (like(self.position), self.target.map(like));
+        self.stepped = None;
+    }
+
+    fn shown(&self) -> Shared {
+        self.stepped.as_ref().unwrap_or(&self.playback).clone()
+    }
+
+    /// Shows the step that follows the position `from`, and returns the position of its end.
+    fn show_step(&mut self, from: f64) -> f64 {
+        let shown = self.shown();
+        self.stepped = Some(ByAddress(Rc::new(shown.0.with_step(from))));
+        shown.0.next(from)
+    }
+
+    /// Plays the next step. One that is still moving ends first.
+    fn step_forward(&mut self) {
+        let stepping = self.target.filter(|_| self.is_step);
+        let from = stepping.unwrap_or(self.position.max(self.playback.0.opening()));
+        if from >= self.playback.0.end {
+            return;
+        }
+        let to = self.show_step(from);
+        self.is_step = true;
+        (self.position, self.target) = if reduced_motion() { (to, None) } else { (from, Some(to)) };
+    }
+
+    fn step_back(&mut self) {
+        let playback = self.playback.0.clone();
+        self.position = playback.previous(self.position);
+        self.target = None;
+        self.stepped = None;
+        if self.position > 0.0 {
+            self.show_step(playback.previous(self.position));
+        }
     }
 
     fn update(&mut self, msg: Msg) {
-        let playback = &*self.playback.0;
+        match msg {
+            Msg::Next => self.step_forward(),
+            Msg::Previous => self.step_back(),
+            _ => self.play(msg),
+        }
+        if self.target.is_none() {
+            self.last_frame_ms = None;
+        }
+    }
+
+    fn play(&mut self, msg: Msg) {
+        let playing = self.target.filter(|_| !self.is_step);
+        if !matches!(msg, Msg::Frame(..)) {
+            self.is_step = false;
+            self.stepped = None;
+        }
+        let playback = self.shown().0;
         let (position, is_over) = (self.position, self.position >= playback.end);
         let goal = if position < playback.stop { playback.stop } else { playback.end };
-        let playing = self.target.filter(|_| !self.is_step);
-        let stepping = self.target.filter(|_| self.is_step);
-        if !matches!(msg, Msg::Frame(..)) {
-            self.is_step = matches!(msg, Msg::Next);
-        }
         // Only a playback that starts by itself waits for its title to be read.
         let start = position.max(playback.opening());
         (self.position, self.target) = match (msg, playing) {
@@ -88,7 +143,7 @@ impl State {
                 let target = self.target;
                 let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms - 16.0);
                 let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
-                let next = position + elapsed_ms * f64::from(speed) / 100.0;
+                let next = position + playback.rate() * elapsed_ms * f64::from(speed) / 100.0;
                 (target.map_or(position, |it| it.min(next)), target.filter(|it| next < *it))
             }
             (Msg::Open(Opening::Start), _) => (0.0, None),
@@ -101,16 +156,8 @@ impl State {
                 (playback.opening(), Some(playback.stop))
             }
             (Msg::Seek(position), _) => (position.clamp(0.0, playback.end), None),
-            (Msg::Next, _) if reduced_motion() => (playback.next(position), None),
-            (Msg::Next, _) => {
-                let from = stepping.unwrap_or(start);
-                (from, Some(playback.next(from)))
-            }
-            (Msg::Previous, _) => (playback.previous(position), None),
+            (Msg::Next | Msg::Previous, _) => (position, self.target),
         };
-        if self.target.is_none() {
-            self.last_frame_ms = None;
-        }
     }
 }
 
@@ -126,6 +173,7 @@ pub fn use_clock(playback: &Shared, opening: Opening, speed: u16) -> Clock {
     }
     let (position, is_moving) = (state.borrow().position, state.borrow().target.is_some());
     let is_playing = is_moving && !state.borrow().is_step;
+    let playback = state.borrow().shown();
     let redraw = use_force_update();
     let send = use_callback((), move |msg, ()| {
         state.borrow_mut().update(msg);
@@ -143,5 +191,5 @@ pub fn use_clock(playback: &Shared, opening: Opening, speed: u16) -> Clock {
             drop(on_frame);
         }
     });
-    Clock { playback: playback.clone(), position, is_playing, speed, send }
+    Clock { playback, position, is_playing, speed, send }
 }

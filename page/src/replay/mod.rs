@@ -15,6 +15,7 @@ use crate::browser::adopt_styles;
 use crate::by_address::ByAddress;
 use crate::context::AppContext;
 use crate::shortcuts::intercept;
+use crate::speed::use_speed;
 use clock::{Msg, Opening, use_clock};
 use patternscope::link::Link;
 use patternscope::session::Action;
@@ -59,10 +60,9 @@ pub fn single(context: &AppContext, link: &Link) -> Html {
 #[component]
 pub fn Replay(props: &Props) -> Html {
     adopt_player_styles();
-    let speed = use_state(|| 100);
     match load::use_playback(&props.context, &props.excerpts) {
         Ok(playback) => html! {
-            <Loaded {playback} {speed} phase={props.phase} on_phase={&props.on_phase}
+            <Loaded {playback} phase={props.phase} on_phase={&props.on_phase}
                 view={props.view.clone()} />
         },
         Err(placeholder) => placeholder,
@@ -72,21 +72,21 @@ pub fn Replay(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct LoadedProps {
     playback: Shared,
-    speed: UseStateHandle<u16>,
     phase: Phase,
     on_phase: Option<Callback<Phase>>,
     view: Option<scene::View>,
 }
 
 #[component]
-fn Loaded(LoadedProps { playback, speed, phase, on_phase, view }: &LoadedProps) -> Html {
+fn Loaded(LoadedProps { playback, phase, on_phase, view }: &LoadedProps) -> Html {
     let opening = match phase {
         Phase::Waiting => Opening::Start,
         Phase::Playing => Opening::Playing,
         Phase::Stopped => Opening::Stop,
     };
     let staged = use_staged(playback, view);
-    let clock = use_clock(&staged.playback, opening, **speed);
+    let (speed, set_speed) = use_speed();
+    let clock = use_clock(&staged.playback, opening, speed);
     let reached = match clock.position {
         position if position >= clock.playback.0.stop => Phase::Stopped,
         position if position > 0.0 => Phase::Playing,
@@ -106,7 +106,7 @@ fn Loaded(LoadedProps { playback, speed, phase, on_phase, view }: &LoadedProps) 
         });
         move || drop(keys)
     });
-    let transport = transport::transport(&clock, speed.setter());
+    let transport = transport::transport(&clock, set_speed);
     html! { <><Sides {clock} {staged} />{ transport }</> }
 }
 

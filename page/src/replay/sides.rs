@@ -6,6 +6,7 @@ use super::clock::Clock;
 use super::scene::{self, SideView};
 use super::staging::Staged;
 use crate::browser::href;
+use crate::by_address::ByAddress;
 use crate::text::prose;
 use crate::widgets::icon::icon;
 use patternscope::session::trade_offs::{Playback, PlaybackKind, SIDES, Side};
@@ -25,7 +26,7 @@ pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
     let is_change = playback.kind == PlaybackKind::Change;
     let actor = playback.actor(position);
     // The reader's choice holds until another side acts.
-    let occasion = (clock.playback.clone(), actor);
+    let occasion = (ByAddress(playback.shown.clone()), actor);
     let switched = use_state(|| None);
     let chosen = match &*switched {
         Some((of, index)) if *of == occasion => *index,
@@ -119,9 +120,8 @@ fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
 }
 
 /// Returns the words about the current move.
-pub fn words(Clock { playback, position, is_playing, .. }: &Clock) -> &str {
-    let read = if *is_playing { Playback::subtitle } else { Playback::sentence };
-    read(&playback.0, *position).unwrap_or_default()
+pub fn words(clock: &Clock) -> String {
+    clock.playback.0.subtitle(clock.position).unwrap_or_default()
 }
 
 /// The subtitle below the sides. It names the side that it is about, unless it is about both.
@@ -138,7 +138,7 @@ fn subtitle(clock: &Clock) -> Html {
                 if let Some(speaker) = speaker {
                     <b data-test="speaker">{ speaker }</b>{ " " }
                 }
-                <span data-test="caption">{ prose(words) }</span>
+                <span data-test="caption">{ prose(&words) }</span>
             </p>
         </section>
     }

@@ -8,14 +8,15 @@ use crate::widgets::icon::icon;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub(super) fn transport(clock: &Clock, set_speed: UseStateSetter<u16>) -> Html {
+pub(super) fn transport(clock: &Clock, set_speed: Callback<u16>) -> Html {
     let Clock { playback, position, send, .. } = clock;
     let time = text::time(playback.0.time(*position));
-    let (step, last) = (playback.0.step(*position), playback.0.step(playback.0.end));
-    let stepped = playback.clone();
+    let positions = playback.0.slider_positions();
+    let step = positions.partition_point(|it| it <= position) - 1;
+    let last = positions.len() - 1;
     let oninput = send.reform(move |event: InputEvent| {
         let step = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-        Msg::Seek(stepped.0.step_position(step as usize))
+        Msg::Seek(positions[last.min(step as usize)])
     });
     let (label, sign) = if clock.is_playing { ("Pause", "pause") } else { ("Play", "play") };
     html! {
@@ -32,7 +33,7 @@ pub(super) fn transport(clock: &Clock, set_speed: UseStateSetter<u16>) -> Html {
                 { step_buttons(clock) }
             </div>
             <p class="time">{ time }</p>
-            { speed_list(clock.speed, "speed", Callback::from(move |it| set_speed.set(it))) }
+            { speed_list(clock.speed, "speed", set_speed) }
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! Classifies the coming way in short slices while the reader reads, so that **Next part** and
+//! Classifies the coming events in short slices while the reader reads, so that **Next part** and
 //! **Step** start to move at once.
 
 use crate::widgets::player::Player;
@@ -13,7 +13,7 @@ const QUIET_MS: u32 = 450;
 /// The length of a slice, and of the pause after it, in ms.
 const SLICE_MS: u32 = 4;
 
-/// Prepares the way ahead of a resting `session`, until the component renders again.
+/// Prepares the playback that follows a resting `session`, until the component renders again.
 #[hook]
 pub fn use_look_ahead(session: &Rc<Session>, player: &Player) {
     let job = Rc::new((session.clone(), player.clone()));
@@ -28,7 +28,7 @@ fn continue_in(delay_ms: u32, job: Weak<(Rc<Session>, Player)>) {
         let Some(current) = job.upgrade() else { return };
         let (session, player) = &*current;
         let until = js_sys::Date::now() + f64::from(SLICE_MS);
-        if !session.prepare_way(player.viewing(), &|| js_sys::Date::now() < until) {
+        if !session.prepare_playback(player.viewing(), &|| js_sys::Date::now() < until) {
             continue_in(SLICE_MS, job);
         }
     };

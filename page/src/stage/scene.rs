@@ -99,7 +99,13 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
     let duration_ms = duration_ms(&before, session);
     let playback = (session.clip().is_some() && !session.is_reading()).then(|| session.clone());
     let rewound = session.rewinds_from(&before).then(|| session.before_clip()).flatten();
-    let start = rewound.and_then(|it| it.scene(scene.room)).map(Rc::new);
+    let previous_scene = use_mut_ref(|| scene.clone()).replace(scene.clone());
+    // A step that interrupts another sets out from that one's result, so that no two states mix.
+    let is_step = !session.is_running() && !before.is_running() && session.cursor != before.cursor;
+    let start = match rewound {
+        Some(rewound) => rewound.scene(scene.room).map(Rc::new),
+        None => is_step.then_some(previous_scene),
+    };
     html! {
         <svg ref={root} class="scene" role="group" aria-label={scene.summary.clone()}
             viewBox={view_box} onclick={listeners.click} onkeydown={listeners.key}

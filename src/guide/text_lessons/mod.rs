@@ -13,7 +13,7 @@ pub mod worksheet;
 use super::read::{ExampleRun, Item, Section, sections};
 use crate::link::Link;
 use crate::session::trade_offs::Excerpt;
-use crate::sim::time::{Span, parse_us};
+use crate::sim::time::{Span, Time, parse_us};
 use std::sync::LazyLock;
 
 /// Declares the names apart from the texts, so that the page's router does not load the texts.
@@ -192,11 +192,12 @@ impl Part {
     }
 
     fn parse(section: &Section<'static>, number: usize, chapter: usize) -> Part {
+        let start = Time(parse_us(field(section, "from")).unwrap_or(0));
         let side = |item: &Item<'static>| {
             let run = *item.shown.first()?;
             let (label, outcome) = (item.part(1), item.part(2));
             let is_bad = item.part(3) == "bad";
-            Some((Excerpt { link: Link::parse(run.link), label, outcome, is_bad }, run))
+            Some((Excerpt { link: Link::parse(run.link), start, label, outcome, is_bad }, run))
         };
         let options = || lines(section, "option");
         let prediction = lines(section, "predict").next().map(|item| Prediction {

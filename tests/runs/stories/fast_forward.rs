@@ -51,7 +51,7 @@ fn no_part_of_an_unchanged_chapter_plays_for_more_than_15_seconds() {
             let limit = LONGER_WAYS.iter().find(|it| it.0 == *id).map_or(WAY_MAX_MS, |it| it.1);
             long.extend((ms > limit).then(|| format!("{pattern} {id}: {ms:.0} ms")));
         }
-        for (id, events, _) in story.repetitions() {
+        for (id, events, _) in story.released_repetitions() {
             let (_, frames) = all.iter().find(|(part, _)| part == id).expect(id);
             let is_on_the_way =
                 frames[0].cursor <= events.start && events.end <= frames[0].next_stop();

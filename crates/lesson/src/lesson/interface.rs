@@ -7,6 +7,7 @@ use super::inspect::{Card, Lasting, Symbol, Tone};
 use super::message_role::MessageRole;
 use super::metric::{Costs, Metric, Milestone, Theory};
 use super::narration::Narration;
+use super::narration_table::NarrationTable;
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases};
 use super::preset::Preset;
@@ -352,6 +353,11 @@ pub trait Lesson: Protocol {
     /// [`storyboard`](Self::storyboard) and [`retellings`](Self::retellings) then follow.
     fn story() -> Option<&'static Story<Self>> {
         None
+    }
+
+    /// Returns the table that gives each event its weight and its subtitle in playback.
+    fn narration_table() -> NarrationTable<Self> {
+        NarrationTable::default()
     }
 
     /// Draws one moment of a run. Called only if the pattern has a

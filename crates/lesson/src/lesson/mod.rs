@@ -18,6 +18,7 @@ mod message_role;
 pub mod metric;
 #[doc(hidden)]
 pub mod narration;
+mod narration_table;
 pub(crate) mod number_format;
 pub mod outline;
 pub mod phrase;
@@ -45,6 +46,7 @@ pub(crate) use interface::has_scene;
 pub use interface::{Lesson, Run};
 pub use message_role::MessageRole;
 pub use metric::{Costs, Measured, Metric, Milestone, Theory, format_number, format_rounded};
+pub use narration_table::NarrationTable;
 #[doc(hidden)]
 pub use number_format::{group_digits, with_thousands_separators};
 pub use outline::Outline;

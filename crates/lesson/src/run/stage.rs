@@ -94,6 +94,21 @@ pub trait Stage {
     fn failed_outcomes(&self, _trace: &Trace) -> Vec<(u32, String)> {
         Vec::new()
     }
+    /// Returns the text of the pattern's [narration table](crate::lesson::NarrationTable).
+    #[doc(hidden)]
+    fn narration_rows(&self) -> &'static str {
+        ""
+    }
+    /// Whether that table's condition `has=NAME` holds for event `at` of `trace`.
+    #[doc(hidden)]
+    fn has_condition(&self, _trace: &Trace, _at: u32, _name: &str) -> bool {
+        false
+    }
+    /// Returns the name of `node` in a subtitle about event `at`, unless it is the cast's.
+    #[doc(hidden)]
+    fn node_name(&self, _trace: &Trace, _at: u32, _node: NodeId) -> Option<String> {
+        None
+    }
     /// Returns the value behind this trait, for `Trace::with_shot`.
     #[doc(hidden)]
     fn as_any(&self) -> Option<&dyn std::any::Any> {

@@ -24,8 +24,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, Params, Run, Shot,
-    Study, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
+    Params, Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Message, Note};
@@ -98,6 +98,10 @@ impl Lesson for Caching {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         Vec::new()
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -59,7 +59,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Chart, CommandSpec, Cue, Distribution, Lasting, Lesson,
-    MessageRole, Metric, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    MessageRole, Metric, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory,
+    Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Delay, Event, Network, NodeId, Span, Time, World};
@@ -103,6 +104,10 @@ impl Lesson for FailureDetector {
 
     fn topics() -> &'static [Phrase] {
         activities::experiments::TOPICS
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

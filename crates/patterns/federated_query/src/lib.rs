@@ -79,8 +79,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Detail, Lesson,
-    MessageRole, Metric, Milestone, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Tree,
-    Values,
+    MessageRole, Metric, Milestone, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep,
+    Theory, Tone, Tree, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, Time, World};
 use engine::message::{Command, Message, Note};
@@ -126,6 +126,10 @@ impl Lesson for Federation {
 
     fn topics() -> &'static [Phrase] {
         activities::experiments::TOPICS
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -28,8 +28,8 @@ use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, Params,
-    Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment,
+    NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Message, Note};
@@ -103,6 +103,11 @@ impl Lesson for Idempotency {
 
     fn sending_parts() -> &'static [&'static str] {
         story::adaptive::wording::SENDING_PARTS
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
+            .with_conditions(text::narration::has)
     }
 
     fn story() -> Option<&'static Story<Self>> {

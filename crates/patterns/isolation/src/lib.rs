@@ -22,8 +22,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, Params, Run, Shot,
-    Study, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
+    Params, Run, Shot, Study, Tone, Values,
 };
 use crate::run::digest::Release;
 use crate::sim::{Delay, Network, NodeId, Span, World};
@@ -107,6 +107,11 @@ impl Lesson for Isolation {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         Vec::new()
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
+            .with_conditions(text::narration::has)
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -28,7 +28,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
-    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
+    Values,
 };
 use crate::sim::{Delay, Event, Network, NodeId, Span, World};
 use engine::message::{Command, Message, Timer};
@@ -98,6 +99,10 @@ impl Lesson for LeaderFollower {
     }
 
     // Teaching
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt")).with_names(text::narration::name)
+    }
 
     fn story() -> Option<&'static Story<Self>> {
         Some(&story::chapters::STORY)

@@ -58,8 +58,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lasting, Lesson,
-    MessageRole, Metric, Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
-    Values,
+    MessageRole, Metric, Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study,
+    Sweep, Theory, Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
@@ -266,6 +266,10 @@ impl Lesson for Lease {
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         text::cards::card(self, world, node)
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -25,8 +25,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, Params,
-    Run, Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment,
+    NarrationTable, Params, Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::commands::Command;
@@ -109,6 +109,10 @@ impl Lesson for MessageQueue {
 
     fn algorithm(&self) -> Algorithm {
         text::pseudocode::algorithm(self)
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

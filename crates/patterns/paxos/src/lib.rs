@@ -24,8 +24,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, Params, Phrase,
-    Run, Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
+    Params, Phrase, Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Network, NodeId, World};
 use engine::message::{Message, Note};
@@ -104,6 +104,11 @@ impl Lesson for Paxos {
 
     fn usual_word(node: NodeId) -> Option<&'static str> {
         (node == engine::cast::TOM).then_some(engine::ballot::Paint::Purple.name())
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
+            .with_conditions(text::narration::has)
     }
 
     fn story() -> Option<&'static Story<Self>> {

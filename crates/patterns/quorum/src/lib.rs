@@ -50,7 +50,7 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, Outline, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    Moment, NarrationTable, Outline, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use crate::link::intervention::OptionalCommand;
 use crate::live::Act;
@@ -145,6 +145,11 @@ impl Lesson for Quorum {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         text::pseudocode::PART_LINES
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
+            .with_conditions(text::narration::has)
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -29,7 +29,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
-    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
+    Values,
 };
 use crate::live::Act;
 use crate::sim::{Context, Delay, Event, Network, NodeId, Span, World};
@@ -197,6 +198,10 @@ impl Lesson for Sharding {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         text::pseudocode::PART_LINES
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -55,7 +55,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
-    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
+    Values,
 };
 use crate::live::Act;
 use crate::sim::{Delay, Network, NodeId, Span, World};
@@ -161,6 +162,10 @@ impl Lesson for Raft {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         text::pseudocode::PART_LINES
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -51,7 +51,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
-    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone, Values,
+    Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone,
+    Values,
 };
 use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, VectorClock, World};
@@ -134,6 +135,11 @@ impl Lesson for VectorClocks {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         text::pseudocode::PART_LINES
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
+            .with_conditions(text::narration::has)
     }
 
     fn story() -> Option<&'static Story<Self>> {

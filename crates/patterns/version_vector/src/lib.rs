@@ -62,7 +62,8 @@ use crate::lesson::narration::Narration;
 use crate::lesson::telling::Story;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
-    Milestone, Moment, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Theory, Tone, Values,
+    Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Theory,
+    Tone, Values,
 };
 use crate::live::Act;
 use crate::sim::{Network, NodeId, Span, World};
@@ -242,6 +243,10 @@ impl Lesson for VersionVectors {
 
     fn card(&self, world: &World<Self>, node: NodeId) -> Card {
         text::cards::card(self, world, node)
+    }
+
+    fn narration_table() -> NarrationTable<Self> {
+        split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

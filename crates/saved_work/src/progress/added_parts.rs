@@ -3,8 +3,11 @@
 
 /// Each story that has grown: its earlier number of parts, and for each added part the earlier
 /// number of the part that it follows.
-const GROWN: &[(&str, u32, &[u32])] =
-    &[("isolation", 17, &[4, 10, 11, 11, 17, 17]), ("paxos", 19, &[19, 19, 19, 19])];
+const GROWN: &[(&str, u32, &[u32])] = &[
+    ("isolation", 17, &[4, 10, 11, 11, 17, 17]),
+    ("paxos", 19, &[19, 19, 19, 19]),
+    ("federated-query", 18, &[12]),
+];
 
 /// Returns today's numbers for a saved "`part` of `of`".
 pub(super) fn renumbered(pattern: &str, part: u32, of: u32) -> (u32, u32) {

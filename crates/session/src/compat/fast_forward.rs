@@ -100,7 +100,7 @@ impl Session {
             return None;
         }
         let part = self.trace.beats.iter().find(|part| part.at > Some(self.cursor))?;
-        let repetitions = self.lesson?.story()?.repetitions().iter();
+        let repetitions = self.lesson?.story()?.released_repetitions().iter();
         let mut declared = repetitions.filter(|(id, ..)| *id == part.name);
         let opening = match self.place.further_run() {
             Some(run) => run.start,

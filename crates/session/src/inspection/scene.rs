@@ -45,7 +45,7 @@ impl Session {
     /// Returns the scene at the cursor, with the halo on the story's focus.
     pub(crate) fn focused_scene(&self, room: Room) -> Option<Scene> {
         let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
-        self.viewed(viewing, self.direction()).focused(self.cursor)
+        self.displayed(viewing, self.direction()).focused(self.cursor)
     }
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise

@@ -11,7 +11,7 @@ use view::stage::{
     Camera, Sequence, Transition, frame, rearranged, remove_labels, with_arrivals, with_past,
 };
 
-pub use super::sentences::{described, reading_ms, sentence};
+pub use view::narration::{described, reading_ms, sentence};
 
 /// Time in which a wait takes over from the picture before it.
 const BLEND_MS: f64 = 350.0;
@@ -83,6 +83,12 @@ impl Pictures {
         transition.ms() + if lit.items == self.end.items { 0.0 } else { SETTLING_MS }
     }
 
+    /// Returns the pictures of a wait that comes before this move.
+    pub fn while_waiting(&self) -> Pictures {
+        let still = Pictures::between(self.before.clone(), self.before.clone());
+        Pictures { waiting: self.waiting.clone(), ..still }
+    }
+
     /// Returns these pictures for a move that follows a wait.
     fn after_wait(&self) -> Pictures {
         let action = self.action.as_ref().map(|(it, lit)| (it.after_wait(), lit.clone()));
@@ -112,6 +118,12 @@ impl Clip {
     /// Returns the duration at normal speed.
     pub fn ms(&self) -> f64 {
         self.wait_ms + self.move_ms
+    }
+
+    /// Whether it is a move in which something happens that takes time to watch.
+    pub(super) fn has_action(&self) -> bool {
+        let action = self.pictures.as_ref().and_then(|it| it.action.as_ref());
+        action.is_some_and(|(transition, _)| !transition.is_empty())
     }
 
     /// Returns the current event while the clip plays.

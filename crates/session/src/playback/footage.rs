@@ -1,25 +1,24 @@
-//! Chooses the clips of an exported film. A film leads from rest to rest, which `rests.rs` finds.
-//! Each way between two rests has the plan that the page would play.
+//! Chooses the clips of an exported film. A film leads from rest to rest, which `text_stops.rs` finds.
+//! Each range between two rests has the plan that the page would play.
 
-mod rests;
+mod text_stops;
 
 use super::clip::{Clip, Kind, Pictures};
+use super::displayed_run::Viewing;
 use super::paced::resting_ms;
-use super::plan::Way;
-use super::sentences::{first_sentence, reading_ms};
-use super::viewed::Viewing;
+use super::plan::EventRange;
 use crate::draw::Room;
 use crate::{SPEEDS, Session};
 use course::catalog::Catalog;
-use rests::Rest;
 use std::rc::Rc;
+use text_stops::TextStop;
+use view::narration::{first_sentence, is_intervention, reading_ms};
 
-/// A loop that is shorter than this also plays the way before it.
+/// The least time of a loop that leaves out what precedes its first request or fault.
 const LOOP_MIN_MS: f64 = 10_000.0;
 /// The limit for a loop. Rounding its clips up to whole frames keeps it below 25 s.
-const LOOP_MAX_MS: f64 = 22_000.0;
-/// The least time for which a loop rests at a part, and the most.
-const BREATH_MS: f64 = 800.0;
+const LOOP_MAX_MS: f64 = 24_000.0;
+/// The most time for which a loop rests at a part on its way.
 const REST_MAX_MS: f64 = 5_000.0;
 /// The largest factor by which a move slows down for a part's sentence.
 const STRETCH_MAX: f64 = 1.4;
@@ -27,7 +26,8 @@ const STRETCH_MAX: f64 = 1.4;
 /// The stretch of a story or a run that a film covers.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Extent {
-    /// A short film that moves at once. It leads to the current part, or else to the key moment.
+    /// A short film that moves at once. It leads to the current part, or else through the key moment,
+    /// and ends on that part's text.
     Loop,
     /// The chapter with its further runs, or else the whole run, with time to read each text.
     Whole,
@@ -47,6 +47,11 @@ pub struct Segment {
 }
 
 impl Segment {
+    fn plays_intervention(&self) -> bool {
+        let first = self.session.trace.record(self.clip.from + 1);
+        self.clip.kind == Kind::Move && self.clip.from < self.clip.to && is_intervention(first)
+    }
+
     /// Whether it plays an event that the picture shows.
     fn plays_events(&self) -> bool {
         let action = self.clip.pictures.as_ref().and_then(|it| it.action.as_ref());
@@ -63,7 +68,11 @@ impl Session {
         match extent {
             Extent::Loop => {
                 let (rests, current) = filmed.all_rests(catalog);
-                let key_moment = rests.iter().position(|it| it.session.key_moment().is_some());
+                let moment = rests.iter().find_map(|it| it.session.key_moment());
+                let has_id =
+                    |stop: &TextStop, id| stop.session.part().is_some_and(|it| it.id == id);
+                let position = |id| rests.iter().position(|stop| has_id(stop, id));
+                let key_moment = moment.and_then(|it| position(it.film_end).or(position(it.part)));
                 let mut ends = [current].into_iter().chain(key_moment).chain(current..rests.len());
                 let found = ends.find_map(|end| loop_to_last(&rests[..=end]));
                 found.unwrap_or_else(|| with_reading_time(&rests[current..=current]))
@@ -116,18 +125,18 @@ impl Session {
     }
 
     fn plan_to(&self, next: &Session) -> Vec<Clip> {
-        let goal = Some(next.goal());
-        Way { end: next.cursor, goal, closing: None, ..self.coming_way() }.plan()
+        let destination = Some(next.destination());
+        EventRange { end: next.cursor, destination, closing: None, ..self.coming_range() }.plan()
     }
 }
 
-impl Rest {
+impl TextStop {
     fn segment(&self, clip: Clip) -> Segment {
         Segment { session: self.session.clone(), title: self.title, clip }
     }
 
-    /// Returns the way from `previous` to this rest.
-    fn way_from(&self, previous: &Rest) -> Vec<Segment> {
+    /// Returns the range from `previous` to this rest.
+    fn range_from(&self, previous: &TextStop) -> Vec<Segment> {
         let clips = previous.session.clips_to(&self.session);
         clips.into_iter().map(|clip| self.segment(clip)).collect()
     }
@@ -148,11 +157,11 @@ fn total_ms(segments: &[Segment]) -> f64 {
 }
 
 /// Plays from rest to rest, and stays at each for as long as **Play** does.
-fn with_reading_time(rests: &[Rest]) -> Vec<Segment> {
+fn with_reading_time(rests: &[TextStop]) -> Vec<Segment> {
     let mut all = Vec::new();
     for (index, rest) in rests.iter().enumerate() {
         if index > 0 {
-            all.extend(rest.way_from(&rests[index - 1]));
+            all.extend(rest.range_from(&rests[index - 1]));
         }
         all.push(rest.reading(&rest.text, resting_ms(rest.text.split(' ').count())));
     }
@@ -160,33 +169,32 @@ fn with_reading_time(rests: &[Rest]) -> Vec<Segment> {
 }
 
 /// Returns the loop that ends with the last of `rests`, or `None` if no event leads there.
-fn loop_to_last(rests: &[Rest]) -> Option<Vec<Segment>> {
+fn loop_to_last(rests: &[TextStop]) -> Option<Vec<Segment>> {
     let last = rests.last()?;
-    let words = first_sentence(&last.text);
-    let mut all = vec![last.reading(words, reading_ms(words).min(REST_MAX_MS))];
+    let mut all = vec![last.reading(&last.text, reading_ms(&last.text))];
     for index in (1..rests.len()).rev() {
         let rest = &rests[index];
         let has_events = all.iter().any(Segment::plays_events);
         let is_same_run = Rc::ptr_eq(&rest.session.trace, &all[0].session.trace);
-        if has_events && (!is_same_run || total_ms(from_first_event(&all)) >= LOOP_MIN_MS) {
+        if has_events && !is_same_run {
             break;
         }
-        let mut longer = rest.way_from(&rests[index - 1]);
-        // A short way has no subtitles, so the rest's first sentence begins with it.
+        let mut longer = rest.range_from(&rests[index - 1]);
+        // A short range has no subtitles, so the rest's first sentence begins with it.
         let is_silent = longer.iter().all(|it| it.clip.subtitle.is_none());
         let words = if is_silent { first_sentence(&rest.text) } else { "" };
         if is_silent {
             add_subtitle(&mut longer, words);
         }
-        if index + 1 < rests.len() {
-            let unread_ms = reading_ms(words).max(reading_ms(rest.title)) - total_ms(&longer);
-            longer.push(rest.reading(words, unread_ms.clamp(BREATH_MS, REST_MAX_MS)));
+        let unread_ms = reading_ms(words).max(reading_ms(rest.title)) - total_ms(&longer);
+        if index + 1 < rests.len() && unread_ms > 0.0 {
+            longer.push(rest.reading(words, unread_ms.min(REST_MAX_MS)));
         }
         longer.extend_from_slice(&all);
-        if has_events && total_ms(from_first_event(&longer)) > LOOP_MAX_MS {
+        all = longer;
+        if total_ms(from_first_event(&all)) > LOOP_MAX_MS {
             break;
         }
-        all = longer;
     }
     let mut kept = from_first_event(&all);
     while total_ms(kept) > LOOP_MAX_MS {
@@ -194,13 +202,16 @@ fn loop_to_last(rests: &[Rest]) -> Option<Vec<Segment>> {
         let told = kept.iter().take_while(|it| subtitle.is_some() && it.clip.subtitle == *subtitle);
         kept = from_first_event(&kept[told.count().max(1)..]);
     }
-    (!kept.is_empty()).then(|| kept.to_vec())
+    // A thought begins with its cause, unless too little would be left.
+    let cause = kept.iter().position(Segment::plays_intervention);
+    let from_cause = cause.map(|index| &kept[index..]).filter(|it| total_ms(it) >= LOOP_MIN_MS);
+    (!kept.is_empty()).then(|| from_cause.unwrap_or(kept).to_vec())
 }
 
-/// Gives `way` a subtitle, and slows its moves down so that less of the reading is left for a rest.
-fn add_subtitle(way: &mut [Segment], words: &str) {
-    let stretch = (reading_ms(words) / total_ms(way)).clamp(1.0, STRETCH_MAX);
-    for Segment { clip, .. } in way {
+/// Gives `range` a subtitle, and slows its moves down so that less of the reading is left for a rest.
+fn add_subtitle(range: &mut [Segment], words: &str) {
+    let stretch = (reading_ms(words) / total_ms(range)).clamp(1.0, STRETCH_MAX);
+    for Segment { clip, .. } in range {
         clip.move_ms *= stretch;
         clip.subtitle = Some(words.into());
     }

@@ -6,14 +6,14 @@
 //! speeds, the clock keeps its pace instead.
 
 use super::clip::Clip;
-use super::kinds::{is_intervention, is_periodic, message_type};
-use super::viewed::Viewing;
+use super::displayed_run::Viewing;
 use crate::draw::{Capsule, CapsuleContent, Form, Progress, Room, Scene};
 use crate::run::Trace;
 use crate::run::trace::{Ending, RecordKind};
 use crate::sim::sorted::{SortedMap, sort_by_key};
 use crate::{Session, Time};
 use std::rc::Rc;
+use view::narration::{is_intervention, is_periodic, message_type};
 use view::stage::{Camera, Effect, frame, show_action};
 
 /// Duration of the change of items at an event, and of a step back.

@@ -3,15 +3,15 @@
 //! row of such steps.
 
 use super::clip::Clip;
+use super::displayed_run::Viewing;
 use super::on_demand::motion;
 use super::paced::{Drive, Pacing};
-use super::sentences::{first_sentence, reading_ms};
-use super::viewed::Viewing;
 use crate::lesson::Direction;
 use crate::rehearsal::Reducer;
 use crate::{Action, Session, live};
 use course::catalog::Catalog;
 use std::rc::Rc;
+use view::narration::{first_sentence, reading_ms};
 
 impl Session {
     /// Whether this is a live run that a step has led to.

@@ -2,29 +2,27 @@
 //! closing page. Pressing Play skips an unanswered question. Pressing it at the end of a run starts
 //! over.
 //!
-//! In the page, playback follows the picture. Start at `paced.rs`, its reducer. `way.rs` finds the
-//! stretch to play, `plan.rs` times it without a session, `clip.rs` draws the frames, and
+//! In the page, playback follows the picture. Start at `paced.rs`, its reducer. `ranges.rs` finds the
+//! events to play, `plan.rs` times them without a session, `clip.rs` draws the frames, and
 //! `narrator.rs` picks the text. `side_by_side/` plays runs outside a session by the same plan.
 
+mod captions;
 pub mod clip;
+pub(crate) mod displayed_run;
 mod fast_forward;
 pub mod footage;
-mod kinds;
+mod groups;
 pub(crate) mod live_picture;
 mod live_steps;
 mod moves;
 pub(crate) mod narrator;
 pub(crate) mod on_demand;
 pub(crate) mod paced;
-mod passage;
-pub(crate) mod plan;
+mod plan;
+mod ranges;
 pub(crate) mod result_playback;
-mod sentences;
 pub(crate) mod side_by_side;
 mod steps;
-mod subtitles;
-pub(crate) mod viewed;
-mod way;
 
 use super::{END, Guess, Session};
 

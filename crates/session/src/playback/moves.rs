@@ -2,15 +2,15 @@
 //! of the layout gets a clip of its own, with words.
 
 use super::clip::{Clip, Kind, Pictures};
-use super::kinds::is_intervention;
-use super::plan::Goal;
-use super::sentences::reading_ms;
-use super::viewed::Viewed;
+use super::displayed_run::DisplayedRun;
+use super::plan::Destination;
 use crate::draw::{Capsule, CapsuleContent, Form, Scene, Subject};
 use crate::run::trace::RecordKind;
 use std::rc::Rc;
+use view::narration::is_intervention;
+use view::narration::reading_ms;
 use view::stage::{
-    Cast, Sequence, Transition, actors, add_landings, show_action, with_arrivals, with_past,
+    MoveContext, Sequence, Transition, actors, add_landings, show_action, with_arrivals, with_past,
 };
 
 /// The time of a move in a run without a scene, and the least time of a still picture.
@@ -25,19 +25,19 @@ pub(super) enum Novelty {
     Repeat,
 }
 
-impl Viewed<'_> {
-    /// Returns the move that shows `events` after the picture `before`. With a `goal`, it ends in
-    /// that goal's picture. Without events, it leads to another part at the event `to`.
+impl DisplayedRun<'_> {
+    /// Returns the move that shows `events` after the picture `before`. With a `destination`, it ends in
+    /// that destination's picture. Without events, it leads to another part at the event `to`.
     pub(super) fn move_clip(
         &self,
         (events, to): (&[u32], u32),
         before: Option<&Rc<Scene>>,
-        goal: Option<&Goal>,
+        destination: Option<&Destination>,
         novelty: Novelty,
     ) -> Clip {
         let from = events.first().map_or(to, |first| first - 1);
         let mut clip = Clip { move_ms: PLAIN_MOVE_MS, ..Clip::new(Kind::Move, from, to) };
-        let rest = goal.and_then(|goal| goal.picture.clone());
+        let rest = destination.and_then(|destination| destination.picture.clone());
         let Some((before, drawn)) = before.zip(rest.clone().or_else(|| self.placed(to))) else {
             return clip;
         };
@@ -57,7 +57,7 @@ impl Viewed<'_> {
         pictures.waiting =
             (self.direction.clone(), if is_announced { actors.clone() } else { Vec::new() });
         let before = &with_past(before, &lit, self.trace, from);
-        let moment = goal.and_then(|goal| goal.key_moment);
+        let moment = destination.and_then(|destination| destination.key_moment);
         let arrived = || with_arrivals(before, &pictures.end, self.trace, to);
         if let Some(sequence) = moment.and_then(|it| Sequence::new(it, before, &arrived())) {
             clip.move_ms = sequence.ms();
@@ -65,13 +65,13 @@ impl Viewed<'_> {
         } else {
             let story = self.lesson.and_then(|lesson| lesson.story());
             let kind = events.first().map(|first| self.trace.record(*first).kind);
-            let cast = Cast {
+            let context = MoveContext {
                 actors: &actors,
                 order: story.map(|story| story.change_order()).unwrap_or_default(),
                 is_request: kind == Some(RecordKind::Command),
                 is_repeat: novelty == Novelty::Repeat,
             };
-            pictures.action = Some((Transition::new(before, &lit, cast), lit));
+            pictures.action = Some((Transition::new(before, &lit, context), lit));
             let least_ms = if self.viewing.reduces_motion { PLAIN_MOVE_MS } else { 0.0 };
             clip.move_ms = pictures.action_ms().max(least_ms);
         }
@@ -90,16 +90,8 @@ impl Viewed<'_> {
         if !has_moved {
             return None;
         }
-        let named = self.direction.named.first().and_then(|code| self.trace.node(code));
-        let words = match named.map(|node| self.trace.name(node)) {
-            Some(name) => {
-                let noun = self.lesson.and_then(|lesson| lesson.story()?.noun_of(name));
-                format!("The picture changes. Watch {}.", noun.unwrap_or(name))
-            }
-            None => "The picture changes for the next part.".to_string(),
-        };
         let pictures = Pictures::between(before.clone(), Rc::new(self.focused(event)?));
-        Some(told_layout(event, &words, Some(pictures)))
+        Some(told_layout(event, "The picture changes.", Some(pictures)))
     }
 }
 

@@ -1,13 +1,13 @@
 //! Decides which text speaks, so that only one does: a part's text once its picture has settled,
-//! the step's sentence between two parts, and the plan's subtitles while a way plays. Also offers
+//! the step's sentence between two parts, and the plan's subtitles while a range plays. Also offers
 //! **Replay**.
 
 use super::clip::Kind;
+use super::displayed_run::Viewing;
 use super::paced::Drive;
-use super::sentences::described;
-use super::viewed::Viewing;
 use crate::tour::Page;
 use crate::{Action, Session};
+use view::narration::described;
 
 /// The words below the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub enum Narrator {
     Part,
     /// The sentence of the current event.
     Step,
-    /// The coming part's title, and the subtitles of the way.
+    /// The coming part's title, and the subtitles of the range.
     Title,
 }
 
@@ -155,7 +155,7 @@ impl Session {
         self.fast_forward_label().is_some()
     }
 
-    /// Returns the actions that play the way to the current part again, if it has one.
+    /// Returns the actions that play the range to the current part again, if it has one.
     #[doc(hidden)]
     pub fn replay_actions(&self) -> Option<[Action; 2]> {
         let part = self.beat_now().filter(|part| part.at == Some(self.cursor))?;

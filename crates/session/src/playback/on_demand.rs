@@ -3,8 +3,8 @@
 //! the controls lead to the same places, with a plain transition.
 
 use super::clip::{Clip, Kind};
+use super::displayed_run::Viewing;
 use super::moves::PLAIN_MOVE_MS;
-use super::viewed::Viewing;
 use crate::draw::{Room, Scene};
 use crate::split::Chunk;
 use crate::{Session, chunk};
@@ -12,9 +12,9 @@ use view::stage::frame;
 
 /// The functions behind the split point.
 pub(crate) struct Motion {
-    /// Plans the way from the cursor.
-    pub way: fn(&Session) -> Vec<Clip>,
-    /// Prepares that way, as [`Session::prepare_way`] does.
+    /// Plans the range from the cursor.
+    pub range: fn(&Session) -> Vec<Clip>,
+    /// Prepares that range, as [`Session::prepare_playback`] does.
     pub prepare: fn(&Session, Viewing, &dyn Fn() -> bool) -> bool,
     /// Plans the step over these events, from one resting session to the other.
     pub step: fn(&Session, &Session, &[u32]) -> Vec<Clip>,
@@ -32,9 +32,9 @@ const MOTION: Chunk<Motion> = chunk!(
     "narration__motion",
     Motion,
     Motion {
-        way: |session| session.coming_way().plan(),
+        range: |session| session.coming_range().plan(),
         prepare: |session, viewing, has_time| {
-            session.seen_as(viewing).way_from(session.cursor, viewing).prepare(has_time)
+            session.seen_as(viewing).range_from(session.cursor, viewing).prepare(has_time)
         },
         step: Session::step_clips,
         move_in_place: Session::move_in_place,
@@ -46,8 +46,8 @@ const MOTION: Chunk<Motion> = chunk!(
 
 /// The functions that stand in until the chunk has loaded.
 const PLAIN: Motion = Motion {
-    way: |session| {
-        let end = session.way_from(session.cursor, session.pacing.viewing).end;
+    range: |session| {
+        let end = session.range_from(session.cursor, session.pacing.viewing).end;
         Vec::from_iter((end > session.cursor).then(|| plain_move(session.cursor, end)))
     },
     prepare: |_, _, _| true,

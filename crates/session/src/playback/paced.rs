@@ -1,4 +1,4 @@
-//! The page's reducer, in which playback follows the picture. It plays a way clip by clip, puts a
+//! The page's reducer, in which playback follows the picture. It plays a range clip by clip, puts a
 //! key moment in place of its last move, and lets **Play** go on from part to part until a
 //! question.
 //!
@@ -6,8 +6,8 @@
 //! keeps its released behavior, with one event for each step and tick.
 
 use super::clip::{Clip, Kind};
+use super::displayed_run::{Cache, Viewing};
 use super::on_demand::motion;
-use super::viewed::{Cache, Viewing};
 use crate::reducer::on_demand;
 use crate::rehearsal::Reducer;
 use crate::{Action, Session};
@@ -26,7 +26,7 @@ pub(crate) struct Pacing {
     pub is_on: bool,
     pub viewing: Viewing,
     pub(super) cache: Rc<RefCell<Cache>>,
-    /// The rest of the way in reverse, so that the clip that is playing comes last.
+    /// The rest of the range in reverse, so that the clip that is playing comes last.
     clips: Vec<Rc<Clip>>,
     pub(super) drive: Drive,
 }
@@ -186,7 +186,7 @@ impl Session {
     pub(super) fn after_clip(mut self) -> Session {
         self.pacing.clips.pop();
         if self.playing && self.pacing.clips.is_empty() {
-            self.pacing.clips = queue((motion().way)(&self));
+            self.pacing.clips = queue((motion().range)(&self));
         }
         self.at_clip()
     }

@@ -1,272 +1,186 @@
-//! Plans a way as clips with subtitles, and sets their durations at normal speed. It needs no
-//! session, so that every playback can use it.
+//! Plans the playback of a range of events as timed clips. The pattern's narration table decides
+//! which events matter and what to say, and this planner only keeps time. It needs no session.
 //!
-//! Each move gets the time that its messages and changes need. A long way first loses the subtitles
-//! that it can spare, then its waits shrink and its repeats merge, and then passages are
-//! fast-forwarded. Nothing ever flies faster. `passage.rs` groups the events, `subtitles.rs`
-//! chooses the words, and `fast_forward.rs` what to skip.
+//! # Example
+//!
+//! In quorum's chapter 2, the reader goes from the part at event 2 to the part at event 10.
+//!
+//! | Events | Row of the table | [`StepGroup`] | Clips |
+//! |---|---|---|---|
+//! | 3 | Key | Spoken: the write to Clinic D is slow | One move of at least 2 s |
+//! | 4 | Key | Spoken: the write to Clinic E is lost | One move of at least 2 s |
+//! | 5 to 7 | Key, with the same values | Spoken: "Clinics A, B and C each store…" | One move |
+//! | 8 and 9 | Plain | Spoken: "These ACKs are not enough yet." | One move |
+//! | 10 | Key, and the last | Spoken: the write is confirmed | One move, to the part's picture |
+//!
+//! `groups.rs` makes the groups. `captions.rs` turns each into clips, and slows a move down until
+//! its subtitle can be read. If the result is too long, this file first shortens the waits, and then
+//! silences one group after another, the least important first. Here that would be events 8 and 9.
+//! Silent events that need more than 3 s become a fast-forward. No message ever flies faster.
 
-use super::clip::{Clip, Kind, Pictures};
-use super::kinds::is_routine;
-use super::moves::Novelty;
-use super::passage::Passage;
-use super::sentences::reading_ms;
-use super::subtitles::{self, Take, total_ms};
-use super::viewed::Viewed;
+use super::captions::{Pace, total_ms};
+use super::clip::Clip;
+use super::displayed_run::DisplayedRun;
+use super::groups::{GroupKind, Priority, StepGroup, least_important};
 use crate::draw::Scene;
 use crate::lesson::telling::{KeyMoment, Repetition};
-use std::ops::Range;
 use std::rc::Rc;
+use view::narration::{Row, Table, Weight};
 
-/// The usual limit for a way with a goal.
-const WAY_MAX_MS: f64 = 14_900.0;
-/// A way that cannot keep its limit is shortened only as far as that saves this much time.
+/// A range that misses its aim anyway loses subtitles only as far as that saves this much time.
 const SAVING_MIN_MS: f64 = 2_000.0;
-/// More moves than this would not fit into a way, so their scenes are not even drawn.
-const MOVES_MAX: usize = 12;
-/// The least time of the move that a part is about, and of the only move of a way.
-const LAST_MOVE_MS: f64 = 1_500.0;
-const SINGLE_MOVE_MS: f64 = 2_000.0;
-/// The limit for all waits of a way together, and for those of a way that is short of time.
-const WAITS_MAX_MS: f64 = 3_000.0;
-const SHORT_WAITS_MAX_MS: f64 = 1_200.0;
-/// A long wait is cut into pieces of about this length, so that the cursor keeps up with it.
-const WAIT_PIECE_MS: f64 = 500.0;
-/// A way with more events than this is not classified as a whole.
-pub(super) const CLASSIFIED_MAX: u32 = 300;
-/// Number of events that are classified at each end of such a way.
-const MARGIN: u32 = 60;
+/// The most events that are classified ahead of time.
+const PREPARED_MAX: usize = 300;
 
 /// The events after `start`, up to and including `end`.
-pub(crate) struct Way<'r> {
-    pub run: Viewed<'r>,
+pub(crate) struct EventRange<'r> {
+    pub run: DisplayedRun<'r>,
     pub start: u32,
     pub end: u32,
     /// The picture at `start`, if it is not the run's plain one.
     pub before: Option<Rc<Scene>>,
-    /// The end for which the reader waits, so that the way must not take long.
-    pub goal: Option<Goal>,
-    /// The time that has gone into introducing the way.
+    /// The end for which the reader waits. Without one, as in an exercise, the range has no time
+    /// limit and is never fast-forwarded.
+    pub destination: Option<Destination>,
+    /// The time that has gone into introducing the range.
     pub opening_ms: f64,
     /// The words that follow its last move, such as a broken guarantee.
     pub closing: Option<String>,
-    /// The events that always get a move of their own, each with its subtitle.
-    pub key_events: Vec<(u32, String)>,
-    /// Its limit if it has a goal.
-    pub max_ms: f64,
+    pub limit: Limit,
+    /// The rows that apply in the run beside this one. An event with another row tells the two
+    /// runs apart, so it keeps its subtitle longer.
+    pub other_rows: Option<Vec<&'static str>>,
 }
 
 /// The place at which playback comes to rest.
 #[derive(Default)]
-pub(crate) struct Goal {
+pub(crate) struct Destination {
     /// Its picture, if it is not that of the last move.
     pub picture: Option<Rc<Scene>>,
     pub key_moment: Option<&'static KeyMoment>,
-    /// The events before it that the story calls repeats.
-    pub repetition: Option<&'static Repetition>,
-    /// Whether no text explains its repeats, so that the reader has to see each kind twice.
+    /// The events before it that the story declares to be repeats.
+    pub repetitions: Vec<&'static Repetition>,
+    /// The words of the last move, in place of the table's.
+    pub subtitle: Option<String>,
+    /// The words of the last move if the table has none.
+    pub title: Option<String>,
+    /// Whether a text appears there, which makes a last subtitle needless with reduced motion.
+    pub has_text: bool,
+    /// Whether no text explains the repeats before it, so that plain events keep their words, and a
+    /// loss speaks twice.
     pub needs_examples: bool,
 }
 
-impl<'r> Way<'r> {
-    /// Creates a way without a goal.
-    pub fn new(run: Viewed<'r>, start: u32, end: u32) -> Way<'r> {
-        Way {
+/// The time that a range with a destination may take.
+#[derive(Copy, Clone)]
+pub(crate) struct Limit {
+    /// Beyond this time, plain events lose their subtitles.
+    pub aim_ms: f64,
+    /// Beyond this time, so does any group with a lower priority than `kept`.
+    pub max_ms: f64,
+    pub kept: Priority,
+}
+
+impl Limit {
+    /// The limit between two parts. The first event of each key row outranks it.
+    const STORY: Limit = Limit { aim_ms: 14_900.0, max_ms: 19_900.0, kept: Priority::Key };
+}
+
+impl<'r> EventRange<'r> {
+    /// Creates a range without a destination.
+    pub fn new(run: DisplayedRun<'r>, start: u32, end: u32) -> EventRange<'r> {
+        EventRange {
             run,
             start,
             end,
             before: None,
-            goal: None,
+            destination: None,
             opening_ms: 0.0,
             closing: None,
-            key_events: Vec::new(),
-            max_ms: WAY_MAX_MS,
+            limit: Limit::STORY,
+            other_rows: None,
         }
     }
 
-    /// Returns the subtitle of `event`, if it is a key event.
-    fn key_words(&self, event: u32) -> Option<&str> {
-        self.key_events.iter().find(|(key, _)| *key == event).map(|(_, words)| words.as_str())
-    }
-
-    pub(super) fn is_key(&self, event: u32) -> bool {
-        self.key_words(event).is_some()
-    }
-
-    /// Returns the clips that play this way, in order.
+    /// Returns the clips that play this range, in order.
     pub fn plan(&self) -> Vec<Clip> {
         if self.end <= self.start {
             return Vec::new();
         }
-        let mut passages = self.outline();
-        let budget_ms = self.max_ms - self.opening_ms;
-        let is_too_long = |takes: &[Take]| self.goal.is_some() && total_ms(takes) > budget_ms;
-        let mut takes = self.takes(&passages, WAITS_MAX_MS);
-        if is_too_long(&takes) || subtitles::lacks_words(&takes) {
-            takes = self.takes(&passages, SHORT_WAITS_MAX_MS);
+        let table = self.run.table();
+        let rows = self.rows(&table);
+        if self.destination.is_none() {
+            return self.clips(&self.groups(&rows, &[]), Pace::USUAL);
         }
-        while is_too_long(&takes) && self.shorten(&mut passages) {
-            let shorter = self.takes(&passages, SHORT_WAITS_MAX_MS);
-            if !is_too_long(&shorter) || total_ms(&shorter) + SAVING_MIN_MS < total_ms(&takes) {
-                takes = shorter;
+        let aim_ms = self.limit.aim_ms - self.opening_ms;
+        let max_ms = self.limit.max_ms - self.opening_ms;
+        let mut silenced = Vec::new();
+        let mut groups = self.groups(&rows, &silenced);
+        let mut pace = Pace::USUAL;
+        let mut best = self.clips(&groups, pace);
+        while total_ms(&best) > aim_ms {
+            let is_over_max = total_ms(&best) > max_ms;
+            let plain = least_important(&groups, Priority::Repeat);
+            let other = least_important(&groups, self.limit.kept).filter(|_| is_over_max);
+            if pace == Pace::USUAL {
+                pace = Pace::BRISK;
+            } else if plain.is_none() && is_over_max && pace == Pace::BRISK {
+                pace = Pace::HURRIED;
+            } else if let Some(events) = plain.or(other) {
+                silenced.extend_from_slice(events);
+                groups = self.groups(&rows, &silenced);
+            } else {
+                break;
+            }
+            // Reading time is known without drawing a scene.
+            let reading_ms: f64 = groups.iter().map(StepGroup::reading_ms).sum();
+            if reading_ms > max_ms && least_important(&groups, self.limit.kept).is_some() {
+                continue;
+            }
+            let shorter = self.clips(&groups, pace);
+            let saved_ms = total_ms(&best) - total_ms(&shorter);
+            if is_over_max || total_ms(&shorter) <= aim_ms || saved_ms >= SAVING_MIN_MS {
+                best = shorter;
             }
         }
-        subtitles::add_spare(&mut takes, budget_ms);
-        let mut clips: Vec<Clip> = takes.into_iter().flat_map(Take::into_clips).collect();
-        for index in 1..clips.len() {
-            clips[index].is_continuation = clips[index - 1].kind == Kind::Wait;
-        }
-        clips
+        best
+    }
+
+    /// Returns the row of each event.
+    fn rows<'t>(&self, table: &'t Table) -> Vec<&'t Row> {
+        (self.start + 1..=self.end).map(|event| table.row(self.run.trace, event)).collect()
     }
 
     /// Classifies the events and draws the scenes that `plan` needs, for as long as `has_time`
     /// allows. Returns whether nothing is left to do.
     pub fn prepare(&self, has_time: &dyn Fn() -> bool) -> bool {
-        let skipped = self.unclassified();
-        for event in (self.start + 1..=self.end).filter(|event| !skipped.contains(event)) {
+        let table = self.run.table();
+        for event in (self.start + 1..=self.end).take(PREPARED_MAX) {
+            let is_quiet = table.row(self.run.trace, event).weight == Weight::Quiet;
+            if is_quiet || self.declared_label(event).is_some() {
+                continue;
+            }
             self.run.change(event);
             if !has_time() {
                 return false;
             }
         }
         self.run.placed(self.start);
-        let outline = self.outline();
-        let mut moves = outline.iter().flat_map(|passage| &passage.moves);
-        moves.all(|events| {
-            self.run.acted(events);
-            has_time()
-        })
-    }
-
-    /// Returns the events in the middle of a very long way, which playback does not look at.
-    pub(super) fn unclassified(&self) -> Range<u32> {
-        if self.end - self.start > CLASSIFIED_MAX {
-            self.start + MARGIN..self.end - MARGIN
-        } else {
-            0..0
-        }
-    }
-
-    /// Returns the passages, shortened as far as that is possible without drawing them.
-    fn outline(&self) -> Vec<Passage> {
-        let mut passages = self.passages();
-        if self.goal.is_some() {
-            self.skip_repeats(&mut passages);
-            let moves = |all: &[Passage]| all.iter().map(|it| it.moves.len()).sum::<usize>();
-            let most = MOVES_MAX + self.key_events.len();
-            while moves(&passages) > most && self.shorten(&mut passages) {}
-        }
-        passages
-    }
-
-    /// Shortens the way by one degree. Returns whether it could.
-    fn shorten(&self, passages: &mut Vec<Passage>) -> bool {
-        self.merge_repeats(passages) || self.skip_one(passages)
-    }
-
-    /// Lets the first step of each kind play together with its repeats. Returns whether any did.
-    fn merge_repeats(&self, passages: &mut [Passage]) -> bool {
-        let mut has_merged = false;
-        for passage in passages {
-            if let [first, repeats] = &passage.moves[..]
-                && repeats.iter().all(|event| self.can_join(first, *event))
-            {
-                passage.moves = vec![passage.moves.concat()];
-                has_merged = true;
-            }
-        }
-        has_merged
-    }
-
-    /// Returns the clips of each passage, with the subtitles that the way cannot do without.
-    fn takes(&self, passages: &[Passage], waits_max_ms: f64) -> Vec<Take> {
-        let waits_ms: f64 = passages.iter().flat_map(|it| &it.waits).map(Clip::ms).sum();
-        let wait_scale = waits_max_ms / waits_ms.max(waits_max_ms);
-        let mut takes: Vec<Take> = Vec::new();
-        let mut picture = self.before.clone().or_else(|| self.run.placed(self.start));
-        if let Some(clip) = picture.as_ref().and_then(|it| self.run.layout_clip(self.start, it)) {
-            picture = clip.end().cloned();
-            takes.push(Take::told(vec![clip]));
-        }
-        let mut waits: &[Clip] = &[];
-        for passage in passages {
-            let take = match passage.skipped {
-                Some((from, to)) => self.fast_forward(from, to, picture.clone()),
-                None => self.take(passage, picture.clone()),
+        for group in self.groups(&self.rows(&table), &[]) {
+            let moves = match group.kind {
+                GroupKind::Spoken(speech) => speech.moves,
+                GroupKind::Silent => self.silent_moves(group.from, group.to).unwrap_or_default(),
+                GroupKind::Declared(_) => Vec::new(),
             };
-            if let Some((previous, next)) = takes.last_mut().zip(take.clips.first()) {
-                previous.clips.extend(timed_waits(waits, wait_scale, next));
+            for events in moves {
+                self.run.acted(&events);
+                if !has_time() {
+                    return false;
+                }
             }
-            picture = take.clips.last().map_or(picture, |clip| clip.end().cloned());
-            waits = &passage.waits;
-            takes.push(take);
         }
-        self.dwell_on_goal(&mut takes);
-        if let Some(words) = &self.closing {
-            let goal = Goal { picture: picture.clone(), ..Goal::default() };
-            let clip =
-                self.run.move_clip((&[], self.end), picture.as_ref(), Some(&goal), Novelty::New);
-            let (move_ms, subtitle) = (reading_ms(words), Some(words.as_str().into()));
-            takes.push(Take::told(vec![Clip { move_ms, subtitle, ..clip }]));
-        }
-        subtitles::add_needed(&mut takes, self.goal.is_some());
-        takes
+        // This draws what is left: the fast-forwards, and the moves of a shortened plan.
+        self.plan();
+        true
     }
-
-    fn take(&self, passage: &Passage, mut picture: Option<Rc<Scene>>) -> Take {
-        let is_new = passage.earlier == 0
-            && passage.step().is_some_and(|step| !is_routine(self.run.trace, step));
-        let mut clips: Vec<Clip> = Vec::new();
-        for events in &passage.moves {
-            let Some(&to) = events.last() else { continue };
-            let goal = self.goal.as_ref().filter(|_| to == self.end);
-            let is_first = is_new && clips.is_empty() || goal.is_some();
-            let novelty = if is_first { Novelty::New } else { Novelty::Repeat };
-            let clip = self.run.move_clip((events, to), picture.as_ref(), goal, novelty);
-            picture = clip.end().cloned();
-            clips.push(clip);
-        }
-        if let Some(words) = passage.step().and_then(|step| self.key_words(step)) {
-            clips[0].subtitle = Some(words.into());
-            return Take::told(clips);
-        }
-        let step = passage.step().filter(|step| self.has_move(*step));
-        let count = passage.moves.iter().map(Vec::len).sum();
-        Take::of(clips, step.map(|step| (self.run.trace.record(step), count)), is_new)
-    }
-
-    /// Gives the move that the reader waits for more time than the others. With reduced motion, the
-    /// goal's own picture and text take its place.
-    fn dwell_on_goal(&self, takes: &mut [Take]) {
-        let is_single = takes.iter().map(|take| take.clips.len()).sum::<usize>() == 1;
-        let dwells = self.goal.is_some() && !self.is_key(self.end);
-        let Some(take) = takes.last_mut().filter(|_| dwells) else { return };
-        let Some(clip) = take.clips.last_mut().filter(|clip| clip.kind == Kind::Move) else {
-            return;
-        };
-        let action = clip.pictures.as_ref().and_then(|it| it.action.as_ref());
-        if self.run.viewing.reduces_motion {
-            clip.move_ms = 0.0;
-            take.mute();
-        } else if action.is_some_and(|(transition, _)| !transition.is_empty()) {
-            clip.move_ms = clip.move_ms.max(if is_single { SINGLE_MOVE_MS } else { LAST_MOVE_MS });
-        }
-    }
-}
-
-/// Returns `waits`, shortened by `scale` and joined into pieces, with the pictures before `next`.
-fn timed_waits(waits: &[Clip], scale: f64, next: &Clip) -> Vec<Clip> {
-    let pictures = next.pictures.as_ref().map(|it| {
-        let pictures = Pictures::between(it.before.clone(), it.before.clone());
-        Rc::new(Pictures { waiting: it.waiting.clone(), ..pictures })
-    });
-    let mut pieces: Vec<Clip> = Vec::new();
-    for wait in waits.iter().filter(|_| next.kind != Kind::FastForward) {
-        let wait_ms = scale * wait.wait_ms;
-        match pieces.last_mut().filter(|piece| piece.wait_ms < WAIT_PIECE_MS) {
-            Some(piece) => (piece.to, piece.wait_ms) = (wait.to, piece.wait_ms + wait_ms),
-            None => pieces.push(Clip { wait_ms, pictures: pictures.clone(), ..wait.clone() }),
-        }
-    }
-    pieces
 }

@@ -1,28 +1,36 @@
 //! **Step** and **Step back** in the page. A step is a visible change, a part, a teacher's note, a
 //! broken guarantee or an intervention of the reader. The first step of a kind stands alone, and
-//! the like steps after it are one step. Where the page shows single events, every event is a step.
+//! those after it are one step if they differ only in their node. Where the page shows single
+//! events, every event is a step.
 
+use super::captions::WAIT_MIN_MS;
 use super::clip::Clip;
-use super::kinds::are_alike;
+use super::displayed_run::{DisplayedRun, Viewing};
 use super::moves::Novelty;
 use super::on_demand::motion;
 use super::paced::Drive;
-use super::passage::WAIT_MIN_MS;
-use super::plan::CLASSIFIED_MAX;
-use super::sentences::{described, with_count};
-use super::viewed::{Viewed, Viewing};
 use crate::draw::{Room, Scene};
-use crate::run::trace::Source;
+use crate::run::trace::{Ending, RecordKind, Source};
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use view::narration::{are_alike, described, described_together, have_same_values, is_periodic};
 
 /// The limit for the wait of a single step.
 const STEP_WAIT_MAX_MS: f64 = 1_000.0;
 
-/// The steps of one way.
+/// The most events among which the next visible change is looked for.
+const SEARCHED_MAX: u32 = 300;
+
+/// The most events between a sending and an arrival that are one step.
+const FLIGHT_EVENTS_MAX: u32 = 8;
+
+/// The steps of one range.
 pub(super) struct Steps<'s> {
-    session: &'s Session,
-    run: Viewed<'s>,
+    /// The session whose parts, notes and interventions are steps too.
+    session: Option<&'s Session>,
+    run: DisplayedRun<'s>,
+    /// The event with which the steps end.
+    last: u32,
 }
 
 impl Session {
@@ -43,12 +51,13 @@ impl Session {
         viewing.shows_events || viewing.room.is_none() || self.exercise.is_some()
     }
 
-    /// Returns the steps of the way that goes on after the event `start`.
+    /// Returns the steps of the range that goes on after the event `start`.
     pub(super) fn steps_from(&self, start: u32, viewing: Viewing) -> Steps<'_> {
-        if self.live.is_some() {
-            return Steps { session: self, run: self.viewed(viewing, self.step_direction()) };
-        }
-        Steps { session: self, run: self.way_from(start, viewing).run }
+        let run = match self.live {
+            Some(_) => self.displayed(viewing, self.step_direction()),
+            None => self.range_from(start, viewing).run,
+        };
+        Steps { session: Some(self), run, last: self.trace.last() }
     }
 
     fn stepped_forward(self, catalog: &Catalog) -> Session {
@@ -78,14 +87,24 @@ impl Session {
         let mut before = self.resting_picture();
         let layout = before.as_ref().and_then(|it| steps.run.layout_clip(self.cursor, it));
         before = layout.as_ref().map_or(before, |clip| clip.end().cloned());
-        let clip =
-            steps.run.move_clip((events, to), before.as_ref(), Some(&next.goal()), Novelty::New);
+        let sending = steps.sending_before(events[0]).filter(|event| *event > self.cursor);
+        let sending = sending.map(|event| {
+            steps.run.move_clip((&[event], event), before.as_ref(), None, Novelty::Repeat)
+        });
+        before = sending.as_ref().map_or(before, |clip| clip.end().cloned());
+        let clip = steps.run.move_clip(
+            (events, to),
+            before.as_ref(),
+            Some(&next.destination()),
+            Novelty::New,
+        );
         let wait_ms: f64 = (self.cursor + 1..=events[0]).map(|it| steps.run.wait_ms(it)).sum();
-        let has_wait = wait_ms >= WAIT_MIN_MS && events.len() == 1 && self.is_at_event();
+        let is_single = events.len() == 1 && sending.is_none();
+        let has_wait = wait_ms >= WAIT_MIN_MS && is_single && self.is_at_event();
         let wait_ms = if has_wait { wait_ms.min(STEP_WAIT_MAX_MS) } else { 0.0 };
-        let clip = Clip { from: self.cursor, wait_ms, ..clip };
-        let layout = layout.map(|layout| Clip { to, ..layout });
-        layout.into_iter().chain([clip]).collect()
+        let from = sending.as_ref().map_or(self.cursor, |clip| clip.to);
+        let earlier = layout.into_iter().chain(sending).map(|clip| Clip { to, ..clip });
+        earlier.chain([Clip { from, wait_ms, ..clip }]).collect()
     }
 
     fn stepped_back(self, catalog: &Catalog) -> Session {
@@ -126,7 +145,7 @@ impl Session {
     /// Returns the scene of the current step, with the halo on whatever acts in it.
     pub(super) fn step_scene(&self, room: Room) -> Option<Scene> {
         let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
-        let run = self.viewed(viewing, self.step_direction());
+        let run = self.displayed(viewing, self.step_direction());
         run.acted(&self.steps_from(self.cursor.saturating_sub(1), viewing).ending_at(self.cursor))
     }
 
@@ -146,15 +165,18 @@ impl Session {
             return "The run ends here.".to_string();
         }
         let events = steps.ending_at(self.cursor);
-        let earlier = std::iter::successors(steps.before(events[0]), |event| steps.before(*event));
+        if let Some(together) = described_together(&self.trace, &events) {
+            return together;
+        }
+        let earlier =
+            std::iter::successors(steps.before(self.cursor), |event| steps.before(*event));
         let is_same = |event: &u32| {
             !self.has_text_at(*event) && described(self.trace.record(*event)) == sentence
         };
-        let repeats = earlier.take_while(is_same).count();
-        if repeats > 0 && events.len() == 1 {
-            return format!("{sentence} (That makes {} in a row.)", repeats + 1);
+        match earlier.take_while(is_same).count() {
+            0 => sentence,
+            repeats => format!("{sentence} (That makes {} in a row.)", repeats + 1),
         }
-        with_count(&sentence, events.len())
     }
 
     /// Whether `event` is a step even if the scene does not show it.
@@ -173,14 +195,41 @@ impl Session {
     }
 }
 
-impl Steps<'_> {
+impl<'s> Steps<'s> {
+    /// Returns the steps of a run without a session, up to the event `last`.
+    pub(super) fn until(run: DisplayedRun<'s>, last: u32) -> Steps<'s> {
+        Steps { session: None, run, last }
+    }
+
     /// Whether `event` is a step, or a member of one.
     pub(super) fn has(&self, event: u32) -> bool {
-        self.stands_alone(event) || self.is_visible(event)
+        self.stands_alone(event) || self.is_visible(event) && !self.plays_with_arrival(event)
+    }
+
+    /// Whether `event` sends a periodic message again, such as a heartbeat, and nothing else shows
+    /// until that arrives. The step of the arrival then begins with it.
+    fn plays_with_arrival(&self, event: u32) -> bool {
+        let trace = self.run.trace;
+        let record = trace.record(event);
+        let [sent] = record.sent[..] else { return false };
+        let Ending::Arrived(arrival) = trace.letters[sent as usize].ending else { return false };
+        let shows = |event: u32| self.stands_alone(event) || self.is_visible(event);
+        record.notes.is_empty()
+            && arrival <= self.last.min(event + FLIGHT_EVENTS_MAX)
+            && is_periodic(trace, event)
+            && !(event + 1..arrival).any(shows)
+            && self.is_visible(arrival)
+    }
+
+    /// Returns the event that sends the message which arrives at `event`, if its step begins so.
+    pub(super) fn sending_before(&self, event: u32) -> Option<u32> {
+        let record = self.run.trace.record(event);
+        let cause = record.cause.filter(|_| record.kind == RecordKind::Deliver)?;
+        (self.is_visible(cause) && !self.has(cause)).then_some(cause)
     }
 
     fn stands_alone(&self, event: u32) -> bool {
-        let session = self.session;
+        let Some(session) = self.session else { return event == self.last };
         session.steps_by_event(self.run.viewing)
             || session.is_landmark(event)
             || self.is_milestone(event)
@@ -189,25 +238,25 @@ impl Steps<'_> {
     /// Whether `event` bounds a step in a long run. One that shows nothing does so only after a
     /// long search for the next change.
     fn is_milestone(&self, event: u32) -> bool {
-        let is_long = self.session.trace.last() > 2 * CLASSIFIED_MAX;
-        if !is_long || !event.is_multiple_of(CLASSIFIED_MAX) {
+        let is_long = self.last > 2 * SEARCHED_MAX;
+        if !is_long || !event.is_multiple_of(SEARCHED_MAX) {
             return false;
         }
-        let searched = event.saturating_sub(CLASSIFIED_MAX) + 1..event;
+        let searched = event.saturating_sub(SEARCHED_MAX) + 1..event;
         searched.is_empty()
             || self.is_visible(event)
             || !searched.rev().any(|earlier| self.is_visible(earlier))
     }
 
-    fn is_visible(&self, event: u32) -> bool {
+    pub(super) fn is_visible(&self, event: u32) -> bool {
         let change = self.run.change(event);
         // A crowded scene, or a part's cue, may leave a message out.
         let messages = |event: u32| {
-            if self.session.live.is_some() {
+            let Some(session) = self.session.filter(|it| it.live.is_none()) else {
                 return self.run.messages(event);
-            }
-            let resting = self.session.clone().at_rest().with_cursor(event).paced();
-            self.session.viewed(self.run.viewing, resting.direction()).messages(event)
+            };
+            let resting = session.clone().at_rest().with_cursor(event).paced();
+            session.displayed(self.run.viewing, resting.direction()).messages(event)
         };
         change.changes_items || change.moves_label && messages(event - 1) != messages(event)
     }
@@ -219,13 +268,14 @@ impl Steps<'_> {
     /// Whether the step `later` only repeats the step `earlier`, which is the one before it.
     fn repeats(&self, earlier: u32, later: u32) -> bool {
         are_alike(self.run.trace, earlier, later)
+            && have_same_values(self.run.trace, earlier, later)
             && !self.stands_alone(earlier)
             && !self.stands_alone(later)
     }
 
     /// Returns the events of the step that follows the event `start`.
     pub(super) fn after(&self, start: u32) -> Vec<u32> {
-        let last = self.run.trace.last();
+        let last = self.last;
         let mut later = (start + 1..=last).filter(|event| self.has(*event));
         let first = later.next().unwrap_or(last);
         let mut events = vec![first];

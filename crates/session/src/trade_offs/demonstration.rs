@@ -33,6 +33,8 @@ pub struct Side {
     pub lesson: &'static dyn AnyLesson,
     pub link: Link,
     pub trace: Rc<Trace>,
+    /// The time before which nothing is played.
+    pub start: Time,
     pub outcome: Outcome,
     /// Whether this side ends worse than the other.
     pub is_worse: bool,
@@ -57,7 +59,15 @@ impl Pair {
             let values = &self.params.resolve(&link.params).0;
             let outcome = (effect.tell)(&Played { trace: &trace, values, figure: &effect.figure });
             let is_worse = (side == 1) == (role == Role::Price);
-            Side { label: self.label(side), lesson: self.lesson, link, trace, outcome, is_worse }
+            Side {
+                label: self.label(side),
+                lesson: self.lesson,
+                link,
+                trace,
+                start: Time(0),
+                outcome,
+                is_worse,
+            }
         });
         let [before, now] = sides.each_ref().map(Side::time);
         Some(Demonstration {
@@ -120,7 +130,7 @@ impl Session {
         let outcome = (failure.tell)(&Played { trace: &trace, values, figure });
         let label = |(name, _): &(String, String)| named_value(lesson, params, name, values);
         let label = listed(&showing.settings.iter().filter_map(label).collect::<Vec<_>>());
-        let side = Side { label, lesson, link, trace, outcome, is_worse: true };
+        let side = Side { label, lesson, link, trace, start: Time(0), outcome, is_worse: true };
         let title = failure.title.clone();
         let (stop, sides) = (side.time(), vec![side]);
         Some(Demonstration { title, sides, stop, is_same_script: false, is_example: false })

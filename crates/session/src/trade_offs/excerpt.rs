@@ -6,6 +6,7 @@ use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::RecordKind;
+use crate::sim::time::Time;
 use std::rc::Rc;
 
 /// How far excerpts have been played for the first time.
@@ -23,6 +24,8 @@ pub enum Phase {
 pub struct Excerpt {
     /// The run. It stops at the link's `at`, or else at its end.
     pub link: Link,
+    /// The time before which nothing is played.
+    pub start: Time,
     pub label: &'static str,
     /// The line that appears at the stop. It can quote a metric of the run, as in
     /// `{save_latency_ms}`, and `{wait_ms}`, the time from the latest request to the stop.
@@ -47,6 +50,7 @@ impl Excerpt {
             lesson,
             link: self.link.clone(),
             trace: Rc::new(trace),
+            start: self.start,
             outcome: Outcome::new(event, "", text),
             is_worse: self.is_bad,
         }

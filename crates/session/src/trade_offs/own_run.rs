@@ -214,7 +214,15 @@ impl Session {
         let sides = [link, self.link.experiment()].into_iter().zip(outcomes).enumerate();
         let sides = sides.map(|(side, (link, outcome))| {
             let (label, trace) = (pair.label(side), run.traces[side].clone());
-            Side { label, lesson: pair.lesson, link, trace, outcome, is_worse: side == worse }
+            Side {
+                label,
+                lesson: pair.lesson,
+                link,
+                trace,
+                start: Time(0),
+                outcome,
+                is_worse: side == worse,
+            }
         });
         let is_same_script = match self.live {
             Some(_) => given(&run.traces[0], stop).eq(given(&run.traces[1], stop)),

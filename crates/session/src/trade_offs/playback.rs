@@ -5,7 +5,8 @@ use super::{Demonstration, Staging};
 use crate::clip::{Clip, Kind, reading_ms};
 use crate::draw::Scene;
 use crate::live::duration;
-use crate::playback::side_by_side::{Role, Script, Turn};
+use crate::playback::displayed_run::Cache;
+use crate::playback::side_by_side::{Budget, PlayedRun, Schedule, SideAction, TimeSlot};
 use crate::sim::time::{Span, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,6 +14,13 @@ use view::stage::remove_halos;
 
 /// The time for which the first picture rests if there is no title to read.
 const LEAD_MS: f64 = 600.0;
+/// The limits for a whole playback of **Show me**, and of excerpts.
+const CHANGE_MAX_MS: f64 = 44_900.0;
+const EXCERPTS_MAX_MS: f64 = 39_900.0;
+/// The aim for each range of a single run, and of two in **Show me** and in a text lesson.
+const SINGLE_AIM_MS: f64 = 15_000.0;
+const CHANGE_AIM_MS: f64 = 12_000.0;
+const EXCERPTS_AIM_MS: f64 = 9_000.0;
 /// The share of a move after which its event counts as shown.
 const LANDED: f64 = 0.6;
 
@@ -26,18 +34,26 @@ pub enum PlaybackKind {
 }
 
 /// A demonstration, laid out in time on the screen.
+#[derive(Clone)]
 pub struct Playback {
     pub shown: Rc<Demonstration>,
     pub kind: PlaybackKind,
-    reduces_motion: bool,
-    /// The turns, each with the position at which it ends. The first is a rest.
-    turns: Vec<(f64, Turn)>,
-    /// The positions at which **Step** stops. The first is 0.
-    steps: Vec<f64>,
+    staging: Staging,
+    /// What is known about the scenes of each side.
+    caches: Rc<[RefCell<Cache>]>,
+    schedule: Rc<Schedule>,
+    /// The step that takes the schedule's place between two positions.
+    step: Option<Rc<Step>>,
     /// The position at which it stops by itself, and the outcomes appear.
     pub stop: f64,
     /// The position of the later outcome.
     pub end: f64,
+}
+
+struct Step {
+    from: f64,
+    to: f64,
+    slot: TimeSlot,
 }
 
 impl Playback {
@@ -52,30 +68,28 @@ impl Playback {
     }
 
     pub(super) fn of(shown: Rc<Demonstration>, kind: PlaybackKind, staging: &Staging) -> Playback {
-        let caches: Vec<RefCell<_>> = shown.sides.iter().map(|_| RefCell::default()).collect();
-        let stretch = |(index, cache)| staging.stretch(&shown, index, cache);
-        let stretches: Vec<_> = caches.iter().enumerate().map(stretch).collect();
-        let lead_ms = if shown.title.is_empty() { LEAD_MS } else { reading_ms(&shown.title) };
-        let mut script = Script::until_stop(&stretches, lead_ms);
-        let until_stop = script.turns.len();
-        script.add_tails();
-        let mut turns = Vec::new();
-        let mut end = 0.0;
-        for turn in script.turns {
-            end += turn.ms;
-            turns.push((end, reworded(turn, staging)));
-        }
-        let stop = turns[until_stop - 1].0;
-        let ends_step = |pair: &&[(f64, Turn)]| pair[0].1.ends_step(&pair[1].1);
-        let mut steps = vec![0.0];
-        steps.extend(turns[1..].windows(2).filter(ends_step).map(|pair| pair[0].0));
-        steps.push(end);
-        Playback { shown, kind, reduces_motion: staging.reduces_motion, turns, steps, stop, end }
+        let caches: Rc<[_]> = shown.sides.iter().map(|_| RefCell::default()).collect();
+        let (pair_aim_ms, total_ms) = match kind {
+            PlaybackKind::Change => (CHANGE_AIM_MS, CHANGE_MAX_MS),
+            PlaybackKind::Excerpts => (EXCERPTS_AIM_MS, EXCERPTS_MAX_MS),
+        };
+        let budget = Budget {
+            lead_ms: if shown.title.is_empty() { LEAD_MS } else { reading_ms(&shown.title) },
+            range_aim_ms: if shown.sides.len() > 1 { pair_aim_ms } else { SINGLE_AIM_MS },
+            total_ms,
+        };
+        let schedule = Rc::new(Schedule::new(&staging.played_runs(&shown, &caches), budget));
+        let (stop, end) = (schedule.stop, schedule.end());
+        Playback { shown, kind, staging: staging.clone(), caches, schedule, step: None, stop, end }
+    }
+
+    fn runs(&self) -> Vec<PlayedRun<'_>> {
+        self.staging.played_runs(&self.shown, &self.caches)
     }
 
     /// Returns the position at which the scenes begin to move, after the time for the title.
     pub fn opening(&self) -> f64 {
-        self.turns[0].0
+        self.schedule.slots[0].0
     }
 
     /// Returns the position that stands for `position` of `other`, which has the same runs.
@@ -89,19 +103,20 @@ impl Playback {
         }
     }
 
-    fn turn_index(&self, position: f64) -> usize {
-        self.turns.partition_point(|(end, _)| *end < position).min(self.turns.len() - 1)
-    }
-
-    /// Returns the turn at `position`, and the share of it that has played.
-    fn turn(&self, position: f64) -> (&Turn, f64) {
-        let (end, turn) = &self.turns[self.turn_index(position)];
-        (turn, (1.0 - (end - position) / turn.ms).clamp(0.0, 1.0))
+    /// Returns the time slot at `position`, and the share of it that has played.
+    fn slot(&self, position: f64) -> (&TimeSlot, f64) {
+        if let Some(Step { from, to, slot }) = self.step.as_deref() {
+            return (slot, ((position - from) / (to - from)).clamp(0.0, 1.0));
+        }
+        let slots = &self.schedule.slots;
+        let index = slots.partition_point(|(end, _)| *end < position).min(slots.len() - 1);
+        let (end, slot) = &slots[index];
+        (slot, (1.0 - (end - position) / slot.ms).clamp(0.0, 1.0))
     }
 
     /// Returns the side that the subtitle is about, unless it is about all.
     pub fn actor(&self, position: f64) -> Option<usize> {
-        self.turn(position).0.actor
+        self.slot(position).0.actor
     }
 
     /// Whether a side waits while the other plays.
@@ -112,25 +127,29 @@ impl Playback {
 
     /// Whether the scene of a side is in the middle of a clip.
     pub fn is_moving(&self, side: usize, position: f64) -> bool {
-        let (turn, share) = self.turn(position);
-        turn.roles[side].clip.is_some() && share < 1.0
+        let (slot, share) = self.slot(position);
+        slot.actions[side].clip.is_some() && share < 1.0
     }
 
-    /// Returns the subtitle while it plays.
-    pub fn subtitle(&self, position: f64) -> Option<&str> {
-        self.turn(position).0.subtitle.as_deref()
-    }
-
-    /// Returns the words for a reader who steps or has paused, and so has time for more.
-    pub fn sentence(&self, position: f64) -> Option<&str> {
-        self.turn(position).0.sentence.as_deref().or(self.subtitle(position))
+    /// Returns the words about the move at `position`, with the names of the side's picture. Those
+    /// of a [step](Self::with_step) are its full sentence.
+    pub fn subtitle(&self, position: f64) -> Option<String> {
+        let (slot, _) = self.slot(position);
+        let (side, words) = (slot.actor.unwrap_or(0), slot.subtitle.as_deref()?);
+        let clip = slot.actions[side].clip.as_ref();
+        // A wait keeps the subtitle of the move before it.
+        let event = clip.map_or(slot.actions[side].event, Clip::cursor);
+        match self.staging.picture(side).and_then(|it| it.rewording.as_ref()) {
+            Some(reword) => Some(reword(event, words)),
+            None => Some(words.to_string()),
+        }
     }
 
     /// Returns the picture of a side at `position`, if it has a scene.
     pub fn picture(&self, side: usize, position: f64) -> Option<Rc<Scene>> {
-        let (turn, share) = self.turn(position);
-        let (Role { picture, clip, .. }, trace) =
-            (&turn.roles[side], &self.shown.sides[side].trace);
+        let (slot, share) = self.slot(position);
+        let (SideAction { picture, clip, .. }, trace) =
+            (&slot.actions[side], &self.shown.sides[side].trace);
         let Some(clip) = clip else {
             let mut scene = picture.clone()?;
             if self.is_idle(side, position) {
@@ -138,16 +157,17 @@ impl Playback {
             }
             return Some(scene);
         };
-        let draw = if self.reduces_motion { Clip::still_frame } else { Clip::frame };
+        let draw = if self.staging.reduces_motion { Clip::still_frame } else { Clip::frame };
         draw(clip, trace, &*clip.start(trace)?, share).map(Rc::new)
     }
 
     /// Returns the latest event that a side has shown at `position`, and its time.
     pub fn moment(&self, side: usize, position: f64) -> (u32, Time) {
-        let (turn, share) = self.turn(position);
-        let (Role { event, clip, .. }, trace) = (&turn.roles[side], &self.shown.sides[side].trace);
+        let (slot, share) = self.slot(position);
+        let (SideAction { event, clip, .. }, trace) =
+            (&slot.actions[side], &self.shown.sides[side].trace);
         match clip {
-            Some(clip) if share < LANDED && !self.reduces_motion => {
+            Some(clip) if share < LANDED && !self.staging.reduces_motion => {
                 (clip.from, clip.time(trace, share))
             }
             Some(clip) => (*event, clip.time(trace, share)),
@@ -165,7 +185,8 @@ impl Playback {
 
     /// Formats a time of this playback. A short part of a long run needs its milliseconds.
     pub fn text(&self, time: Time) -> String {
-        let (start, end) = (self.time(0.0), self.time(self.end));
+        let whole = Playback { step: None, ..self.clone() };
+        let (start, end) = (whole.time(0.0), whole.time(self.end));
         if end.0 >= 1_000_000 && end.since(start).0 < 1_000_000 {
             return format!("{}.{:03}\u{a0}s", time.0 / 1_000_000, time.0 / 1_000 % 1_000);
         }
@@ -185,47 +206,52 @@ impl Playback {
     /// Returns the position at which a side has shown `event`, and whether it then played alone.
     /// Returns `None` if that event is not played.
     pub(super) fn position(&self, side: usize, event: u32) -> Option<(f64, bool)> {
-        let shows = |(_, turn): &&(f64, Turn)| {
-            let clip = turn.roles[side].clip.as_ref().filter(|clip| clip.kind != Kind::Wait);
+        let shows = |(_, slot): &&(f64, TimeSlot)| {
+            let clip = slot.actions[side].clip.as_ref().filter(|clip| clip.kind != Kind::Wait);
             clip.is_some_and(|clip| clip.from < event && event <= clip.to)
         };
-        self.turns.iter().find(shows).map(|(end, turn)| (*end, turn.actor.is_some()))
+        self.schedule.slots.iter().find(shows).map(|(end, slot)| (*end, slot.actor.is_some()))
     }
 
     /// Whether the outcome of a side may be told at `position`.
     pub fn has_outcome(&self, side: usize, position: f64) -> bool {
-        let arrival = self.position(side, self.moment(side, self.end).0);
+        let arrival = self.position(side, self.schedule.last().actions[side].event);
         position >= arrival.map_or(self.stop, |(arrival, _)| arrival.min(self.stop))
     }
 
-    /// Returns the number of whole steps from the start to `position`.
-    pub fn step(&self, position: f64) -> usize {
-        self.steps.partition_point(|end| *end <= position).saturating_sub(1)
-    }
-
-    /// Returns the position after this number of steps, or the end.
-    pub fn step_position(&self, step: usize) -> f64 {
-        self.steps.get(step).copied().unwrap_or(self.end)
+    /// Returns the positions at which a slider may rest: the start, and the end of each move.
+    pub fn slider_positions(&self) -> Vec<f64> {
+        let is_move = |slot: &TimeSlot| slot.clip().is_some_and(|clip| clip.kind != Kind::Wait);
+        let moves = self.schedule.slots.iter().filter(|(_, slot)| is_move(slot));
+        let mut all: Vec<f64> = [0.0].into_iter().chain(moves.map(|(end, _)| *end)).collect();
+        if all.len() == 1 {
+            all.push(self.end);
+        }
+        all
     }
 
     /// Returns the position at which the next step ends.
     pub fn next(&self, position: f64) -> f64 {
-        self.step_position(self.step(position) + 1)
+        self.schedule.next_step(&self.runs(), position)
     }
 
     /// Returns the last position before `position` at which a step ends.
     pub fn previous(&self, position: f64) -> f64 {
-        self.steps.iter().copied().rfind(|end| *end < position).unwrap_or(0.0)
+        self.schedule.previous_step(&self.runs(), position)
     }
-}
 
-/// Returns `turn` with the names of the picture that it is about.
-fn reworded(mut turn: Turn, staging: &Staging) -> Turn {
-    let side = turn.actor.unwrap_or(0);
-    if let Some(reword) = staging.picture(side).and_then(|it| it.rewording.as_ref()) {
-        let event = turn.roles[side].event;
-        turn.subtitle = turn.subtitle.map(|words| reword(event, &words).into());
-        turn.sentence = turn.sentence.map(|words| reword(event, &words));
+    /// Returns a playback that shows nothing but the step from the position `from` to the
+    /// [next](Self::next) one. Without such a step, it shows the schedule.
+    pub fn with_step(&self, from: f64) -> Playback {
+        let (showing, share) = self.slot(from);
+        let showing = (share == 1.0 || showing.clip().is_none()).then_some(showing);
+        let slot = self.schedule.step_slot(&self.runs(), from, showing);
+        let step = slot.map(|slot| Rc::new(Step { from, to: self.next(from), slot }));
+        Playback { step, ..self.clone() }
     }
-    turn
+
+    /// Returns the distance between two positions that 1 ms at normal speed covers.
+    pub fn rate(&self) -> f64 {
+        self.step.as_ref().map_or(1.0, |step| (step.to - step.from) / step.slot.ms)
+    }
 }

@@ -4,8 +4,8 @@
 use super::{Demonstration, Side};
 use crate::draw::{Room, Scene};
 use crate::lesson::Direction;
-use crate::playback::side_by_side::{Detail, Stretch};
-use crate::playback::viewed::{Cache, Viewed, Viewing};
+use crate::playback::displayed_run::{Cache, DisplayedRun, Viewing};
+use crate::playback::side_by_side::PlayedRun;
 use crate::run::Trace;
 use crate::run::trace::{RecordKind, Source};
 use crate::sim::time::Time;
@@ -60,13 +60,21 @@ impl Staging {
         self.pictures.get(side)?.as_ref()
     }
 
-    /// Returns the events that the side with this index plays.
-    pub(super) fn stretch<'r>(
+    /// Returns the events that each side plays. `caches` has one entry for each side.
+    pub(super) fn played_runs<'r>(
+        &self,
+        shown: &'r Demonstration,
+        caches: &'r [RefCell<Cache>],
+    ) -> Vec<PlayedRun<'r>> {
+        (0..caches.len()).map(|index| self.played_run(shown, index, &caches[index])).collect()
+    }
+
+    fn played_run<'r>(
         &self,
         shown: &'r Demonstration,
         index: usize,
         cache: &'r RefCell<Cache>,
-    ) -> Stretch<'r> {
+    ) -> PlayedRun<'r> {
         let side = &shown.sides[index];
         let trace = &*side.trace;
         let painter = self.picture(index).map(|picture| picture.painter.clone());
@@ -76,21 +84,22 @@ impl Staging {
         };
         let viewing = Viewing { room, shows_events: false, reduces_motion: self.reduces_motion };
         let lesson = Some(side.lesson);
-        let run = Viewed { trace, lesson, viewing, direction: side.direction(), painter, cache };
-        let first = shown.sides.iter().map(Side::time).fold(opening(shown), Time::min);
+        let run =
+            DisplayedRun { trace, lesson, viewing, direction: side.direction(), painter, cache };
+        let first =
+            shown.sides.iter().map(Side::time).fold(opening(shown).max(side.start), Time::min);
         let earlier = trace.records.partition_point(|record| record.time < first);
         let at_stop = trace.event_at(shown.stop);
         // A fault that follows the outcome's event may be what makes it final.
         let is_fault = |event: &u32| trace.record(*event).kind == RecordKind::Fault;
         let late_fault = (side.outcome.event..=at_stop).rfind(is_fault);
         let end = late_fault.filter(|_| shown.is_same_script).unwrap_or(side.outcome.event);
-        let is_comparison = shown.sides.len() > 1 && !shown.title.is_empty();
-        Stretch {
+        PlayedRun {
             run,
             start: earlier.saturating_sub(1) as u32,
             stop: end.min(at_stop),
             end,
-            detail: if is_comparison { Detail::Brief } else { Detail::Full },
+            outcome: &side.outcome.text,
             // The reports quote version vectors, which a picture of event clocks does not show.
             shows_reports: side.link.clocks.is_none(),
         }

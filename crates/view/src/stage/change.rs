@@ -8,7 +8,7 @@ use crate::draw::{Capsule, Form, Item, Point, Progress, Rect, Room, Scene, Shape
 use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
-use crate::sim::time::{Span, Time};
+use crate::sim::time::{NodeId, Span, Time};
 use std::rc::Rc;
 
 /// The size of the area around the end of a track in which its receiver is looked for.
@@ -27,9 +27,30 @@ pub struct Change {
     pub moves_label: bool,
     /// Whether a dot or an item moves with the time since the previous event.
     pub follows_time: bool,
+    pub drawn: Drawn,
+}
+
+/// The things in an event that the scene draws. A node that the event lacks counts as drawn.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Drawn {
+    pub node: bool,
+    /// The message that arrives, is lost or meets a fault, and its sender.
+    pub message: bool,
+    pub sender: bool,
+    /// The first message that the event sends, and its receiver.
+    pub sent: bool,
+    pub receiver: bool,
 }
 
 impl Change {
+    /// The change of every event in a run without a scene.
+    pub const WITHOUT_SCENE: Change = Change {
+        changes_items: true,
+        moves_label: false,
+        follows_time: false,
+        drawn: Drawn { node: true, message: true, sender: true, sent: true, receiver: true },
+    };
+
     /// Whether the event is more than routine.
     pub fn is_step(self) -> bool {
         self.changes_items || self.moves_label
@@ -102,7 +123,39 @@ impl Camera<'_> {
             changes_items: !is_idle(record) && !look_alike(&before.items, &after.items),
             moves_label: moves_label(record, before, after),
             follows_time: has_dot || previous.items != before.items && is_steady(),
+            drawn: self.drawn(event, [before, after]),
         }
+    }
+
+    fn drawn(self, event: u32, scenes: [&Scene; 2]) -> Drawn {
+        let record = self.trace.record(event);
+        let has_node = |node: Option<NodeId>| {
+            node.is_none_or(|node| scenes.iter().any(|scene| self.shows_node(scene, event, node)))
+        };
+        let has_message = |id: Option<u32>| {
+            let mut capsules = scenes.iter().flat_map(|scene| &scene.capsules);
+            capsules.any(|capsule| Some(capsule.flight.id) == id)
+        };
+        let name = |id: u32| self.trace.letters[id as usize].name;
+        let sent = record.sent.first().copied();
+        Drawn {
+            node: has_node(record.node),
+            message: has_message(record.message),
+            sender: has_node(record.message.map(|id| name(id).from)),
+            sent: has_message(sent),
+            receiver: has_node(sent.map(|id| name(id).to)),
+        }
+    }
+
+    /// Whether `scene` has an item for `node`, or else a text with one of its names.
+    fn shows_node(self, scene: &Scene, event: u32, node: NodeId) -> bool {
+        if scene.node(node).is_some() {
+            return true;
+        }
+        let title = self.trace.stage().node_name(self.trace, event, node);
+        let names = [Some(self.trace.name(node)), title.as_deref()];
+        let mut texts = scene.items.iter().flat_map(Item::texts);
+        texts.any(|text| names.iter().flatten().any(|name| text.content.contains(name)))
     }
 
     /// Returns the place at which `event` acts.

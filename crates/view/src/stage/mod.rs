@@ -49,7 +49,7 @@ pub use {
     halo::{actors, remove_halos, show_action},
     key_moment::Sequence,
     setting_line::line_in,
-    transition::{Cast, Transition, rearranged},
+    transition::{MoveContext, Transition, rearranged},
     wait::{add_landings, with_arrivals, with_past},
 };
 

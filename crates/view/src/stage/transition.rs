@@ -29,7 +29,7 @@ const CAUSE_TRAVEL: f64 = 22.0;
 
 /// The facts about a move that its two scenes do not show.
 #[derive(Copy, Clone, Default)]
-pub struct Cast<'c> {
+pub struct MoveContext<'c> {
     /// The keys of the items that act.
     pub actors: &'c [String],
     pub order: ChangeOrder,
@@ -65,7 +65,7 @@ type Pair<'s> = (Option<&'s Item>, Option<&'s Item>);
 
 impl Transition {
     /// Schedules the move from one scene to the other.
-    pub fn new(from: &Scene, to: &Scene, cast: Cast) -> Transition {
+    pub fn new(from: &Scene, to: &Scene, context: MoveContext) -> Transition {
         let flights = Flights::between(from, to);
         let mut turns = Vec::new();
         let mut is_used = [false; 5];
@@ -82,7 +82,7 @@ impl Transition {
             // The halo of a new item appears with that item.
             let is_early = halo::owner(item)
                 .is_some_and(|key| from.item(key).is_none() && to.item(key).is_some());
-            let turn = if is_early { Turn::Own } else { cast.turn_of(item, pair) };
+            let turn = if is_early { Turn::Own } else { context.turn_of(item, pair) };
             let Some((old, new)) = staying(pair) else {
                 add(item.key.clone(), turn, pair);
                 continue;
@@ -91,12 +91,12 @@ impl Transition {
             add(item.key.clone(), turn, (Some(&old_own), Some(&new_own)));
             for (child, pair) in paired(&old.children, &new.children) {
                 let path = path_of(item, child);
-                add(path.clone(), cast.declared_turn(&path).unwrap_or(turn), pair);
+                add(path.clone(), context.declared_turn(&path).unwrap_or(turn), pair);
             }
         }
         let opening_ms = if is_used[Turn::Opening as usize] { OPENING_MS } else { 0.0 };
         let mut ends = [flights.arrival_ms.max(opening_ms); 5];
-        let share = if cast.is_repeat { REPEAT_SHARE } else { 1.0 };
+        let share = if context.is_repeat { REPEAT_SHARE } else { 1.0 };
         for (index, ms) in (1..).zip(TURN_MS) {
             ends[index] = ends[index - 1] + if is_used[index] { share * ms } else { 0.0 };
         }
@@ -187,7 +187,7 @@ impl Transition {
     }
 }
 
-impl Cast<'_> {
+impl MoveContext<'_> {
     fn turn_of(&self, item: &Item, (_, new): Pair) -> Turn {
         let declared = self.declared_turn(&item.key);
         let is_sign = halo::is_mark(item) || item.key.starts_with(ARRIVED);

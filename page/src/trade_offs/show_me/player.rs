@@ -6,6 +6,7 @@ use crate::replay::clock::{Msg, Opening, use_clock};
 use crate::replay::sides::Sides;
 use crate::replay::staging::use_staged;
 use crate::shortcuts::{Listener, capture, is_inside, unclaimed_key};
+use crate::speed::use_speed;
 use patternscope::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -19,9 +20,9 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
-    let speed = use_state(|| 100);
+    let (speed, set_speed) = use_speed();
     let staged = use_staged(playback, &None);
-    let clock = use_clock(&staged.playback, Opening::Playing, *speed);
+    let clock = use_clock(&staged.playback, Opening::Playing, speed);
     let is_over = clock.position >= clock.playback.0.end && !clock.is_playing;
     let latest = use_mut_ref(|| is_over);
     latest.replace(is_over);
@@ -45,7 +46,7 @@ pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
                     { "Both sides get the same requests and faults." }</p>
             }
             <Sides clock={clock.clone()} {staged} />
-            <Timeline {clock} session={session.clone()} set_speed={speed.setter()} />
+            <Timeline {clock} session={session.clone()} {set_speed} />
         </>
     }
 }

@@ -1,5 +1,6 @@
 //! The controls of a demonstration: play, step, speed, the position with its marks, and the time.
 
+use crate::playback_controls::speed_list;
 use crate::replay::clock::{Clock, Msg};
 use crate::replay::transport::step_buttons;
 use crate::widgets::icon::icon;
@@ -8,10 +9,9 @@ use patternscope::session::Session;
 use patternscope::session::trade_offs::{Mark, MarkKind};
 use patternscope::view::number;
 use std::rc::Rc;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const SPEEDS: [(u16, &str); 4] = [(25, "¼×"), (50, "½×"), (100, "1×"), (200, "2×")];
 const REPLAY: &str = "M2.6 2.6v3.6h3.6M2.9 6.2A5.5 5.5 0 1 1 2.6 9";
 const BOLT: &str = "M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z";
 /// Number of positions of the slider.
@@ -23,7 +23,7 @@ const SNAP: f64 = 0.01;
 pub(super) struct Props {
     pub clock: Clock,
     pub session: Rc<Session>,
-    pub set_speed: UseStateSetter<u16>,
+    pub set_speed: Callback<u16>,
 }
 
 #[component]
@@ -40,26 +40,17 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
         false => ("Play", icon("play")),
         _ => ("Pause", icon("pause")),
     };
-    let set_speed = set_speed.clone();
-    let onchange = move |event: Event| {
-        let select: HtmlSelectElement = event.target_unchecked_into();
-        set_speed.set(select.value().parse().unwrap_or(100));
-    };
     let oninput = send.reform(move |event: InputEvent| {
         let wanted = event.target_unchecked_into::<HtmlInputElement>().value_as_number() / STEPS;
         Msg::Seek(if (wanted - stop / end).abs() < SNAP { stop } else { wanted * end })
     });
-    let option = |(percent, text): (u16, &str)| {
-        html! { <option value={percent.to_string()} selected={percent == *speed}>{ text }</option> }
-    };
     let (time, done) = (playback.0.text(playback.0.time(*position)), position / end);
     html! {
         <div class="show-timeline" role="group" aria-label="Transport">
             <button class="round big" aria-label={label} title={label} data-test="show-play"
                 onclick={send.reform(|_| Msg::Toggle)}>{ sign }</button>
             { step_buttons(clock) }
-            <select class="speed" aria-label="Speed" data-test="show-speed" {onchange}>
-                { for SPEEDS.map(option) }</select>
+            { speed_list(*speed, "show-speed", set_speed.clone()) }
             <div class="show-track" ref={track}>
                 <input type="range" min="0" max={number(STEPS)} {oninput} aria-label="Time"
                     value={number((done * STEPS).round())} aria-valuetext={time.clone()}

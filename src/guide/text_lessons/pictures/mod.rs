@@ -14,11 +14,11 @@ mod people;
 mod shoppers;
 mod strip;
 mod value;
+mod words;
 
 use super::Part;
 use crate::draw::{Rect, Scene};
 use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
 use crate::session::trade_offs::{OwnPicture, Side};
 use history::History;
 pub use layout::Layout;
@@ -26,9 +26,6 @@ use std::rc::Rc;
 
 /// The area of a scene.
 pub const SCENE: Rect = Rect::new(0.0, 0.0, 360.0, 236.0);
-
-/// The names that quorum's events have for a doctor. The scene names each after their clinic.
-const DOCTORS: [&str; 3] = ["Doctor 1", "Doctor 2", "A doctor"];
 
 /// The pictures of one run, up to its stop.
 pub struct Pictures {
@@ -75,22 +72,6 @@ impl Pictures {
             painter: Rc::new(move |event| Some(drawn.scene(event))),
             rewording: Some(Rc::new(move |event, text| named.in_own_words(event, text))),
         }
-    }
-
-    /// Returns `text`, which is about `event`, with the names that the scene has.
-    fn in_own_words(&self, event: u32, text: &str) -> String {
-        // The crack shows the sides, and the scene leaves out some of their nodes.
-        if self.trace.fault_kind(event) == Some(FaultKind::Split)
-            && let Some((statement, _sides)) = text.split_once(':')
-        {
-            return format!("{statement}.");
-        }
-        let node = self.trace.record(event).node;
-        let people = self.history.people();
-        let Some(person) = people.iter().find(|it| Some(it.node) == node) else {
-            return text.into();
-        };
-        DOCTORS.iter().fold(text.to_string(), |text, name| text.replace(name, &person.name))
     }
 
     /// Draws the operations that have begun by `event`.

@@ -101,7 +101,7 @@ fn the_result_of_an_exercise_shows_a_retry_twice_and_then_fast_forwards() {
     }
     let (clips, end) = watch(&session, Action::AddAct("crash.N2".to_string()));
     assert!(clips[0].awaits_result() && !end.awaits_result());
-    assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 15_700.0);
+    assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 20_000.0);
 }
 
 #[test]

@@ -2,14 +2,18 @@
 //! changed runs, faults and experiments, and the other playbacks that share its plan.
 
 mod controls;
+mod films;
 mod found_runs;
 mod key_moments;
+mod minutes;
+mod narration;
 mod other_modes;
 mod rules;
 mod scenarios;
 mod sentences;
 mod side_by_side;
 mod steps;
+mod tables;
 mod ways;
 
 use super::walk::changed_links;

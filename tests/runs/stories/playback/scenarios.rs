@@ -70,7 +70,7 @@ fn the_bank_moves_its_banknotes_then_its_balance_then_its_lock_and_then_the_cust
 #[test]
 fn a_reply_lands_on_its_slot_before_the_coordinator_counts_it() {
     let frames = film("quorum?chapter=2&at=12", LAPTOP);
-    let counted = first(&frames, |scene| shows(scene, "reader-seat", "Has 1 reply"));
+    let counted = first(&frames, |scene| shows(scene, "reader-seat", "Has 2 replies"));
     let slot = child(&frames[0].scene, "reader-seat", "replies-0").unwrap().bounds.center();
     let is_on_slot =
         |it: &Scene| it.visible_capsules().any(|it| it.body().center().distance(slot) < 2.0);
@@ -124,8 +124,26 @@ fn a_new_layout_is_a_move_of_its_own_with_words() {
     for action in [Action::Onward, Action::Step(1)] {
         let (clips, _) = watch(&at("failure-detector?chapter=2&at=42"), action);
         assert_eq!(clips[0].clip().unwrap().kind, Kind::Layout);
-        assert!(words(&clips[0]).unwrap().contains("Service 3"));
+        assert_eq!(words(&clips[0]).unwrap(), "The picture changes.");
     }
+}
+
+#[test]
+fn version_vectors_change_their_layout_once_in_chapter_2() {
+    let mut session = at("version-vector?chapter=2");
+    let mut count = 0;
+    while !session.ends_chapter() {
+        let (clips, arrived) = watch(&session, Action::Onward);
+        count += clips.iter().filter(|it| it.clip().unwrap().kind == Kind::Layout).count();
+        session = arrived;
+    }
+    assert_eq!(count, 1);
+}
+
+#[test]
+fn a_phone_does_not_call_the_money_complete_between_the_credit_and_the_debit() {
+    let scene = at("2pc?chapter=2&at=9").scene(Room::Narrow).unwrap();
+    assert!(shows(&scene, "total", "Still to debit") && shows(&scene, "total", "$1,000"));
 }
 
 #[test]

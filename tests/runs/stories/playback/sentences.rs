@@ -1,6 +1,7 @@
 //! Checks that the sentences of a chapter's events are short, and use the names in the picture.
 
 use super::*;
+use patternscope::run::Trace;
 use patternscope::run::trace::Record;
 use patternscope::session::{Narrator, NodeId, Subtitle};
 
@@ -26,16 +27,14 @@ fn no_sentence_of_a_chapter_has_more_than_25_words() {
     });
 }
 
-/// Returns the nodes that the sentence of a step names, but that its scene does not show.
-fn absent_names(session: &Session) -> Vec<String> {
-    let scene = session.scene(Room::Wide).unwrap();
-    let text = sentence(session.trace.record(session.cursor));
+/// Returns the nodes that `text` names, but that `scene` does not show.
+pub fn absent_names(scene: &Scene, trace: &Trace, text: &str) -> Vec<String> {
     let drawn: Vec<_> = scene.items.iter().flat_map(Item::texts).map(|it| &it.content).collect();
     let mut absent = Vec::new();
-    for (node, actor) in (0..).map(NodeId).zip(&session.trace.cast) {
+    for (node, actor) in (0..).map(NodeId).zip(&trace.cast) {
         let is_shown = scene.node(node).is_some() || drawn.iter().any(|it| names(it, &actor.name));
-        if names(&text, &actor.name) && !is_shown {
-            absent.push(format!("{}: {} in “{text}”", session.link, actor.name));
+        if names(text, &actor.name) && !is_shown {
+            absent.push(format!("{} in “{text}”", actor.name));
         }
     }
     absent
@@ -50,7 +49,12 @@ fn names(text: &str, name: &str) -> bool {
 fn a_step_names_only_nodes_that_its_scene_shows() {
     check_patterns(|lesson| {
         let all = chapters(lesson).into_iter().flat_map(|link| steps(LAPTOP, &link));
-        all.filter(|it| it.narrator() == Narrator::Step).flat_map(|it| absent_names(&it)).collect()
+        let absent = |step: Session| {
+            let text = sentence(step.trace.record(step.cursor));
+            let names = absent_names(&step.scene(Room::Wide).unwrap(), &step.trace, &text);
+            names.into_iter().map(move |name| format!("{}: {name}", step.link))
+        };
+        all.filter(|it| it.narrator() == Narrator::Step).flat_map(absent).collect()
     });
 }
 

@@ -9,10 +9,10 @@ use patternscope::run::trace::RecordKind;
 use patternscope::session::trade_offs::{Excerpt, Playback, PlaybackKind, Side, Staging};
 use testing::trade_offs::Subject;
 
-const FORK: &str = "Here the two runs begin to differ.";
-/// The limits for a whole playback of Show me, and for one that tells each request and outcome.
-const COMPARISON_MAX_MS: f64 = 65_000.0;
-const EXCERPTS_MAX_MS: f64 = 80_000.0;
+/// The limits for a whole playback of Show me, for one of excerpts, and for a whole text lesson.
+const COMPARISON_MAX_MS: f64 = 45_000.0;
+const EXCERPTS_MAX_MS: f64 = 40_000.0;
+const LESSON_MAX_MS: f64 = 360_000.0;
 
 fn in_rooms(playback: Playback, rooms: &[Room]) -> Playback {
     playback.staged(&Staging { rooms: rooms.to_vec(), ..Staging::default() })
@@ -33,7 +33,7 @@ fn excerpts(excerpts: &[Excerpt]) -> Playback {
     Playback::of_excerpts(excerpts.iter().map(side).collect())
 }
 
-fn lesson_part(part: &'static Part) -> Playback {
+pub fn lesson_part(part: &'static Part) -> Playback {
     let playback = excerpts(&part.excerpts());
     let picture = |side: &Side| Some(Pictures::of(side, part)?.played());
     let pictures = playback.shown.sides.iter().map(picture).collect();
@@ -46,7 +46,7 @@ fn positions(playback: &Playback) -> Vec<f64> {
     let mut all = vec![playback.opening()];
     while let Some(last) = all.last().copied().filter(|last| *last < playback.end) {
         let own = words(last + 0.01);
-        let (mut inside, mut next) = (last, playback.next(last).min(last + FRAME_MS));
+        let (mut inside, mut next) = (last, playback.end.min(last + FRAME_MS));
         while words(next) != own && next - inside > 0.001 {
             let middle = (inside + next) / 2.0;
             if words(middle) == own { inside = middle } else { next = middle }
@@ -57,7 +57,7 @@ fn positions(playback: &Playback) -> Vec<f64> {
 }
 
 /// Returns the subtitles in order, each with the side that it is about.
-fn subtitles(playback: &Playback) -> Vec<(Option<usize>, &str)> {
+fn subtitles(playback: &Playback) -> Vec<(Option<usize>, String)> {
     let told = |position| Some((playback.actor(position), playback.subtitle(position)?));
     let mut all: Vec<_> = positions(playback).into_iter().filter_map(told).collect();
     all.dedup();
@@ -74,7 +74,7 @@ fn faults(playback: &Playback) -> Vec<String> {
     for (index, side) in playback.shown.sides.iter().enumerate() {
         let frame = |ms: &f64| {
             let scene = Scene::clone(&*playback.picture(index, *ms)?);
-            Some(Frame { ms: *ms, scene, words: playback.subtitle(*ms).map(String::from) })
+            Some(Frame { ms: *ms, scene, words: playback.subtitle(*ms) })
         };
         let Some(frames) = positions.iter().map(frame).collect::<Option<Vec<_>>>() else {
             continue;
@@ -95,8 +95,45 @@ fn faults(playback: &Playback) -> Vec<String> {
         }
     }
     let is_change = playback.kind == PlaybackKind::Change;
-    if playback.stop > if is_change { COMPARISON_MAX_MS } else { EXCERPTS_MAX_MS } {
-        faults.push(format!("takes {:.0} ms", playback.stop));
+    if playback.end > if is_change { COMPARISON_MAX_MS } else { EXCERPTS_MAX_MS } {
+        faults.push(format!("takes {:.0} ms", playback.end));
+    }
+    let told = subtitles(playback);
+    let last = |side| told.iter().rfind(|it| it.0.unwrap_or(side) == side).map(|it| &it.1);
+    if let [one, other] = &playback.shown.sides[..]
+        && one.outcome.text != other.outcome.text
+        && last(0) == last(1)
+    {
+        faults.push(format!("ends on {:?} on both sides", last(0)));
+    }
+    faults.extend(step_faults(playback));
+    faults
+}
+
+/// Returns the playback of each step, with the positions at which it begins and ends.
+fn steps_of(playback: &Playback) -> Vec<(Playback, f64, f64)> {
+    let mut all: Vec<(Playback, f64, f64)> = Vec::new();
+    let mut from = playback.opening();
+    while from < playback.end && all.len() < STEPS_MAX {
+        let to = playback.next(from);
+        assert!(to > from, "{from}");
+        all.push((all.last().map_or(playback, |it| &it.0).with_step(from), from, to));
+        from = to;
+    }
+    all
+}
+
+/// Returns the steps that have no sentence of their own, or that do not lead back the same way.
+fn step_faults(playback: &Playback) -> Vec<String> {
+    let mut faults = Vec::new();
+    for (step, from, to) in steps_of(playback) {
+        let words = step.subtitle(to).unwrap_or_default();
+        if words.is_empty() || words.starts_with("Fast forward") {
+            faults.push(format!("the step to {to:.0} ms says “{words}”"));
+        }
+        if playback.previous(to).max(playback.opening()) != from {
+            faults.push(format!("the step to {to:.0} ms does not lead back"));
+        }
     }
     faults
 }
@@ -141,23 +178,37 @@ fn every_part_of_a_text_lesson_keeps_the_rules_of_motion_and_plays_each_request(
         assert_eq!(named_faults(part.title, &playback), [""; 0]);
         let told = subtitles(&playback);
         for (index, side) in playback.shown.sides.iter().enumerate() {
-            let records = &side.trace.records[..=side.outcome.event as usize];
-            let requests = records.iter().filter(|it| it.kind == RecordKind::Command).count();
-            let is_request = |position: &f64| {
-                let event = playback.moment(index, *position).0;
+            let is_request = |event: &u32| side.trace.record(*event).kind == RecordKind::Command;
+            let played = playback.moment(index, 0.0).0 + 1..=side.outcome.event;
+            let is_told = |position: &f64| {
                 let is_own = playback.actor(*position).is_none_or(|actor| actor == index);
-                is_own && side.trace.record(event).kind == RecordKind::Command
+                is_own && playback.subtitle(*position).is_some_and(|it| it != "Fast forward")
             };
-            let ends = (1..=playback.step(playback.end)).map(|it| playback.step_position(it));
-            let told = ends.filter(is_request).filter(|it| playback.subtitle(*it).is_some());
-            let mut events: Vec<u32> = told.map(|it| playback.moment(index, it).0).collect();
-            events.dedup();
-            assert_eq!(events.len(), requests, "{}: {events:?}", part.title);
+            let ends = playback.slider_positions().into_iter().filter(is_told);
+            let events = ends.map(|it| playback.moment(index, it).0).filter(is_request);
+            assert!(events.eq(played.filter(is_request)), "{}: {told:?}", part.title);
         }
-        let has_other_name =
-            |words: &str| ["Node ", "Doctor 1", "Doctor 2"].iter().any(|it| words.contains(it));
-        assert!(!told.iter().any(|(_, words)| has_other_name(words)), "{told:?}");
+        let stepped = steps_of(&playback).into_iter().filter_map(|(step, _, to)| step.subtitle(to));
+        let mut absent = vec!["Node ", "Doctor 1", "Doctor 2", "coordinator", "v1", "v2"];
+        if part.number < 13 {
+            absent.push("write-back");
+        }
+        for words in told.into_iter().map(|it| it.1).chain(stepped) {
+            assert!(!absent.iter().any(|it| words.contains(it)), "{}: {words}", part.title);
+        }
     }
+}
+
+#[test]
+fn a_text_lesson_plays_for_at_most_six_minutes_and_the_healing_starts_at_the_heal() {
+    for lesson in text_lessons::all() {
+        let total_ms: f64 = lesson.parts.iter().map(|part| lesson_part(part).end).sum();
+        assert!(total_ms <= LESSON_MAX_MS, "{total_ms}");
+    }
+    let healing = text_lessons::named("consistency").unwrap().part(9).unwrap();
+    let told = subtitles(&lesson_part(healing));
+    assert_eq!(told[0].1, "All connections work again.");
+    assert!(told.iter().any(|(side, words)| *side == Some(1) && words.contains("overwrites")));
 }
 
 #[test]
@@ -172,14 +223,12 @@ fn a_single_run_and_a_live_one_keep_the_rules_of_motion() {
 }
 
 #[test]
-fn two_runs_move_together_rest_where_they_differ_and_then_take_turns() {
+fn two_runs_move_together_and_then_take_turns() {
     let playback = show_me("quorum?w=5&at=13&with=price~w:3");
     let told = subtitles(&playback);
-    let fork = told.iter().position(|(_, words)| *words == FORK).expect("a rest");
-    assert!(fork > 0 && told[..=fork].iter().all(|(actor, _)| actor.is_none()), "{told:?}");
-    let mut actors: Vec<_> = told[fork + 1..].iter().map(|(actor, _)| *actor).collect();
+    let mut actors: Vec<_> = told.iter().map(|(actor, _)| *actor).collect();
     actors.dedup();
-    assert_eq!(actors, [Some(0), Some(1)]);
+    assert_eq!(actors, [None, Some(0), Some(1)]);
     let is_shared = |position: &f64| playback.actor(*position).is_none();
     for position in positions(&playback).into_iter().take_while(is_shared) {
         assert_eq!(playback.moment(0, position).0, playback.moment(1, position).0);
@@ -197,11 +246,32 @@ fn nothing_moves_while_the_title_is_read() {
 #[test]
 fn each_step_has_words_and_steps_back_the_same_way() {
     let playback = show_me("quorum?w=5&at=13&with=price~w:3");
-    let mut position = 0.0;
-    while position < playback.end {
-        let next = playback.next(position);
-        assert!(next > position && playback.sentence(next).is_some(), "{next}");
-        assert_eq!(playback.previous(next), position);
-        position = next;
+    assert_eq!(step_faults(&playback), [""; 0]);
+}
+
+#[test]
+fn step_stops_at_the_same_events_as_in_a_story_even_inside_a_fast_forward() {
+    let link = "2pc?latency=constant&do=30ms.crash.C~400ms.restart.C";
+    let excerpt = Excerpt { link: Link::parse(&format!("{link}&at=27")), ..Excerpt::default() };
+    let playback = in_rooms(excerpts(&[excerpt]), &[Room::Wide]);
+    assert!(subtitles(&playback).iter().any(|(_, words)| words == "Fast forward"));
+    let stops: Vec<u32> =
+        steps_of(&playback).iter().map(|(it, _, to)| it.moment(0, *to).0).collect();
+    let in_story = steps(LAPTOP, &Link::parse(link));
+    let cursors = in_story.iter().take_while(|it| !it.is_further_run()).map(|it| it.cursor);
+    assert_eq!(stops, cursors.filter(|it| (1..=27).contains(it)).collect::<Vec<_>>());
+}
+
+#[test]
+fn a_comparison_tells_the_cause_that_only_one_side_has() {
+    for (link, side, cause) in [
+        ("isolation?level=serializable&note=chapter.2&with=gain~level:snapshot", 1, "COMMIT fails"),
+        ("paxos?q1=1&note=chapter.2&with=price~q1:2", 0, "Acceptor B promises, and reports"),
+        ("paxos?q1=1&note=chapter.2&with=price~q1:2", 1, "keeps its own"),
+    ] {
+        let told = subtitles(&show_me(link));
+        let is_cause =
+            |it: &(Option<usize>, String)| it.0.unwrap_or(side) == side && it.1.contains(cause);
+        assert!(told.iter().any(is_cause), "{link}: {told:?}");
     }
 }

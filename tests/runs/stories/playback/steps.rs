@@ -88,19 +88,45 @@ fn the_halo_is_on_the_item_that_changed() {
 }
 
 #[test]
-fn like_steps_after_the_first_are_one_step_that_gives_their_number() {
-    // Five clinics reply to the read at events 13 to 17.
-    let first = watch(&at("quorum?at=12"), Action::Step(1)).1;
+fn like_steps_after_the_first_are_one_step_that_names_their_nodes() {
+    // Three clinics store the write at events 5 to 7.
+    let first = watch(&at("quorum?at=4"), Action::Step(1)).1;
     let rest = watch(&first, Action::Step(1)).1;
-    assert_eq!((first.cursor, rest.cursor), (13, 17));
-    assert!(super::ways::words(&rest).unwrap().ends_with("(And 3 similar steps.)"));
+    assert_eq!((first.cursor, rest.cursor), (5, 7));
+    let words = super::ways::words(&rest).unwrap();
+    assert!(words.starts_with("Clinic C ") && words.ends_with("for Clinic A.)"), "{words}");
     let shared = open(rest.share());
     assert_eq!(shared.subtitle(LAPTOP), rest.subtitle(LAPTOP));
     assert_eq!(shared.scene(Room::Wide), rest.scene(Room::Wide));
     assert_eq!(
         press_in(Viewing { shows_events: true, ..LAPTOP }, &first, Action::Step(1)).cursor,
-        14
+        6
     );
+}
+
+#[test]
+fn replies_that_differ_are_never_one_step() {
+    for link in ["quorum?chapter=1&at=12", "quorum?chapter=2&at=12"] {
+        // Five clinics reply to the read at events 13 to 17.
+        let mut session = at(link);
+        while session.cursor < 17 {
+            let next = watch(&session, Action::Step(1)).1;
+            let has_allergy = |event| next.trace.record(event).text.contains("penicillin");
+            let mut events = session.cursor + 1..=next.cursor;
+            assert!(events.all(|it| has_allergy(it) == has_allergy(next.cursor)), "{}", next.link);
+            session = next;
+        }
+    }
+}
+
+#[test]
+fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
+    // Service 2 sends its second heartbeat at event 11.
+    let (clips, arrived) = watch(&at("failure-detector?chapter=2&at=4"), Action::Step(1));
+    assert_eq!((clips.len(), arrived.cursor), (2, 12));
+    let sent = arrived.trace.record(12).message.unwrap();
+    let leaving = clips[0].clip().unwrap().end().unwrap();
+    assert!(leaving.visible_capsules().any(|it| it.flight.id == sent));
 }
 
 #[test]

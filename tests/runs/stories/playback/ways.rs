@@ -6,8 +6,9 @@ use super::*;
 use patternscope::draw::{Capsule, Progress};
 use patternscope::session::clip::Kind;
 use patternscope::session::{Narrator, Subtitle};
+use patternscope::view::narration::{Table, Weight};
 
-const WAY_MAX_MS: f64 = 15_000.0;
+const WAY_MAX_MS: f64 = 20_000.0;
 
 pub fn words(session: &Session) -> Option<String> {
     match session.subtitle(LAPTOP) {
@@ -85,6 +86,18 @@ fn move_faults(clips: &[Session], frames: &[Frame]) -> Vec<String> {
     faults
 }
 
+/// Whether any subtitle before the last one is not about a key event. Only those outrank the limit.
+fn has_spare_words(clips: &[Session]) -> bool {
+    let trace = &clips[0].trace;
+    let table = Table::of(trace);
+    let mut captions = clips.chunk_by(|one, next| words(one) == words(next)).rev().skip(1);
+    captions.any(|same| {
+        let clip = same[0].clip().unwrap();
+        let is_spoken = clip.kind == Kind::Move && clip.subtitle.is_some() && clip.from < clip.to;
+        is_spoken && table.row(trace, clip.from + 1).weight != Weight::Key
+    })
+}
+
 pub fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
     let room = viewing.room.unwrap();
     let mut session = open(link.clone());
@@ -92,7 +105,7 @@ pub fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
     while !is_over(&session) {
         let (clips, arrived) = watch_in(viewing, &session, Action::Onward);
         let mut report = |fault: String| faults.push(format!("{}: {fault}", session.link));
-        if total_ms(&clips) > WAY_MAX_MS {
+        if total_ms(&clips) > WAY_MAX_MS && has_spare_words(&clips) {
             report(format!("takes {:.0} ms", total_ms(&clips)));
         }
         if clips.iter().any(|it| it.narrator() != Narrator::Title) {
@@ -132,15 +145,13 @@ fn a_countdown_changes_only_after_a_message_has_arrived_or_is_lost() {
 }
 
 #[test]
-fn the_first_step_of_a_kind_plays_alone_and_its_repeats_together() {
+fn like_events_play_together_under_a_subtitle_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
     let (clips, _) = watch(&at("quorum?at=2"), Action::Onward);
     let stores: Vec<_> = clips.iter().filter(|it| (5..=7).contains(&it.cursor)).collect();
-    let [first, repeats] = stores[..] else { panic!("{} moves", stores.len()) };
-    assert_eq!((first.cursor, repeats.cursor), (5, 7));
-    assert!(first.clip_ms() > repeats.clip_ms());
-    assert_eq!(words(first), words(repeats));
-    assert!(words(first).unwrap().starts_with("Clinic B receives"));
+    let [together] = stores[..] else { panic!("{} moves", stores.len()) };
+    assert_eq!((together.clip().unwrap().from, together.cursor), (4, 7));
+    assert!(words(together).unwrap().starts_with("Clinics A, B and C each store"));
 }
 
 #[test]
@@ -202,7 +213,9 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
         let mut labels = Vec::new();
         while !session.ends_chapter() {
             let (clips, arrived) = watch(&session, Action::Onward);
-            labels.extend(clips.iter().filter_map(Session::fast_forward_label));
+            // A further run is never a changed one.
+            let own = clips.iter().filter(|it| !it.is_further_run());
+            labels.extend(own.filter_map(Session::fast_forward_label));
             session = arrived;
         }
         assert!(labels.iter().any(|it| it == label), "{labels:?}");

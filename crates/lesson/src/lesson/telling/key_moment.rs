@@ -16,17 +16,24 @@ pub struct KeyMoment {
     pub groups: &'static [&'static str],
     /// Whether it also plays if a change gives the part another title or focus.
     pub fits_any_run: bool,
+    /// The id of the part with which a short film of it ends. By default, that is its own.
+    pub film_end: &'static str,
 }
 
 impl KeyMoment {
     /// Creates a key moment for the part with this id.
     pub const fn new(part: &'static str, groups: &'static [&'static str]) -> KeyMoment {
-        KeyMoment { part, groups, fits_any_run: false }
+        KeyMoment { part, groups, fits_any_run: false, film_end: part }
     }
 
     /// Lets it play whatever the part says. Its keys must then name no particular node.
     pub const fn in_any_run(self) -> KeyMoment {
         KeyMoment { fits_any_run: true, ..self }
+    }
+
+    /// Lets a short film go on to the later part with this id, which shows the result.
+    pub const fn filmed_until(self, film_end: &'static str) -> KeyMoment {
+        KeyMoment { film_end, ..self }
     }
 }
 

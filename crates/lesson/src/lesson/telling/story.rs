@@ -28,7 +28,8 @@ pub(super) type Meaning<L> = fn(&Run<'_, L>, &Disturbance, u32) -> Option<String
 type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
 
 /// Events that only repeat what the reader has seen: the id of the part that they lead to, their
-/// numbers in its unchanged run, and a clause that says what happens in them.
+/// numbers in its unchanged run, and a clause that says what happens in them. `3..7` leads from the
+/// picture of event 3 to that of event 7.
 pub type Repetition = (&'static str, Range<u32>, &'static str);
 
 /// A chapter: its prepared run, and the function that tells it or any change of it.
@@ -123,6 +124,7 @@ pub struct Story<L: Lesson> {
     storyboard: Storyboard,
     layout_cues: Texts,
     repetitions: &'static [Repetition],
+    released_repetitions: Option<&'static [Repetition]>,
     key_moments: &'static [KeyMoment],
     change_order: ChangeOrder,
     chapters: OnceLock<Storyboard>,
@@ -155,6 +157,7 @@ impl<L: Lesson> Story<L> {
             storyboard,
             layout_cues: &[],
             repetitions: &[],
+            released_repetitions: None,
             key_moments: &[],
             change_order: ChangeOrder { causes: "", effects: "" },
             chapters: OnceLock::new(),
@@ -225,10 +228,19 @@ impl<L: Lesson> Story<L> {
         self
     }
 
-    /// Sets the labels of playback's fast-forwards, each with the events of which it is true.
+    /// Sets the events that playback fast-forwards, whatever their weight in the narration table. A
+    /// part may have several ranges.
     #[doc(hidden)]
     pub const fn fast_forwarding(mut self, repetitions: &'static [Repetition]) -> Self {
         self.repetitions = repetitions;
+        self
+    }
+
+    /// Sets the events that the released `Action::Tick` fast-forwards, if those of
+    /// [`fast_forwarding`](Self::fast_forwarding) have changed since.
+    #[doc(hidden)]
+    pub const fn released_fast_forwards(mut self, repetitions: &'static [Repetition]) -> Self {
+        self.released_repetitions = Some(repetitions);
         self
     }
 
@@ -305,6 +317,8 @@ pub trait AnyStory: Sync {
     fn noun_of(&self, name: &str) -> Option<&'static str>;
     /// Returns the events that playback [fast-forwards](Story::fast_forwarding).
     fn repetitions(&self) -> &'static [Repetition];
+    /// Returns the events that the [released actions](Story::released_fast_forwards) fast-forward.
+    fn released_repetitions(&self) -> &'static [Repetition];
     /// Returns the [key moments](Story::key_moments) of all chapters.
     fn all_key_moments(&self) -> &'static [KeyMoment];
     /// Returns the [order](Story::changing_in) in which the items of a move change.
@@ -348,6 +362,10 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn repetitions(&self) -> &'static [Repetition] {
         self.repetitions
+    }
+
+    fn released_repetitions(&self) -> &'static [Repetition] {
+        self.released_repetitions.unwrap_or(self.repetitions)
     }
 
     fn all_key_moments(&self) -> &'static [KeyMoment] {

@@ -12,6 +12,7 @@ use crate::lesson::inspect::{Card, Lasting};
 use crate::lesson::outline::Outline;
 use crate::lesson::phrase::Phrase;
 use crate::lesson::story::Moment;
+use crate::lesson::telling::AnyStory;
 use crate::lesson::tree::{Detail, Tree};
 use crate::lesson::{Direction, Shot, has_scene};
 use crate::run::trace::{Stage, Trace};
@@ -381,6 +382,24 @@ impl<L: Lesson> Stage for Replay<L> {
     fn deciding_events(&self, trace: &Trace) -> Vec<(u32, Phrase)> {
         let direction = Direction::default();
         self.with_shot(trace, trace.last(), &direction, |end| self.lesson.deciding_events(end))
+    }
+
+    fn narration_rows(&self) -> &'static str {
+        L::narration_table().rows()
+    }
+
+    fn has_condition(&self, trace: &Trace, at: u32, name: &str) -> bool {
+        L::narration_table().has(trace, at, name)
+    }
+
+    fn node_name(&self, trace: &Trace, at: u32, node: NodeId) -> Option<String> {
+        if let Some(name) = L::narration_table().name(trace, at, node) {
+            return Some(name);
+        }
+        // A person's noun names their device, which is right only for a fault.
+        let is_person = trace.machine(node) != trace.name(node);
+        let noun = L::story()?.noun_of(trace.name(node))?;
+        (!is_person).then(|| noun.to_string())
     }
 
     fn failed_outcomes(&self, trace: &Trace) -> Vec<(u32, String)> {

@@ -55,6 +55,13 @@ pub(crate) static STORY: Story<FailureDetector> =
             Word::new("paused", Color::Warn),
         ])
         .fast_forwarding(&[
+            ("learn-normal", 4..26, "the heartbeats keep coming"),
+            ("real-crash", 43..73, "the heartbeats keep coming"),
+            ("crash-and-pause", 0..30, "the heartbeats keep coming"),
+            ("no-right-threshold", 37..43, "Service 2 counts as dead, as before"),
+            ("plan-for-false-alarms", 34..42, "the suspicion spreads"),
+        ])
+        .released_fast_forwards(&[
             ("learn-normal", 12..26, "the heartbeats keep coming"),
             ("real-crash", 43..73, "the heartbeats keep coming"),
             ("crash-and-pause", 4..29, "the heartbeats keep coming"),
@@ -101,7 +108,7 @@ const WITH_SWIM: Further<FailureDetector> = Further::new(
     "detector=swim&members=5&skip=all&do=1s.pause.M3~3.5s.resume.M3",
     further_runs::time_to_object,
 )
-.opening_with("This is a new run, in which the members watch each other with SWIM.")
+.opening_with("This is a new run, with SWIM.")
 .scripts(&[chapter_scripts::paused_service]);
 
 pub(super) const MONITOR: &[&str] = &["monitor"];

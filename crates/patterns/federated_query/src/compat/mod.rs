@@ -31,3 +31,10 @@ pub(super) mod renamed {
         pub type Out<'a> = crate::sim::Context<'a, Federation>;
     }
 }
+
+/// The events that the released `Action::Tick` fast-forwards.
+pub(crate) const FAST_FORWARDS: &[crate::lesson::telling::Repetition] = &[
+    ("catches-up", 58..65, "the manager sells at a loss"),
+    ("catches-up", 73..86, "the query runs again"),
+    ("behind-again", 33..43, "the replica of Feed B misses more updates"),
+];

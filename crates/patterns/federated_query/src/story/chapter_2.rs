@@ -1,6 +1,6 @@
 //! Chapter 2: a federated query reads the sources directly.
 
-use super::chapters::ENGINE;
+use super::chapters::{ENGINE, SCREEN};
 use super::durations::{age, bound, seconds};
 use super::facts::feed::{Feed, Price};
 use super::facts::query::{Order, Origin, Query, asked, sent_by};
@@ -13,7 +13,7 @@ use crate::engine::message::Note;
 use crate::kit::words::{listed, pluralize, spelled};
 use crate::lesson::Switch;
 use crate::lesson::telling::{Plot, Question, Telling, ToldPart, label};
-use crate::scene::cue::{CLOSE_UP, JOIN, LATENCY, RESULT, ROWS};
+use crate::scene::cue::{CLOSE_UP, FEED, JOIN, LATENCY, PRICE, RESULT, ROWS};
 use crate::scene::format::price as dollars;
 use crate::sim::Span;
 use crate::sim::sorted::sort_by_key;
@@ -57,7 +57,29 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     ask_for_price(part.lasting(), &feed, &query, &price);
     cost_of_sale(run, &mut part, &price);
     story.parts.push(part);
+    if price.is_stale && price.origin == Origin::Replica {
+        catches_up(run, story, &feed);
+    }
     first.map(|_| ())
+}
+
+/// Tells the third result, if the stale replica has caught up by then.
+fn catches_up(run: &Run, story: &mut Telling, feed: &Feed) -> Option<()> {
+    let query = Query::find(run, 3)?;
+    let price = feed.price_in(run, &query)?;
+    let is_repaired = !feed.at(run, query.received)?.is_cut && price.origin == Origin::Replica;
+    if price.is_stale || !is_repaired || story.parts.last()?.event >= query.received {
+        return None;
+    }
+    let part = story.part("catches-up", query.received, "The replica catches up");
+    let shown = market::marked(part, price.shown, feed.color);
+    let quality = if price.shown == price.live { "the live" } else { "the lower price," };
+    part.focus(SCREEN).cues(&[FEED, PRICE, RESULT]).lasting().say(format!(
+        "The connection works again, and an update repairs the {}. The next result shows {} at \
+         {quality} {shown}. A central copy would stay stale until it is made again.",
+        feed.replica, feed.symbol
+    ));
+    Some(())
 }
 
 /// Tells the first query if it reads a central copy.

@@ -46,7 +46,13 @@ pub(crate) static STORY: Story<Federation> =
             ("formats=changed", "mixed, unit changed"),
         ])
         .words(WORDS)
-        .fast_forwarding(&[("behind-again", 33..43, "the replica of Feed B misses more updates")])
+        .fast_forwarding(&[
+            ("catches-up", 58..65, "the manager sells at a loss"),
+            ("catches-up", 73..86, "the query runs again"),
+            ("behind-again", 9..26, "the first query runs as before"),
+            ("behind-again", 33..43, "the replica of Feed B misses more updates"),
+        ])
+        .released_fast_forwards(crate::compat::FAST_FORWARDS)
         .key_moments(KEY_MOMENTS)
         .suggested(&["fail-over", "changed-unit", "pushdown"])
         .layout_cues(&[CLOSE_UP, FEED, RESULT]);

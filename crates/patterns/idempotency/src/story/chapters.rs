@@ -25,6 +25,11 @@ pub(crate) static STORY: Story<Idempotency> =
         .settings(&[("keys", "Idempotency keys"), ("attempts", "Attempts"), ("backoff", "Backoff")])
         .value_names(&[("workload=scenario", "the story"), ("workload=probe", "none")])
         .words(WORDS)
+        .fast_forwarding(&[
+            ("keys-expire", 0..8, "Ana is charged, but her phone pauses"),
+            ("keys-expire", 9..12, "the phone resumes and retries"),
+        ])
+        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["still-running", "two-writes", "storm"]);
 

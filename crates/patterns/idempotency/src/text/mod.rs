@@ -1,5 +1,6 @@
 //! The captions, the cards, the pseudocode and About.
 
+pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;

@@ -31,5 +31,12 @@ pub(crate) static STORY: Story<Isolation> =
             ("snapshot", "snapshot (repeatable read)"),
         ])
         .words(&[Word::node("Ana", color_of(ANA), "A"), Word::node("Ben", color_of(BEN), "B")])
+        .fast_forwarding(&[
+            ("two-moments", 0..11, "Ana counts the adults, and Ben commits"),
+            ("strictest-level", 1..13, "both clerks count and sell, as before"),
+            ("locks-instead", 1..3, "Ana counts, and locks the rows"),
+            ("new-rows", 1..10, "Ana locks the rows, and Ben waits"),
+        ])
+        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["read-skew", "phantom", "deadlock"]);

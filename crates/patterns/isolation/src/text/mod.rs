@@ -1,5 +1,6 @@
 //! The captions, the cards, the pseudocode, About, and the failures for the narrator's ending.
 
+pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;

@@ -38,6 +38,14 @@ pub(crate) static STORY: Story<Lease> =
             ("workload=crash", "the holder crashes"),
         ])
         .words(WORDS)
+        .fast_forwarding(&[
+            ("holder-crashes", 23..26, "Node A renews again"),
+            ("next-holder", 30..35, "Trader 2 reads from the store"),
+            ("updates-continue", 39..43, "Node B prepares a write"),
+            ("worst-pause", 0..7, "Node A gets the lease"),
+            ("others-move-on", 12..17, "Node B prepares a write"),
+        ])
+        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["two-writers", "paused", "slow-clock"])
         .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);

@@ -21,7 +21,8 @@ pub(crate) static STORY: Story<MessageQueue> =
         .settings(&[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")])
         .value_names(&[("after", "after work"), ("before", "before work")])
         .words(WORDS)
-        .fast_forwarding(&[("bad-address", 60..69, "the packers poll and send heartbeats")])
+        .fast_forwarding(&[("bad-address", 58..74, "the packers poll and send heartbeats")])
+        .released_fast_forwards(&[("bad-address", 60..69, "the packers poll and send heartbeats")])
         .key_moments(KEY_MOMENTS)
         .suggested(&["commit-first", "third-packer", "no-keys"]);
 

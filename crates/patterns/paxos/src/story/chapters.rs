@@ -24,7 +24,14 @@ pub(crate) static STORY: Story<Paxos> =
             ("q2", "Accepts (Q2)"),
             ("backoff", "Backoff"),
         ])
-        .fast_forwarding(&[("duel-ends", 38..135, "ballots 4 to 11 fail too")])
+        .fast_forwarding(&[
+            ("keep-first", 0..7, "Acceptor B crashes, and Acceptor A votes for gold"),
+            ("keep-first", 11..18, "no color gets a majority"),
+            ("duel-ends", 38..135, "ballots 4 to 11 fail too"),
+            ("with-backoff", 25..37, "Mia's robot tries again, and adopts that color"),
+            ("two-colors", 16..25, "Tom's robot gets purple accepted"),
+        ])
+        .released_fast_forwards(&[("duel-ends", 38..135, "ballots 4 to 11 fail too")])
         .value_names(&[
             ("protocol=paxos", "Paxos"),
             ("protocol=latest", "latest color wins"),

@@ -1,6 +1,7 @@
 //! The captions, the cards, the pseudocode, About, and the failures for the shared narrator's
 //! ending.
 
+pub(crate) mod narration;
 pub(crate) mod about;
 pub(crate) mod captions;
 pub(crate) mod cards;

@@ -50,6 +50,12 @@ pub(crate) static STORY: Story<Quorum> =
             Word::node("Clinic D", Color::Ink, "D"),
             Word::node("Clinic E", Color::Ink, "E"),
         ])
+        .fast_forwarding(&[
+            ("choose-quorums", 0..11, "a read needs only one reply"),
+            ("disappears-again", 28..36, "a second read begins"),
+            ("write-back-first", 43..65, "the second read writes back too"),
+        ])
+        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["add-at-once", "three-down", "new-then-old"])
         .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

@@ -1,6 +1,7 @@
 //! The text for learners about the nodes and the protocol: captions, cards, pseudocode, the labels
 //! of settings, and **About**.
 
+pub(crate) mod narration;
 pub(crate) mod about;
 mod actors;
 mod captions;

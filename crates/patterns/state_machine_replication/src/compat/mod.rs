@@ -99,3 +99,16 @@ pub(super) mod renamed {
         pub use crate::engine::voters::{HashIfSet as Rare, MembershipStatus as Seat};
     }
 }
+
+/// The events that the released `Action::Tick` fast-forwards.
+pub(crate) const FAST_FORWARDS: &[crate::lesson::telling::Repetition] = &[
+    ("through-the-log", 34..46, "more replies and heartbeats"),
+    ("through-the-log", 70..81, "more replies and heartbeats"),
+    ("same-state", 153..164, "more replies and heartbeats"),
+    ("leader-fails", 178..197, "the heartbeats go on"),
+    ("leader-fails", 200..270, "the heartbeats go on, and the read is answered"),
+    ("all-is-well", 0..54, "Node C is elected, as before"),
+    ("two-leaders", 97..108, "Node C's heartbeats reach only Node B"),
+    ("gives-up", 165..207, "both leaders keep sending heartbeats"),
+    ("heals", 211..307, "the split lasts, and only the majority commits"),
+];

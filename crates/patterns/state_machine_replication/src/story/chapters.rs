@@ -41,16 +41,14 @@ pub(crate) static STORY: Story<Raft> =
         ])
         .words(WORDS)
         .fast_forwarding(&[
-            ("through-the-log", 34..46, "more replies and heartbeats"),
-            ("through-the-log", 70..81, "more replies and heartbeats"),
-            ("same-state", 153..164, "more replies and heartbeats"),
-            ("leader-fails", 178..197, "the heartbeats go on"),
-            ("leader-fails", 200..270, "the heartbeats go on, and the read is answered"),
-            ("all-is-well", 0..54, "Node C is elected, as before"),
-            ("two-leaders", 97..108, "Node C's heartbeats reach only Node B"),
-            ("gives-up", 165..207, "both leaders keep sending heartbeats"),
-            ("heals", 211..307, "the split lasts, and only the majority commits"),
+            ("majority-commits", 108..124, "Sensor 2's reading becomes entry 4"),
+            ("same-state", 127..164, "the followers apply the alert and entry 4"),
+            ("leader-fails", 271..278, "the heartbeats stop, and a reading is lost"),
+            ("new-leader", 279..311, "Node A asks for votes"),
+            ("all-is-well", 0..79, "Node C is elected, and commits a reading"),
+            ("heals", 210..307, "the larger side commits a reading"),
         ])
+        .released_fast_forwards(crate::compat::FAST_FORWARDS)
         .key_moments(KEY_MOMENTS)
         .suggested(&["leader-crashes", "majority", "false-alert"])
         .layout_cues(&[GUIDED, TIMER]);

@@ -14,7 +14,8 @@ pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
         "point-of-commit",
         &["coordinator/log-*, coordinator/disk, coordinator/*on disk", "notice"],
     )
-    .in_any_run(),
+    .in_any_run()
+    .filmed_until("commit"),
     // The coordinator is down; both accounts are locked and in doubt; the notice names the
     // blocking.
     KeyMoment::new("blocking", &["coordinator", "bank-*/lock, bank-*/state", "notice"]),

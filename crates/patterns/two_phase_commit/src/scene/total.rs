@@ -5,7 +5,6 @@
 use super::SceneContext;
 use super::audit::Audit;
 use super::bank::{color, fit_amount};
-use crate::Variant;
 use crate::checks::balances::{bank_state, initial_total};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, text, things};
@@ -60,12 +59,13 @@ fn outside_accounts(ctx: &SceneContext<'_>) -> i64 {
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (audit, initial) = (Audit::of(ctx), initial_total(ctx.lesson));
     // The narrow panel has no bar, which would explain why the accounts add up to less.
-    let is_in_transit = ctx.layout.room == Room::Narrow
-        && ctx.lesson.variant == Variant::Saga
-        && ctx.missing_money() == 0
-        && outside_accounts(ctx) > 0;
+    let is_in_transit =
+        ctx.layout.room == Room::Narrow && ctx.missing_money() == 0 && outside_accounts(ctx) > 0;
+    // Nor could it explain why they add up to more, while a credit has come before its debit.
+    let is_debit_due =
+        ctx.layout.room == Room::Narrow && ctx.missing_money() == 0 && outside_accounts(ctx) < 0;
     let (border, ink, sign) = match (audit, ctx.missing_money()) {
-        (None, _) if is_in_transit => (Color::Edge, Color::Ink, Sign::Wait),
+        (None, _) if is_in_transit || is_debit_due => (Color::Edge, Color::Ink, Sign::Wait),
         (Some(Audit::Runs | Audit::Waits), _) => (Color::Edge, Color::Ink, Sign::Wait),
         (Some(Audit::Sees(sum)), _) if sum != initial => (Color::Warn, Color::Warn, Sign::Alert),
         (Some(_), _) | (None, 0) => (Color::Edge, Color::Answer, Sign::Check),
@@ -73,6 +73,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     };
     let (title, label) = match (ctx.layout.room, audit) {
         (_, None) if is_in_transit => ("In transit", fit_amount(outside_accounts(ctx), 76.0)),
+        (_, None) if is_debit_due => ("Still to debit", fit_amount(-outside_accounts(ctx), 76.0)),
         (Room::Narrow, None) => ("All money", fit_amount(initial - ctx.missing_money(), 76.0)),
         (Room::Narrow, Some(Audit::Runs)) => ("The audit", "runs".to_string()),
         (Room::Narrow, Some(Audit::Waits)) => ("The audit", "waits".to_string()),

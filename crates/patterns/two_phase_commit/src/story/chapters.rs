@@ -20,6 +20,12 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
         .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
         .value_names(PROTOCOLS)
         .words(WORDS)
+        .fast_forwarding(&[
+            ("crash-after-votes", 0..5, "both nodes vote YES, as before"),
+            ("abort", 12..20, "more questions are lost"),
+            ("remedies", 2..15, "the coordinator crashes, as before"),
+        ])
+        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .changing_in(CHANGE_ORDER)
         .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);

@@ -22,7 +22,7 @@ pub(super) const BACKUPS: Further<TwoPhaseCommit> = Further::new(
     "coordinators=3&latency=constant&do=31ms.crash.C",
     remedies,
 )
-.opening_with("This is a new run, in which the coordinator has two backups.");
+.opening_with("This is a new run, with two backups.");
 
 fn remedies(run: &Run, story: &mut Telling) -> Option<()> {
     let transfer = Transfer::find(run)?;

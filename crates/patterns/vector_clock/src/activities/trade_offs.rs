@@ -65,8 +65,9 @@ fn spread(values: &Values, sources: u32) -> impl Iterator<Item = Vec<String>> + 
 }
 
 fn two_likes(values: &Values) -> String {
-    let likes = vec!["like.S1.B".to_string(), "like.S2.C".to_string()];
-    script(values, [likes].into_iter().chain(spread(values, 2)))
+    // Each like has a time of its own, so that one of them is clearly the later.
+    let likes = ["like.S1.B", "like.S2.C"].map(|like| vec![like.to_string()]);
+    script(values, likes.into_iter().chain(spread(values, 2)))
 }
 
 fn double_click(values: &Values) -> String {

@@ -1,198 +1,227 @@
-//! Plans one run, or two side by side, as a row of turns. While two runs do the same, they move
-//! together. Playback rests where they first differ, and then each run goes its own way, one after
-//! the other, so that the eye never has to follow two things.
+//! Plans one run, or two side by side, as a row of time slots. While two runs do the same, they move
+//! together. From where they differ, each plays alone, one after the other, so that the eye never
+//! has to follow two things. Events that only one of them has keep their subtitles longest.
 //!
-//! `fork.rs` finds where the runs differ, `key_events.rs` the events that tell why, and `twin.rs`
-//! lets the second run move along with the first.
+//! `fork.rs` finds where the runs differ, and `twin.rs` lets the second run move along with the
+//! first. `words.rs` chooses the last subtitles, and `step.rs` plans a single **Step**.
 
 mod fork;
-mod key_events;
+mod step;
 mod twin;
+mod words;
 
 use super::clip::{Clip, Kind};
-use super::plan::{Goal, Way};
-use super::sentences::reading_ms;
-use super::viewed::Viewed;
+use super::displayed_run::DisplayedRun;
+use super::groups::Priority;
+use super::plan::{Destination, EventRange, Limit};
 use crate::draw::Scene;
-use fork::Shared;
+use fork::SharedEvents;
 use std::rc::Rc;
+use view::narration::first_sentence;
 
-/// The limits for a way. The time by which a key event's subtitle outlasts a usual move is added.
-const BRIEF_WAY_MAX_MS: f64 = 10_000.0;
-const FULL_WAY_MAX_MS: f64 = 18_000.0;
-const USUAL_MOVE_MS: f64 = 2_000.0;
-
-const FORK: &str = "Here the two runs begin to differ.";
-const NO_FORK: &str = "The two runs play one after the other.";
-const SECOND_RUN: &str = "The other run starts from the same moment.";
+/// The time that is set aside for a run that goes on from its stop to its outcome.
+const TAIL_MS: f64 = 6_000.0;
+/// The largest share of the time that the events before the fork may take.
+const SHARED_SHARE: f64 = 0.36;
 
 /// The events of one run that are played.
-pub(crate) struct Stretch<'r> {
-    pub run: Viewed<'r>,
+pub(crate) struct PlayedRun<'r> {
+    pub run: DisplayedRun<'r>,
     /// The event after which it begins.
     pub start: u32,
     /// The event at which playback first stops.
     pub stop: u32,
     /// The event of its outcome, which is not before `stop`.
     pub end: u32,
-    pub detail: Detail,
+    /// The sentence about that outcome, or `""`.
+    pub outcome: &'r str,
     /// Whether its picture shows what the nodes report.
     pub shows_reports: bool,
 }
 
+/// The time that a whole playback may take.
+#[derive(Copy, Clone)]
+pub(crate) struct Budget {
+    /// The time for which the first picture rests.
+    pub lead_ms: f64,
+    /// The [aim](Limit::aim_ms) for each range.
+    pub range_aim_ms: f64,
+    pub total_ms: f64,
+}
+
 /// A time in which one run moves, or all of them, or none.
-pub(crate) struct Turn {
+pub(crate) struct TimeSlot {
     pub ms: f64,
     /// The index of the run that has the reader's attention, unless all have it.
     pub actor: Option<usize>,
     pub subtitle: Option<Rc<str>>,
-    /// The full description of its move, for a reader who steps.
-    pub sentence: Option<String>,
-    /// The part of each run in it.
-    pub roles: Vec<Role>,
+    /// The action of each run in it.
+    pub actions: Vec<SideAction>,
 }
 
-/// The part of one run in a turn.
+/// The action of one run in a time slot.
 #[derive(Clone)]
-pub(crate) struct Role {
-    /// The event at the end of the turn.
+pub(crate) struct SideAction {
+    /// The event at the end of the slot.
     pub event: u32,
-    /// The picture at the end of the turn.
+    /// The picture at the end of the slot.
     pub picture: Option<Rc<Scene>>,
     /// The clip that it plays, unless it rests.
     pub clip: Option<Clip>,
 }
 
-/// The detail in which a run is told.
-#[derive(Copy, Clone, PartialEq, Eq)]
-pub(crate) enum Detail {
-    /// With each request and its outcome.
-    Full,
-    /// With little more than what tells it from the other run.
-    Brief,
+/// The time slots of some runs.
+pub(crate) struct Schedule {
+    /// Each slot with the position at which it ends, in ms. The first is a rest.
+    pub slots: Vec<(f64, TimeSlot)>,
+    /// The position at which all runs have reached their stops.
+    pub stop: f64,
+    /// Every played event, in order. Those of a slot share its time evenly.
+    events: Vec<PlayedEvent>,
+    /// The events that two runs play together.
+    shared: Option<SharedEvents>,
 }
 
-/// The turns of some runs so far.
-pub(crate) struct Script<'s> {
-    stretches: &'s [Stretch<'s>],
-    /// The last shared event of each of two runs.
-    forks: [u32; 2],
-    /// Each run at rest after the latest turn.
-    resting: Vec<Role>,
-    pub turns: Vec<Turn>,
+/// An event of the run `actor`, or of the first run while both play.
+#[derive(Copy, Clone)]
+struct PlayedEvent {
+    position: f64,
+    actor: Option<usize>,
+    event: u32,
 }
 
-impl Turn {
+impl TimeSlot {
+    /// Creates a slot as long as the longest of `clips`, with the subtitle of the first. Each clip
+    /// comes with the index of its run. The other runs rest as at the end of `previous`.
+    fn after(previous: &TimeSlot, actor: Option<usize>, clips: Vec<(usize, Clip)>) -> TimeSlot {
+        let ms = clips.iter().map(|(_, clip)| clip.ms()).fold(0.0, f64::max);
+        let subtitle = clips[0].1.subtitle.clone();
+        let resting = |it: &SideAction| SideAction { clip: None, ..it.clone() };
+        let mut actions: Vec<SideAction> = previous.actions.iter().map(resting).collect();
+        for (index, clip) in clips {
+            let (event, picture) = (clip.cursor(), clip.end().cloned());
+            actions[index] = SideAction { event, picture, clip: Some(clip) };
+        }
+        TimeSlot { ms, actor, subtitle, actions }
+    }
+
     /// Returns the clip that sets its pace.
     pub fn clip(&self) -> Option<&Clip> {
-        self.roles.iter().find_map(|role| role.clip.as_ref())
-    }
-
-    /// Whether **Step** stops between this turn and the `next`. It plays a wait together with its
-    /// move, and a fast-forward as a whole.
-    pub fn ends_step(&self, next: &Turn) -> bool {
-        let kinds = [self, next].map(|turn| turn.clip().map(|clip| &clip.kind));
-        !matches!(kinds, [Some(Kind::Wait), _] | [Some(Kind::FastForward), Some(Kind::FastForward)])
+        self.actions.iter().find_map(|action| action.clip.as_ref())
     }
 }
 
-impl<'s> Script<'s> {
-    /// Plans all runs up to their stops. They first rest for `lead_ms`.
-    pub fn until_stop(stretches: &'s [Stretch<'s>], lead_ms: f64) -> Script<'s> {
-        let at_start =
-            |it: &Stretch| Role { event: it.start, picture: it.run.placed(it.start), clip: None };
-        let resting: Vec<Role> = stretches.iter().map(at_start).collect();
-        let roles = resting.clone();
-        let lead = Turn { ms: lead_ms, actor: None, subtitle: None, sentence: None, roles };
-        let mut script = Script { stretches, forks: [0, 0], resting, turns: vec![lead] };
-        match stretches {
-            [first, second] => script.add_pair([first, second]),
-            _ => script.add_own_way(0, stretches[0].stop),
+impl Schedule {
+    /// Plans all runs up to their stops, and then each on to its outcome.
+    pub fn new(runs: &[PlayedRun], budget: Budget) -> Schedule {
+        let at_start = |it: &PlayedRun| SideAction {
+            event: it.start,
+            picture: it.run.placed(it.start),
+            clip: None,
+        };
+        let actions = runs.iter().map(at_start).collect();
+        let lead = TimeSlot { ms: budget.lead_ms, actor: None, subtitle: None, actions };
+        let slots = vec![(budget.lead_ms, lead)];
+        let mut schedule = Schedule { slots, stop: 0.0, events: Vec::new(), shared: None };
+        let limit = |max_ms: f64| Limit {
+            aim_ms: budget.range_aim_ms.min(max_ms),
+            max_ms,
+            kept: Priority::Last,
+        };
+        let tails = runs.iter().filter(|it| it.stop < it.end).count();
+        let until_stop_ms = budget.total_ms - TAIL_MS * tails as f64;
+        if let [first, second] = runs {
+            schedule.add_shared_range([first, second], limit(SHARED_SHARE * until_stop_ms));
         }
-        script
+        let forks: Vec<u32> = schedule.last().actions.iter().map(|it| it.event).collect();
+        for index in 0..runs.len() {
+            let waiting = (index..runs.len()).filter(|it| forks[*it] < runs[*it].stop).count();
+            let max_ms = (until_stop_ms - schedule.end()) / waiting.max(1) as f64;
+            schedule.add_own_range(runs, &forks, (index, runs[index].stop), limit(max_ms));
+        }
+        schedule.stop = schedule.end();
+        for (index, run) in runs.iter().enumerate() {
+            let max_ms = budget.total_ms - schedule.end();
+            schedule.add_own_range(
+                runs,
+                &forks,
+                (index, run.end),
+                limit(max_ms / tails.max(1) as f64),
+            );
+        }
+        schedule
     }
 
-    /// Lets each run go on from its stop to its outcome.
-    pub fn add_tails(&mut self) {
-        for (index, stretch) in self.stretches.iter().enumerate() {
-            self.add_own_way(index, stretch.end);
+    /// Returns the position at which the last slot ends.
+    pub fn end(&self) -> f64 {
+        self.slots[self.slots.len() - 1].0
+    }
+
+    pub fn last(&self) -> &TimeSlot {
+        &self.slots[self.slots.len() - 1].1
+    }
+
+    /// Returns the range from where the run with this index rests to the event `end`.
+    fn range<'r>(&self, index: usize, run: &PlayedRun<'r>, end: u32) -> EventRange<'r> {
+        let SideAction { event, picture, .. } = &self.last().actions[index];
+        EventRange {
+            before: picture.clone(),
+            destination: Some(Destination::default()),
+            ..EventRange::new(run.run.clone(), *event, end)
         }
     }
 
-    fn add_pair(&mut self, pair: [&Stretch; 2]) {
-        let shared = Shared::of(pair);
-        let has_shared_way = shared.has_step(&pair[0].run);
-        if has_shared_way {
-            self.add_shared_way(pair, &shared);
-        }
-        self.forks = [0, 1].map(|index| self.resting[index].event);
-        let goes_on = [0, 1].map(|index| self.forks[index] < pair[index].stop);
-        if goes_on == [true, true] {
-            self.add_statement(None, if has_shared_way { FORK } else { NO_FORK });
-            self.add_own_way(0, pair[0].stop);
-            self.add_statement(Some(1), SECOND_RUN);
-        } else {
-            self.add_own_way(0, pair[0].stop);
-        }
-        self.add_own_way(1, pair[1].stop);
-    }
-
-    /// Plays the first run by its plan, while the second moves along.
-    fn add_shared_way(&mut self, [first, second]: [&Stretch; 2], shared: &Shared) {
-        let end = shared.end();
-        let key_events = key_events::of_shared_way(first, end);
-        for clip in self.plan(0, end, key_events) {
+    /// Plays the first run by its plan up to the fork, while the second moves along.
+    fn add_shared_range(&mut self, [first, second]: [&PlayedRun; 2], limit: Limit) {
+        let shared = SharedEvents::of([first, second]);
+        let range = EventRange { limit, ..self.range(0, first, shared.end()) };
+        for clip in range.plan() {
+            let before = self.last().actions[1].picture.as_ref();
             let events = (shared.counterpart(clip.from), shared.counterpart(clip.to));
-            let twin = second.run.twin(&clip, events, self.resting[1].picture.as_ref());
-            let sentence = key_events::shared_sentence([(first, clip.to), (second, events.1)]);
+            let twin = second.run.twin(&clip, events, before);
             let mut clips = vec![(0, clip)];
             clips.extend(twin.map(|twin| (1, twin)));
-            self.add_move(None, sentence, clips);
+            self.add(None, clips);
         }
+        self.shared = Some(shared);
     }
 
     /// Plays the run with this index up to the event `end`, while any other rests.
-    fn add_own_way(&mut self, index: usize, end: u32) {
-        let (stretch, start) = (&self.stretches[index], self.resting[index].event);
-        let is_pair = self.stretches.len() == 2;
-        let other = is_pair.then(|| (&self.stretches[1 - index], self.forks[1 - index]));
-        let key_events = key_events::of_own_way(stretch, (start, end), other);
-        for clip in self.plan(index, end, key_events) {
-            let sentence = key_events::full_sentence(stretch, clip.to);
-            self.add_move(is_pair.then_some(index), sentence, vec![(index, clip)]);
+    fn add_own_range(
+        &mut self,
+        runs: &[PlayedRun],
+        forks: &[u32],
+        (index, end): (usize, u32),
+        limit: Limit,
+    ) {
+        let other = (0..runs.len()).find(|other| *other != index);
+        let subtitle = words::last_subtitle(&runs[index], end, other.map(|other| &runs[other]));
+        let title = Some(first_sentence(&runs[index].run.trace.record(end).text).to_string());
+        let range = EventRange {
+            destination: Some(Destination { subtitle, title, ..Destination::default() }),
+            other_rows: other.map(|other| words::rows_after(&runs[other], forks[other])),
+            limit,
+            ..self.range(index, &runs[index], end)
+        };
+        for clip in range.plan() {
+            self.add(other.map(|_| index), vec![(index, clip)]);
         }
     }
 
-    fn plan(&self, index: usize, end: u32, key_events: Vec<(u32, String)>) -> Vec<Clip> {
-        let Role { event, picture, .. } = &self.resting[index];
-        let stretch = &self.stretches[index];
-        let way = Way::new(stretch.run.clone(), *event, end);
-        let mut max_ms =
-            if stretch.detail == Detail::Full { FULL_WAY_MAX_MS } else { BRIEF_WAY_MAX_MS };
-        for (_, words) in &key_events {
-            max_ms += (reading_ms(words) - USUAL_MOVE_MS).max(0.0);
+    /// Adds a slot with `clips`, and places the events that the first of them has shown.
+    fn add(&mut self, actor: Option<usize>, clips: Vec<(usize, Clip)>) {
+        let (side, clip) = &clips[0];
+        // A wait moves a run on without showing an event.
+        let is_move = |slot: &&TimeSlot| slot.clip().is_none_or(|clip| clip.kind != Kind::Wait);
+        let moved = self.slots.iter().map(|(_, slot)| slot).rfind(is_move);
+        let from = moved.map_or(clip.from, |slot| slot.actions[*side].event);
+        let to = if clip.kind == Kind::Wait { from } else { clip.to };
+        let slot = TimeSlot::after(self.last(), actor, clips);
+        let end = self.end() + slot.ms;
+        for event in from + 1..=to {
+            let position = end - slot.ms * f64::from(to - event) / f64::from(to - from);
+            self.events.push(PlayedEvent { position, actor, event });
         }
-        let (before, goal) = (picture.clone(), Some(Goal::default()));
-        Way { before, goal, key_events, max_ms, ..way }.plan()
-    }
-
-    fn add_statement(&mut self, actor: Option<usize>, words: &str) {
-        let (subtitle, roles) = (Some(words.into()), self.resting.clone());
-        self.turns.push(Turn { ms: reading_ms(words), actor, subtitle, sentence: None, roles });
-    }
-
-    /// Adds a turn as long as the longest of `clips`, with the subtitle of the first. Each clip
-    /// comes with the index of its run.
-    fn add_move(&mut self, actor: Option<usize>, sentence: String, clips: Vec<(usize, Clip)>) {
-        let ms = clips.iter().map(|(_, clip)| clip.ms()).fold(0.0, f64::max);
-        let subtitle = clips[0].1.subtitle.clone();
-        let sentence = (clips[0].1.kind == Kind::Move).then_some(sentence);
-        let mut roles = self.resting.clone();
-        for (index, clip) in clips {
-            let resting = Role { event: clip.cursor(), picture: clip.end().cloned(), clip: None };
-            roles[index] = Role { clip: Some(clip), ..resting.clone() };
-            self.resting[index] = resting;
-        }
-        self.turns.push(Turn { ms, actor, subtitle, sentence, roles });
+        self.slots.push((end, slot));
     }
 }

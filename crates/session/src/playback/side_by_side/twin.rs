@@ -2,11 +2,11 @@
 
 use crate::draw::Scene;
 use crate::playback::clip::{Clip, Kind, Pictures};
+use crate::playback::displayed_run::DisplayedRun;
 use crate::playback::moves::Novelty;
-use crate::playback::viewed::Viewed;
 use std::rc::Rc;
 
-impl Viewed<'_> {
+impl DisplayedRun<'_> {
     /// Returns a clip of the same kind as `model`. It shows the events after `from`, up to and
     /// including `to`, and sets out from the picture `before`. Returns `None` if there are none.
     pub(super) fn twin(

@@ -52,6 +52,7 @@ fn fault(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Option<(&'static st
     things::outage(shot.status(node)).or(cut)
 }
 
+/// Draws a source's card. It has no fill, which would cover the halo of a node inside it.
 fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
     let (ctx, seats) = (view.ctx, &view.seats);
     let (frame, color) = (seats.card(source), ctx.color(source));
@@ -65,12 +66,12 @@ fn card(view: &CloseUp<'_, '_>, source: u8) -> Item {
         let ink = fault(view, source, 0).or(fault(view, source, 1)).map(|(_, ink, _)| ink);
         let start = Point::new(primary.right() + 8.0, y);
         let title = plain(start, &title, Anchor::Start, ink.unwrap_or(Color::Soft));
-        let outline = Shape::rect(frame, 8.0).stroke(ink.unwrap_or(Color::Edge), 1.0);
+        let outline = Shape::rect(frame, 8.0).hollow().stroke(ink.unwrap_or(Color::Edge), 1.0);
         return Item::new(key, frame).shapes([outline, title]).backdrop();
     }
     let (from, to) = (Point::new(primary.x, y), Point::new(replica.right() + 2.0, y));
     let card = Item::new(key, frame)
-        .shape(Shape::rect(frame, 10.0).tinted(color).stroke(color, 1.0))
+        .shape(Shape::rect(frame, 10.0).hollow().stroke(color, 1.5))
         .shape(plain(frame.at(9.0, 12.0), &title, Anchor::Start, color).bold())
         .children(table(view, source))
         .backdrop();

@@ -41,7 +41,7 @@ pub(super) const LIMIT: Plot<Quorum> =
             WRITE_BACK_QUERY,
             further_runs::write_back,
         )
-        .opening_with("This is a new run, in which reads write back what they find.")
+        .opening_with("This is a new run, with write-back.")
         .scripts(&[chapter_scripts::write_back]),
         Further::new(
             TWO_WRITES,

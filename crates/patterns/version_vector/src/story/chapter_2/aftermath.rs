@@ -16,7 +16,7 @@ pub(super) fn spreads(run: &Run, story: &mut Telling, met: Arrival) -> Option<u3
     let shown = &met.comparison.held.shows;
     let truth = true_stock(run, event);
     let part = story.part("spreads", event, "The siblings spread");
-    part.focus(every_warehouse(run)).cues(&[NO_ACKS]);
+    part.focus(every_warehouse(run)).cues(&[HISTORY, NO_ACKS]);
     if !met.comparison.is_conflict() {
         part.title = "The records agree";
         part.say(format!("Every warehouse now has A's version and shows {shown}."));

@@ -38,6 +38,7 @@ pub(super) fn sends_record(run: &Run, story: &mut Telling, second: &Movement) {
     };
     let others = the_others(run);
     let part = story.part("sends-record", event, "A sends its record").focus(AT_A);
+    part.cues(&[HISTORY]);
     part.say(format!("[[Warehouse A]] sends its record to {others}: {content}."));
     part.say(format!("A warehouse that receives it compares that {tag} with its own."));
 }

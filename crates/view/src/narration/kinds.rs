@@ -1,5 +1,5 @@
-//! Tells which events are of one kind, and which are routine. It compares facts and ids, so
-//! rewording an event changes no step.
+//! Tells which events are of one kind. It compares facts, ids and the types of messages, which the
+//! JSON export fixes, so rewording a sentence changes no step.
 
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind};
@@ -8,7 +8,7 @@ use crate::run::trace::{Record, RecordKind};
 const PERIOD_MAX: usize = 100;
 
 /// Whether two events have the same kind, pseudocode lines, facts and types of messages.
-pub(super) fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
+pub fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
     let (first, second) = (trace.record(one), trace.record(other));
     let types = |record: &Record| {
         [record.message, record.sent.first().copied()].map(|id| Some(message_type(trace, id?)))
@@ -21,23 +21,13 @@ pub(super) fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
 }
 
 /// Returns the word with which the label of a message begins in exports.
-pub(super) fn message_type(trace: &Trace, id: u32) -> &str {
+pub fn message_type(trace: &Trace, id: u32) -> &str {
     let label = &trace.letters[id as usize].label;
     label.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or(label)
 }
 
-/// Whether `event` only sends or receives routine traffic, such as a heartbeat.
-pub(super) fn is_routine(trace: &Trace, event: u32) -> bool {
-    let record = trace.record(event);
-    let mut messages = record.message.iter().chain(&record.sent).peekable();
-    let is_ordinary = matches!(record.kind, RecordKind::Timer | RecordKind::Deliver);
-    is_ordinary
-        && messages.peek().is_some()
-        && messages.all(|id| trace.letters[*id as usize].is_routine)
-}
-
 /// Whether `event` is a timer that does again what its node did last, as when it sends heartbeats.
-pub(super) fn is_periodic(trace: &Trace, event: u32) -> bool {
+pub fn is_periodic(trace: &Trace, event: u32) -> bool {
     let record = trace.record(event);
     let mut earlier = (0..event).rev().take(PERIOD_MAX);
     let previous = earlier.find(|it| trace.record(*it).node == record.node);
@@ -45,6 +35,6 @@ pub(super) fn is_periodic(trace: &Trace, event: u32) -> bool {
 }
 
 /// Whether `record` is a request or a fault, which no earlier picture announces.
-pub(super) fn is_intervention(record: &Record) -> bool {
+pub fn is_intervention(record: &Record) -> bool {
     matches!(record.kind, RecordKind::Command | RecordKind::Fault | RecordKind::Fate)
 }

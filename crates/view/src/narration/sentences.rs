@@ -1,7 +1,9 @@
-//! The words of steps and moves, which all come from the events' own texts, and the time that a
-//! subtitle needs to be read.
+//! The sentences of **Step**, which quote the events' own texts, and the time that a subtitle needs
+//! to be read.
 
+use super::names::{is_code, list};
 use crate::lesson::text::capitalize;
+use crate::run::Trace;
 use crate::run::trace::{Announcement, Record};
 
 /// A subtitle stays for this long, plus `WORD_MS` for each word.
@@ -59,7 +61,7 @@ pub fn described(record: &Record) -> String {
 }
 
 /// Returns the first sentence of `text`. A full stop within quotation marks ends none.
-pub(super) fn first_sentence(text: &str) -> &str {
+pub fn first_sentence(text: &str) -> &str {
     let mut is_quoted = false;
     for (at, letter) in text.char_indices() {
         match letter {
@@ -72,13 +74,50 @@ pub(super) fn first_sentence(text: &str) -> &str {
     text
 }
 
-/// Returns `text`, which describes one of `count` like steps, with the number of the others.
-pub(super) fn with_count(text: &str, count: usize) -> String {
-    match count {
-        0 | 1 => text.to_string(),
-        2 => format!("{text} (And 1 similar step.)"),
-        _ => format!("{text} (And {} similar steps.)", count - 1),
+/// Whether the sentences of two events are the same, except for one node's name.
+pub fn have_same_values(trace: &Trace, one: u32, other: u32) -> bool {
+    let [one, other] = [one, other].map(|event| described(trace.record(event)));
+    one == other || other_name(trace, &one, &other).is_some()
+}
+
+/// Returns the description of the last of `events`, which [have the same values](have_same_values),
+/// and names the nodes of the others. Returns `None` if they have no other nodes.
+pub fn described_together(trace: &Trace, events: &[u32]) -> Option<String> {
+    let (last, earlier) = events.split_last()?;
+    let text = described(trace.record(*last));
+    let mut names = Vec::new();
+    for event in earlier {
+        let name = other_name(trace, &text, &described(trace.record(*event)));
+        names.extend(name.filter(|name| !names.contains(name)));
     }
+    (!names.is_empty()).then(|| format!("{text} (The same goes for {}.)", list(&names)))
+}
+
+/// Returns the name that `other` has in place of one in `text`, if nothing else differs.
+fn other_name(trace: &Trace, text: &str, other: &str) -> Option<String> {
+    let [own, others] = [text, other].map(words);
+    if own.len() != others.len() {
+        return None;
+    }
+    let mut found = None;
+    for index in (0..own.len()).filter(|index| own[*index] != others[*index]) {
+        // A name is a capitalized word and a code, as in "Clinic B".
+        let kind = *others.get(index.checked_sub(1)?)?;
+        let is_node = |code: &str| {
+            is_code(code) && trace.cast.iter().any(|it| it.name.rsplit(' ').next() == Some(code))
+        };
+        let is_name =
+            kind.starts_with(char::is_uppercase) && is_node(own[index]) && is_node(others[index]);
+        let name = format!("{kind} {}", others[index]);
+        if !is_name || *found.get_or_insert_with(|| name.clone()) != name {
+            return None;
+        }
+    }
+    found
+}
+
+fn words(text: &str) -> Vec<&str> {
+    text.split([' ', ',', '.', ':', '\'', '’']).collect()
 }
 
 #[cfg(test)]

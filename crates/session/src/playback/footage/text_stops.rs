@@ -8,22 +8,22 @@ use std::iter::successors;
 use std::rc::Rc;
 
 /// A place at which a film shows a text.
-pub(super) struct Rest {
+pub(super) struct TextStop {
     pub session: Rc<Session>,
     /// The title of the story's part, or `""`.
     pub title: &'static str,
     pub text: String,
 }
 
-impl Rest {
-    fn new(session: Session, title: &'static str, text: String) -> Rest {
-        Rest { session: Rc::new(session.paced()), title, text }
+impl TextStop {
+    fn new(session: Session, title: &'static str, text: String) -> TextStop {
+        TextStop { session: Rc::new(session.paced()), title, text }
     }
 }
 
 impl Session {
     /// Returns the rests of the chapter or of the whole run, and the index of the reader's.
-    pub(super) fn all_rests(&self, catalog: &Catalog) -> (Vec<Rest>, usize) {
+    pub(super) fn all_rests(&self, catalog: &Catalog) -> (Vec<TextStop>, usize) {
         if self.has_chapter_to_film() {
             return self.chapter_rests(catalog);
         }
@@ -32,7 +32,7 @@ impl Session {
         let last_text = parts.chain(self.notes.iter().map(|note| note.at)).max();
         let last = last_text.filter(|_| is_in_chapter).unwrap_or(self.trace.last());
         let rests = self.rests_between(self.trace.opening.min(last), last);
-        let is_reached = |rest: &&Rest| {
+        let is_reached = |rest: &&TextStop| {
             let Session { cursor, pending_parts, .. } = *rest.session;
             cursor < self.cursor || cursor == self.cursor && pending_parts >= self.pending_parts
         };
@@ -42,7 +42,7 @@ impl Session {
     }
 
     /// Returns the rest with the last text of this moment.
-    pub(super) fn rest_here(&self, catalog: &Catalog) -> Rest {
+    pub(super) fn rest_here(&self, catalog: &Catalog) -> TextStop {
         if self.has_chapter_to_film() && self.narrator() == Narrator::Part {
             return self.at_chapter_part(catalog).part_rest();
         }
@@ -53,7 +53,7 @@ impl Session {
 
     /// Returns the rests of this run from the event `from` to the event `to`, which both have one.
     /// Outside a chapter, so has each event that a viewer needs to be told about.
-    pub(super) fn rests_between(&self, from: u32, to: u32) -> Vec<Rest> {
+    pub(super) fn rests_between(&self, from: u32, to: u32) -> Vec<TextStop> {
         let is_in_chapter = self.part().is_some();
         let mut all = Vec::new();
         for event in from..=to {
@@ -73,7 +73,7 @@ impl Session {
     }
 
     /// Goes back and on from the reader's part as the reader would, so that their changes stay.
-    fn chapter_rests(&self, catalog: &Catalog) -> (Vec<Rest>, usize) {
+    fn chapter_rests(&self, catalog: &Catalog) -> (Vec<TextStop>, usize) {
         let here = self.at_chapter_part(catalog);
         let go = |from: &Session, by| {
             from.update(catalog, Action::Beat(by)).seen_as(self.pacing.viewing)
@@ -116,11 +116,11 @@ impl Session {
     }
 
     /// Returns a rest for each part and each note at `event`.
-    fn rests_at(&self, event: u32) -> Vec<Rest> {
+    fn rests_at(&self, event: u32) -> Vec<TextStop> {
         let mut all = Vec::new();
         if self.stops_at(event) {
             for part in self.own_parts().filter(|part| part.at == Some(event)) {
-                all.push(Rest::new(
+                all.push(TextStop::new(
                     self.at_own_part(part),
                     part.title,
                     self.text_without_card(part),
@@ -129,25 +129,25 @@ impl Session {
         }
         for note in self.notes.iter().filter(|note| note.at == event) {
             let text = format!("Note: {}", note.text);
-            all.push(Rest::new(self.clone().with_cursor(event), "", text));
+            all.push(TextStop::new(self.clone().with_cursor(event), "", text));
         }
         all
     }
 
-    fn part_rest(self) -> Rest {
+    fn part_rest(self) -> TextStop {
         let part = &self.trace.beats[self.parts_shown().saturating_sub(1)];
         let (title, text) = (part.title, self.text_without_card(part));
-        Rest::new(self, title, text)
+        TextStop::new(self, title, text)
     }
 
     /// Returns the rest that describes `event`, and the guarantee that it breaks.
-    fn event_rest(&self, event: u32) -> Rest {
+    fn event_rest(&self, event: u32) -> TextStop {
         let session = self.clone().with_cursor(event);
         let text = match session.violation_headline() {
             Some(headline) => format!("{} {headline}", session.event_sentence()),
             None => session.event_sentence(),
         };
-        Rest::new(session, "", text)
+        TextStop::new(session, "", text)
     }
 
     /// Whether `event` is a request, a fault or a violation. Without a story, a node's report

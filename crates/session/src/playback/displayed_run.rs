@@ -1,4 +1,4 @@
-//! `Viewed`, a run as a player shows it: in one room, and under one direction. It draws the run's
+//! `DisplayedRun`, a run as a player shows it: in one room, and under one direction. It draws the run's
 //! scenes, and classifies its events by what they change there. That takes several scenes per
 //! event, so the results are cached, and the page computes them while it is idle.
 
@@ -8,15 +8,13 @@ use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
 use std::cell::RefCell;
 use std::rc::Rc;
+use view::narration::{Table, Weight};
 use view::stage::{Camera, Change, Effect, Painter, show_action};
 
 /// Screen time from which a wait with a single change would look frozen.
 const LONG_GAP_MS: u64 = 500;
-/// Number of placed scenes that are kept. It exceeds the moves of one way.
-const SCENES_MAX: usize = 48;
-/// The change of every event in a run without a scene.
-const WITHOUT_SCENE: Change =
-    Change { changes_items: true, moves_label: false, follows_time: false };
+/// Number of scenes that are kept. It exceeds the pictures of one range.
+const SCENES_MAX: usize = 64;
 
 /// The way in which the page shows a run.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
@@ -32,9 +30,18 @@ pub struct Viewing {
 /// The known facts about the scenes of one run.
 #[derive(Default)]
 pub(crate) struct Cache {
+    table: Option<Rc<Table>>,
     views: Vec<Classified>,
-    /// The latest placed scenes, each with its index in `views` and its event.
-    scenes: Vec<((usize, u32), Rc<Scene>)>,
+    /// The latest scenes, each with its index in `views` and its event.
+    scenes: Vec<((usize, u32, Detail), Rc<Scene>)>,
+}
+
+/// The detail in which a scene draws its messages.
+#[derive(Copy, Clone, PartialEq)]
+enum Detail {
+    Placed,
+    /// Only dots, as in a fast-forward.
+    Glimpse,
 }
 
 /// The classified events in one room and under one direction.
@@ -49,7 +56,7 @@ struct Classified {
 
 /// A run as a player shows it. It needs no session.
 #[derive(Clone)]
-pub(crate) struct Viewed<'r> {
+pub(crate) struct DisplayedRun<'r> {
     pub trace: &'r Trace,
     /// The pattern. An imported log has none.
     pub lesson: Option<&'static dyn AnyLesson>,
@@ -100,12 +107,15 @@ impl Cache {
         effect.clone()
     }
 
-    fn placed(&mut self, camera: Camera, event: u32) -> Option<Rc<Scene>> {
-        let key = (self.view(camera), event);
+    fn scene(&mut self, camera: Camera, event: u32, detail: Detail) -> Option<Rc<Scene>> {
+        let key = (self.view(camera), event, detail);
         if let Some((_, scene)) = self.scenes.iter().find(|(own, _)| *own == key) {
             return Some(scene.clone());
         }
-        let scene = Rc::new(camera.placed(event)?);
+        let scene = Rc::new(match detail {
+            Detail::Placed => camera.placed(event)?,
+            Detail::Glimpse => camera.glimpse(event)?,
+        });
         if self.scenes.len() == SCENES_MAX {
             self.scenes.remove(0);
         }
@@ -114,16 +124,31 @@ impl Cache {
     }
 }
 
-impl Viewed<'_> {
+impl DisplayedRun<'_> {
     pub fn camera(&self) -> Option<Camera<'_>> {
-        let Viewed { trace, direction, painter, .. } = self;
+        let DisplayedRun { trace, direction, painter, .. } = self;
         Some(Camera { trace, room: self.viewing.room?, direction, painter: painter.as_ref() })
+    }
+
+    /// Returns the pattern's narration table. Call it only once the chunk `narration` has loaded.
+    pub fn table(&self) -> Rc<Table> {
+        let table = &mut self.cache.borrow_mut().table;
+        table.get_or_insert_with(|| Rc::new(Table::of(self.trace))).clone()
+    }
+
+    /// Returns the subtitle that the table gives `event` alone, unless it is quiet or hidden.
+    pub fn subtitle(&self, event: u32) -> Option<String> {
+        let table = self.table();
+        let row = table.row(self.trace, event);
+        let speaks =
+            row.weight != Weight::Quiet && row.is_shown(self.trace, event, self.change(event));
+        speaks.then(|| row.subtitle(self.trace, &[event]))
     }
 
     pub fn change(&self, event: u32) -> Change {
         let long = self.lesson.map_or(Span(0), |it| it.play_setup().screen_ms(LONG_GAP_MS));
         let change = self.camera().and_then(|it| self.cache.borrow_mut().change(it, event, long));
-        change.unwrap_or(WITHOUT_SCENE)
+        change.unwrap_or(Change::WITHOUT_SCENE)
     }
 
     /// Returns the places at which `events` act.
@@ -134,7 +159,7 @@ impl Viewed<'_> {
 
     /// Returns the scene after `event`, without any highlight.
     pub fn placed(&self, event: u32) -> Option<Rc<Scene>> {
-        self.cache.borrow_mut().placed(self.camera()?, event)
+        self.cache.borrow_mut().scene(self.camera()?, event, Detail::Placed)
     }
 
     /// Returns the scene after `event`, with the story's focus highlighted.
@@ -153,7 +178,7 @@ impl Viewed<'_> {
 
     /// Returns the picture of `event` in a fast-forward.
     pub fn glimpse(&self, event: u32) -> Option<Rc<Scene>> {
-        self.camera()?.glimpse(event).map(Rc::new)
+        self.cache.borrow_mut().scene(self.camera()?, event, Detail::Glimpse)
     }
 
     /// Returns the messages as the scene after `event` draws them.

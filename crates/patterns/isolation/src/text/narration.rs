@@ -1,0 +1,12 @@
+//! The conditions of `narration.txt` that only the settings or the typed state can decide.
+
+use crate::Isolation;
+use crate::engine::note::{Note, Step};
+use crate::lesson::Shot;
+
+/// Decides the condition `has=NAME`.
+pub(crate) fn has(_: &Isolation, shot: &Shot<'_, Isolation>, name: &str) -> bool {
+    let ended = shot.note_now(|_, Note(tx, step)| matches!(step, Step::Ended(_)).then_some(*tx));
+    let transaction = ended.and_then(|tx| shot.world.history().get(tx));
+    name == "writes" && transaction.is_some_and(|it| !it.writes.is_empty())
+}

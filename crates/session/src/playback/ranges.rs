@@ -1,0 +1,189 @@
+//! Divides a session's run into the ranges between its parts, and gives each range what the story
+//! knows about it: its pictures at both ends, its key moment and its declared fast-forwards. Also
+//! makes the clips that lead to another part or run without an event.
+
+use super::captions::SILENT_EVENTS_MAX;
+use super::clip::{Clip, Kind, Pictures};
+use super::displayed_run::{DisplayedRun, Viewing};
+use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
+use super::on_demand::motion;
+use super::plan::{Destination, EventRange};
+use crate::Session;
+use crate::draw::Scene;
+use crate::lesson::Direction;
+use crate::lesson::telling::{KeyMoment, Repetition};
+use crate::run::trace::NarratedPart;
+use std::rc::Rc;
+use view::narration::{first_sentence, reading_ms};
+
+/// The least time of the move between two parts at one event.
+const IN_PLACE_MS: f64 = 1_200.0;
+
+impl Session {
+    /// Returns this session's run under `direction`.
+    pub(crate) fn displayed(&self, viewing: Viewing, direction: Direction) -> DisplayedRun<'_> {
+        let (trace, cache) = (&*self.trace, &*self.pacing.cache);
+        DisplayedRun { trace, lesson: self.lesson, viewing, direction, painter: None, cache }
+    }
+
+    /// Returns the range from the event `start` to the next part or note, without its pictures. An
+    /// exercise, in which the learner acts while the run plays, has short ranges instead, until
+    /// it plays the result of their interventions.
+    pub(super) fn range_from(&self, start: u32, viewing: Viewing) -> EventRange<'_> {
+        let here = self.under_way_at(start);
+        let has_parts = self.exercise.is_none() && !self.hides_story();
+        let mut end = if self.exercise.is_none() { here.next_stop() } else { self.trace.last() };
+        for note in self.notes.iter().filter(|note| note.at > start) {
+            end = end.min(note.at);
+        }
+        let plays_result = self.plays_result_from(start);
+        if plays_result {
+            end = end.min(self.result_event());
+        }
+        let has_destination = self.follows()
+            || plays_result
+            || has_parts && self.stops_at(end)
+            || self.exercise.is_none() && self.has_stopping_note(end);
+        if !has_destination {
+            // With no part ahead, only a few events are planned at a time.
+            end = end.min(start + SILENT_EVENTS_MAX);
+            let breaks = |event: &u32| !self.trace.record(*event).breaks.is_empty();
+            end = (start + 1..end).find(breaks).unwrap_or(end);
+        }
+        // A part's own cues may apply only at its event.
+        let inside = if start + 1 < end { self.under_way_at(start + 1) } else { here };
+        let run = self.displayed(viewing, inside.direction());
+        let destination = Destination {
+            repetitions: self.repetitions_before(end),
+            needs_examples: plays_result,
+            ..Destination::default()
+        };
+        let destination = has_destination.then_some(destination);
+        EventRange { destination, ..EventRange::new(run, start, end) }
+    }
+
+    /// Returns the range from the cursor, ready to be played.
+    pub(super) fn coming_range(&self) -> EventRange<'_> {
+        let range = self.range_from(self.cursor, self.pacing.viewing);
+        let arrived = self.clone().at_rest().played_to(range.end).paced();
+        let is_midway = range.destination.is_none() && range.end < self.trace.last();
+        EventRange {
+            before: self.resting_picture(),
+            destination: range.destination.as_ref().map(|known| Destination {
+                needs_examples: known.needs_examples,
+                ..arrived.destination()
+            }),
+            closing: arrived.violation_headline().filter(|_| is_midway),
+            opening_ms: self.opening_clip().map_or(0.0, |clip| clip.ms()),
+            ..range
+        }
+    }
+
+    /// Returns the clip that shows the first picture of another run, which has to be seen before it
+    /// changes.
+    pub(super) fn first_picture(&self) -> Clip {
+        self.opening_clip().unwrap_or_else(|| {
+            let clip = Clip::new(Kind::Layout, self.cursor, self.cursor);
+            Clip { move_ms: PLAIN_MOVE_MS, pictures: self.own_pictures().map(Rc::new), ..clip }
+        })
+    }
+
+    /// Returns the clip with which a further run begins: it says what differs.
+    fn opening_clip(&self) -> Option<Clip> {
+        Some(told_layout(self.cursor, &self.opening_statement()?, self.own_pictures()))
+    }
+
+    /// Returns the pictures of a clip that leads here from whatever is showing.
+    fn own_pictures(&self) -> Option<Pictures> {
+        let picture = self.displayed(self.pacing.viewing, self.direction()).placed(self.cursor)?;
+        Some(Pictures::between(picture.clone(), picture))
+    }
+
+    /// Returns the move to `next`, which shows the next part at the same event.
+    pub(super) fn move_in_place(&self, next: &Session) -> Clip {
+        let (run, destination) =
+            (next.displayed(next.pacing.viewing, next.direction()), next.destination());
+        let before = self.resting_picture();
+        let clip =
+            run.move_clip((&[], next.cursor), before.as_ref(), Some(&destination), Novelty::New);
+        if !matches!(clip.kind, Kind::KeyMoment(_)) {
+            let move_ms =
+                if clip.has_action() { clip.move_ms.max(IN_PLACE_MS) } else { clip.move_ms };
+            return Clip { move_ms, ..clip };
+        }
+        let words =
+            destination.subtitle.or_else(|| run.subtitle(next.cursor)).or(destination.title);
+        let move_ms = clip.move_ms.max(words.as_deref().map_or(0.0, reading_ms));
+        Clip { move_ms, subtitle: words.map(Rc::from), ..clip }
+    }
+
+    /// Returns the picture at the cursor while nothing plays.
+    pub(super) fn resting_picture(&self) -> Option<Rc<Scene>> {
+        self.clone().at_rest().paced().scene(self.pacing.viewing.room?).map(Rc::new)
+    }
+
+    /// Returns this resting session as the end of a range.
+    pub(super) fn destination(&self) -> Destination {
+        let part = self.beat_now().filter(|part| part.at == Some(self.cursor) && self.follows());
+        let title = match part {
+            Some(part) => part.title,
+            None => first_sentence(&self.trace.record(self.cursor).text),
+        };
+        Destination {
+            picture: self.resting_picture(),
+            key_moment: self.key_moment(),
+            repetitions: self.repetitions_before(self.cursor),
+            subtitle: self.reveals_outcome_later().then(|| title.to_string()),
+            title: Some(title.to_string()),
+            has_text: self.follows() || self.has_text_at(self.cursor),
+            needs_examples: false,
+        }
+    }
+
+    /// Whether a later part at this event reveals its outcome, as an answer or in a key moment.
+    fn reveals_outcome_later(&self) -> bool {
+        let mut later = (0..self.pending_parts).map(|it| self.clone().with_pending_parts(it));
+        let mut all_here = self.trace.beats.iter().filter(|part| part.at == Some(self.cursor));
+        let is_answered_here = |part: &NarratedPart| {
+            part.predict.as_ref().and_then(|it| it.answer).is_some_and(|(_, at)| at == self.cursor)
+        };
+        self.has_another_part_here()
+            && (all_here.any(is_answered_here) || later.any(|it| it.key_moment().is_some()))
+    }
+
+    /// Returns the key moment of the part at the cursor. Most keys name a node, so a changed part
+    /// has one only if its title and its focus are still the same.
+    pub(super) fn key_moment(&self) -> Option<&'static KeyMoment> {
+        self.beat_now().filter(|part| part.at == Some(self.cursor))?;
+        let part = self.part()?;
+        let moment =
+            self.lesson?.story()?.all_key_moments().iter().find(|it| it.part == part.id)?;
+        let written = self.written_chapter()?.parts.iter().find(|it| it.id == part.id);
+        let is_same = written.is_some_and(|it| it.title == part.title && it.focus == part.focus);
+        (is_same || moment.fits_any_run).then_some(moment)
+    }
+
+    /// Returns the fast-forwards that an unchanged chapter declares before its parts at `event`.
+    fn repetitions_before(&self, event: u32) -> Vec<&'static Repetition> {
+        let Some(story) = self.lesson.and_then(|lesson| lesson.story()) else { return Vec::new() };
+        if self.is_changed() || !self.place.is_in_chapter() {
+            return Vec::new();
+        }
+        let is_here =
+            |id: &str| self.trace.beats.iter().any(|it| it.name == id && it.at == Some(event));
+        story.repetitions().iter().filter(|(id, ..)| is_here(id)).collect()
+    }
+
+    fn under_way_at(&self, event: u32) -> Session {
+        let mut session = self.clone().with_cursor(event);
+        session.playing = true;
+        session
+    }
+
+    /// Prepares the coming range for as long as `has_time` allows. Returns whether nothing is left to
+    /// do.
+    #[doc(hidden)]
+    pub fn prepare_playback(&self, viewing: Viewing, has_time: &dyn Fn() -> bool) -> bool {
+        (motion().prepare)(self, viewing, has_time)
+    }
+}

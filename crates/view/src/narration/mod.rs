@@ -1,0 +1,20 @@
+//! The words that go with a moving scene. A pattern's narration table gives each event a weight and
+//! a subtitle, and **Step** quotes the event's own sentences.
+//!
+//! `table.rs` reads a table and finds an event's row, `condition.rs` decides whether a row applies,
+//! and `subtitle.rs` fills in its words. `shared.txt` has the rows that follow every pattern's own.
+//! `crates/session/src/playback/plan.rs` turns the result into timed clips.
+
+mod condition;
+mod kinds;
+mod names;
+mod sentences;
+mod subtitle;
+mod table;
+
+pub use condition::Condition;
+pub use kinds::{are_alike, is_intervention, is_periodic, message_type};
+pub use sentences::{
+    described, described_together, first_sentence, have_same_values, reading_ms, sentence,
+};
+pub use table::{Row, Table, Weight};

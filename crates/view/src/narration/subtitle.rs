@@ -1,0 +1,125 @@
+//! Fills in a row's subtitle, and decides whether it is true of the picture and of several events.
+
+use super::condition::{Condition, goes_down};
+use super::names::{list, name};
+use super::sentences::{first_sentence, sentence};
+use super::table::Row;
+use crate::lesson::text::capitalize;
+use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
+use crate::run::trace::{Message, RecordKind};
+use crate::sim::time::NodeId;
+use crate::stage::Change;
+
+/// The placeholders whose values have to be the same for all events of a subtitle.
+const VALUES: [&str; 7] = ["from", "to", "message", "sent", "sentence", "note", "text"];
+/// The placeholders that describe those events together.
+const TOTALS: [&str; 3] = ["node", "nodes", "count"];
+
+/// Returns the names of the placeholders in `template`.
+fn placeholders(template: &str) -> impl Iterator<Item = &str> {
+    template.split('{').skip(1).map(|rest| rest.split_once('}').map_or("", |(name, _)| name))
+}
+
+pub(super) fn is_valid(template: &str) -> bool {
+    placeholders(template).all(|name| VALUES.contains(&name) || TOTALS.contains(&name))
+}
+
+impl Row {
+    /// Returns the subtitle for `events`, which have this row. It is empty if the row is quiet.
+    pub fn subtitle(&self, trace: &Trace, events: &[u32]) -> String {
+        let mut pieces = self.template(trace, events).split('{');
+        let mut all = pieces.next().unwrap_or_default().to_string();
+        for (placeholder, rest) in pieces.filter_map(|piece| piece.split_once('}')) {
+            let value = value(placeholder, trace, events);
+            let starts_sentence = all.is_empty() || all.ends_with(". ");
+            all.push_str(&if starts_sentence { capitalize(&value) } else { value });
+            all.push_str(rest);
+        }
+        all.trim().to_string()
+    }
+
+    /// Chooses between the row's two subtitles. A plural needs different nodes, unless it counts.
+    fn template(&self, trace: &Trace, events: &[u32]) -> &'static str {
+        let node = |event: &u32| trace.record(*event).node;
+        let is_one_node = events.iter().all(|event| node(event) == node(&events[0]));
+        let is_about_node = self.one.starts_with("{node}") || self.several.contains("{nodes}");
+        let is_singular = is_one_node && is_about_node && !self.several.contains("{count}");
+        if events.len() == 1 || is_singular { self.one } else { self.several }
+    }
+
+    /// Whether one subtitle is true of `event` and of each of the earlier `events`.
+    pub fn can_join(&self, trace: &Trace, events: &[u32], event: u32) -> bool {
+        if self.several.is_empty() {
+            return false;
+        }
+        let all = [events, &[event]].concat();
+        let mut named = placeholders(self.template(trace, &all));
+        named.all(|placeholder| {
+            if ["nodes", "count"].contains(&placeholder) {
+                return true;
+            }
+            let own = value(placeholder, trace, &[event]);
+            events.iter().all(|other| value(placeholder, trace, &[*other]) == own)
+        })
+    }
+
+    /// Whether the picture shows `event` and everything that its subtitle names. `change` is the
+    /// event's effect on that picture.
+    pub fn is_shown(&self, trace: &Trace, event: u32, change: Change) -> bool {
+        if Condition::required(trace, event).is_some() {
+            return true;
+        }
+        let drawn = change.drawn;
+        let is_visible = match trace.record(event).kind {
+            RecordKind::Fault => !is_scheduled_crash(trace, event),
+            RecordKind::Lost | RecordKind::Fate => change.changes_items || drawn.message,
+            _ => change.is_step(),
+        };
+        let is_drawn = |placeholder: &str| match placeholder {
+            "from" => drawn.sender,
+            "to" => drawn.receiver,
+            "message" => drawn.message,
+            "sent" => drawn.sent,
+            _ => drawn.node,
+        };
+        is_visible && placeholders(self.one).all(is_drawn)
+    }
+}
+
+/// Whether `event` only arranges a crash in the middle of a later step.
+fn is_scheduled_crash(trace: &Trace, event: u32) -> bool {
+    trace.fault_kind(event) == Some(FaultKind::Crash) && !goes_down(trace, event)
+}
+
+/// Returns the text of a placeholder. It is empty if the event has no such thing.
+fn value(placeholder: &str, trace: &Trace, events: &[u32]) -> String {
+    let event = events[0];
+    let record = trace.record(event);
+    let message = record.message.map(|id| &trace.letters[id as usize]);
+    let sent = record.sent.first().map(|id| &trace.letters[*id as usize]);
+    let title = |message: &Message| trace.message_title(message).to_string();
+    let text = match placeholder {
+        "node" | "nodes" => Some(list(&node_names(trace, events))),
+        "count" => Some(events.len().to_string()),
+        "from" => message.map(|it| name(trace, event, it.name.from)),
+        "to" => sent.map(|it| name(trace, event, it.name.to)),
+        "message" => message.map(title),
+        "sent" => sent.map(title),
+        "sentence" => Some(first_sentence(&record.text).to_string()),
+        "note" => record.notes.first().map(|note| sentence(&note.text)),
+        _ => Some(record.text.clone()),
+    };
+    text.unwrap_or_default()
+}
+
+/// Returns the name of each node at which one of `events` happens, in the order of the cast.
+fn node_names(trace: &Trace, events: &[u32]) -> Vec<String> {
+    let mut names = Vec::new();
+    for node in (0..).map(NodeId).take(trace.cast.len()) {
+        if let Some(event) = events.iter().find(|it| trace.record(**it).node == Some(node)) {
+            names.push(name(trace, *event, node));
+        }
+    }
+    names
+}

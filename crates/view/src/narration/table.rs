@@ -1,0 +1,125 @@
+//! Reads a narration table. A row is `weight | conditions | subtitle | subtitle for several`, and
+//! the first row whose conditions all hold applies to an event.
+
+use super::condition::Condition;
+use super::kinds::are_alike;
+use crate::run::Trace;
+use crate::run::trace::RecordKind;
+
+const SHARED: &str = include_str!("shared.txt");
+
+/// The importance of an event for the lesson.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Weight {
+    /// Routine, or without an effect that matters. It has no subtitle.
+    Quiet,
+    /// Supporting action.
+    Plain,
+    /// A cause or a result that the lesson is about.
+    Key,
+}
+
+/// A row of a table.
+#[derive(Debug)]
+pub struct Row {
+    /// The row as it is written, which also identifies it.
+    pub source: &'static str,
+    pub weight: Weight,
+    pub conditions: Vec<Condition>,
+    /// The subtitle for one event.
+    pub(super) one: &'static str,
+    /// The subtitle for several events. Without one, each event has a move of its own.
+    pub(super) several: &'static str,
+    /// Whether it is a row of `shared.txt`, and so stands for events of many kinds.
+    pub is_shared: bool,
+}
+
+/// The rows of a run's pattern, followed by the shared ones.
+#[derive(Debug)]
+pub struct Table {
+    rows: Vec<Row>,
+}
+
+impl Table {
+    /// Reads the table for `trace`. Leaves out any row that [`errors`](Self::errors) reports.
+    pub fn of(trace: &Trace) -> Table {
+        let own = rows_in(trace.stage().narration_rows());
+        let mut rows: Vec<Row> = own.filter_map(|source| Row::parse(source, trace).ok()).collect();
+        for row in rows_in(SHARED).filter_map(|source| Row::parse(source, trace).ok()) {
+            rows.push(Row { is_shared: true, ..row });
+        }
+        Table { rows }
+    }
+
+    /// Returns a message for each malformed row in `text`.
+    pub fn errors(text: &'static str, trace: &Trace) -> Vec<String> {
+        let error = |source| Some(format!("{source}: {}", Row::parse(source, trace).err()?));
+        rows_in(text).filter_map(error).collect()
+    }
+
+    pub fn rows(&self) -> &[Row] {
+        &self.rows
+    }
+
+    /// Returns the row of `event`.
+    pub fn row(&self, trace: &Trace, event: u32) -> &Row {
+        let required = Condition::required(trace, event);
+        let applies = |row: &&Row| {
+            required.as_ref().is_none_or(|it| row.conditions.contains(it))
+                && row.conditions.iter().all(|condition| condition.holds(trace, event))
+        };
+        self.rows.iter().find(applies).expect("the last shared row has no conditions")
+    }
+}
+
+/// Returns the lines of `text` without comments and blank lines.
+fn rows_in(text: &'static str) -> impl Iterator<Item = &'static str> {
+    text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'))
+}
+
+impl Row {
+    fn parse(source: &'static str, trace: &Trace) -> Result<Row, &'static str> {
+        let mut cells = source.split('|').map(str::trim);
+        let weight = match cells.next() {
+            Some("key") => Weight::Key,
+            Some("plain") => Weight::Plain,
+            Some("quiet") => Weight::Quiet,
+            _ => return Err("the weight must be key, plain or quiet"),
+        };
+        let mut conditions = Vec::new();
+        for text in cells.next().unwrap_or_default().split_whitespace() {
+            conditions.push(Condition::parse(text, trace).ok_or("a condition is unknown")?);
+        }
+        let one = cells.next().unwrap_or_default();
+        let several = cells.next().unwrap_or_default();
+        if cells.next().is_some() {
+            return Err("a row has at most four cells");
+        }
+        if one.is_empty() != (weight == Weight::Quiet) {
+            return Err("a row needs a subtitle, unless it is quiet");
+        }
+        if !super::subtitle::is_valid(one) || !super::subtitle::is_valid(several) {
+            return Err("a placeholder is unknown");
+        }
+        Ok(Row { source, weight, conditions, one, several, is_shared: false })
+    }
+
+    /// Whether `later` only repeats `earlier`. Both events have this row. A shared row stands for
+    /// many kinds of events, and a fault is a repeat only at the same node.
+    pub fn repeats(&self, trace: &Trace, earlier: u32, later: u32) -> bool {
+        if !self.is_shared {
+            return true;
+        }
+        let record = trace.record(later);
+        if record.kind == RecordKind::Fault {
+            return record.text == trace.record(earlier).text;
+        }
+        are_alike(trace, earlier, later)
+    }
+}
+
+impl PartialEq for Row {
+    fn eq(&self, other: &Row) -> bool {
+        self.source == other.source
+    }
+}

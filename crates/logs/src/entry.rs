@@ -7,6 +7,7 @@ use super::columns::{Meaning, unit_of};
 use super::decode::without_colors;
 use super::notes::Notes;
 use super::words::{is_in, prefix};
+use crate::lesson::with_thousands_separators;
 
 /// Maximum length of an event's text or field, in bytes. Longer values are cut, because they would
 /// slow the page down.
@@ -57,7 +58,8 @@ impl Entry {
         let mut value: String = without_colors(kept).collect();
         if kept.len() < trimmed.len() {
             notes.add_remark("long text", self.line, || {
-                format!("a text of {} bytes is cut to its first {TEXT_MAX}.", trimmed.len())
+                let [length, limit] = [trimmed.len(), TEXT_MAX].map(with_thousands_separators);
+                format!("a text of {length} bytes is cut to its first {limit}.")
             });
             value.push('…');
         }

@@ -7,14 +7,14 @@ use super::entry::{Entry, is_blank};
 use super::hosts::Hosts;
 use super::limits::EXECUTIONS_MAX;
 use super::mentions::Key;
-use super::notes::{Note, Notes};
+use super::notes::{Note, Notes, count_of};
 use super::time_slices::yield_now;
 use super::times::missing::{fill_gaps, read_times};
 use super::times::skew::{is_newest_first, report_skew, sort_lanes};
 use super::trace_builder::TraceBuilder;
 use super::truncate::{LeftOut, truncate};
 use super::{clocks, instances, message_pairs, message_rows, order, request_ids};
-use crate::lesson::{pluralize, with_thousands_separators};
+use crate::lesson::with_thousands_separators;
 use crate::run::Trace;
 use crate::run::imported::ImportedRun;
 use crate::sim::sorted::sort_by_key;
@@ -72,7 +72,7 @@ pub(super) async fn build_all(
 ) -> Result<Vec<Execution>, String> {
     if let Some(extra @ 1..) = drafts.len().checked_sub(EXECUTIONS_MAX) {
         drafts.truncate(EXECUTIONS_MAX);
-        let extra = pluralize(extra as u64, "execution");
+        let extra = count_of(extra, "execution");
         let limit = with_thousands_separators(EXECUTIONS_MAX);
         let note = format!("Only the first {limit} executions are shown. Left out: {extra}.");
         shared.add_general(note);

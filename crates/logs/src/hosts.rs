@@ -5,6 +5,7 @@
 use super::HOSTS_MAX;
 use super::entry::{Entry, excerpt};
 use super::notes::Notes;
+use crate::lesson::with_thousands_separators;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
 /// The hosts of a log, numbered in order of first appearance.
@@ -33,7 +34,8 @@ impl Hosts {
         }
         let count = first_entries.len();
         if count > HOSTS_MAX {
-            return Err(format!("This log has {count} hosts; {HOSTS_MAX} can be drawn."));
+            let [count, limit] = [count, HOSTS_MAX].map(with_thousands_separators);
+            return Err(format!("This log has {count} hosts; {limit} can be drawn."));
         }
         let mut order: Vec<u32> = (0..count as u32).collect();
         sort_by_key(&mut order, |name| first_entries[*name as usize]);

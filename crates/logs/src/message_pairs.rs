@@ -12,10 +12,9 @@ use super::entry::{Entry, excerpt};
 use super::hosts::Hosts;
 use super::mentions::{Key, Mention, correct_roles, is_addressed, leaves_log, mention};
 use super::message_rows::TO_ITSELF;
-use super::notes::Notes;
+use super::notes::{Notes, count_of};
 use super::time_slices::{checkpoint, yield_now};
 use super::truncate::LeftOut;
-use crate::lesson::pluralize;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
 /// Maximum number of sends that a receipt is compared with. If more sends share its ID or content,
@@ -105,7 +104,7 @@ pub(super) async fn pair(
         notes.add_general(format!(
             "The log has no message IDs, so sends and receipts are paired by their sender, \
              receiver and content ({}).",
-            pluralize(pairs.edges.len() as u64, "arrow")
+            count_of(pairs.edges.len(), "arrow")
         ));
     }
     pairs.report(entries, notes);
@@ -298,14 +297,14 @@ impl Pairs {
             notes.add_general(format!(
                 "Where no word such as “sends” or “receives” gives the direction, the earlier \
                  event is taken as the send. That is a guess for {}.",
-                pluralize(self.undirected as u64, "arrow")
+                count_of(self.undirected, "arrow")
             ));
         }
         if self.by_order > 0 {
             notes.add_general(format!(
                 "Some messages have the same ID or content, so they are paired in order. That is a \
                  guess for {}.",
-                pluralize(self.by_order as u64, "arrow")
+                count_of(self.by_order, "arrow")
             ));
         }
         for (events, problem) in [

@@ -3,7 +3,7 @@
 //! are listed. The text of most notes is in the file that finds the problem.
 
 use super::Execution;
-use crate::lesson::pluralize;
+use crate::lesson::with_thousands_separators;
 use std::rc::Rc;
 
 /// Maximum number of contradictions to list. The rest are only counted.
@@ -42,6 +42,12 @@ impl Note {
     fn may_be_about(&self, file: &str) -> bool {
         !self.text.starts_with(IN_FILE) || self.text.starts_with(&file_prefix(file))
     }
+}
+
+/// Formats a count for a note, as in "40,000 events".
+pub(super) fn count_of(count: usize, noun: &str) -> String {
+    let ending = if count == 1 { "" } else { "s" };
+    format!("{} {noun}{ending}", with_thousands_separators(count))
 }
 
 const IN_FILE: &str = "in “";
@@ -170,7 +176,7 @@ impl Notes {
         };
         let mut contradictions = self.contradictions;
         if self.unlisted > 0 {
-            let more = pluralize(self.unlisted as u64, "more contradiction");
+            let more = count_of(self.unlisted, "more contradiction");
             contradictions.push((0, format!("Not listed: {more}.")));
         }
         let contradiction = |it| Note { is_wrong: true, ..remark(it) };
@@ -183,7 +189,7 @@ impl Notes {
                     line => format!(", the next in {}", self.files.describe_line(line)),
                 };
                 listed.truncate(1);
-                listed[0].1 += &format!(" There are {count} such cases{next}.");
+                listed[0].1 += &format!(" There are {}{next}.", count_of(count, "such case"));
             }
             all.extend(listed.into_iter().map(remark));
         }

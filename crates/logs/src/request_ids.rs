@@ -4,8 +4,7 @@
 use super::edge::{Edge, EdgeKind};
 use super::entry::Entry;
 use super::hosts::Hosts;
-use super::notes::Notes;
-use crate::lesson::pluralize;
+use super::notes::{Notes, count_of};
 use crate::sim::sorted::sort_by;
 
 /// Follows each request ID from host to host. Sorts the events of a request by `times`, and returns
@@ -30,7 +29,7 @@ pub(super) fn request_hops(
         notes.add_general(format!(
             "Arrows follow each request from host to host, in the order of its events. That is a \
              guess for {}: parallel calls are drawn one after the other.",
-            pluralize(edges.len() as u64, "arrow")
+            count_of(edges.len(), "arrow")
         ));
     }
     edges

@@ -3,7 +3,7 @@
 //! user is told about rows without a host. The number of rows and the length of column names are
 //! limited.
 
-use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf};
+use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf, names_text};
 use super::direction::{Role, role};
 use super::draft::Draft;
 use super::entry::{Entry, excerpt, is_blank};
@@ -11,6 +11,7 @@ use super::limits::{FIELDS_MAX, RECORDS_MAX};
 use super::message_rows::add_message;
 use super::notes::{Files, Notes};
 use super::time_slices::checkpoint;
+use crate::lesson::with_thousands_separators;
 use crate::sim::sorted::{SortedMap, sort_by};
 
 /// Maximum length of a column name, in bytes.
@@ -41,6 +42,8 @@ pub(super) struct Table {
     /// The index of the host column, if the format or `host::choose` has fixed it. Otherwise
     /// the host column is inferred.
     pub(super) host: Option<usize>,
+    /// Whether the vector clocks confirm the host column, so that no guess may replace it.
+    pub(super) host_matches_clocks: bool,
     /// Whether all rows share one list of columns, as in CSV.
     pub(super) has_header: bool,
 }
@@ -102,6 +105,7 @@ impl Table {
         let columns: Vec<Option<usize>> =
             other.names.iter().map(|it| self.column_or_insert(it)).collect();
         self.host = self.host.or(other.host.and_then(|at| columns[at]));
+        self.host_matches_clocks |= other.host_matches_clocks;
         for (at, Row { line, cells }) in other.rows.into_iter().enumerate() {
             checkpoint(at).await;
             if self.overflows() {
@@ -157,6 +161,7 @@ impl Table {
             }
         }
         if delivered > 0 {
+            let delivered = with_thousands_separators(delivered);
             draft.notes.add_general(format!(
                 "Rows with a receiver ({delivered}) are drawn as messages that arrive at once. To \
                  show delays, log the send and the receipt separately."
@@ -198,6 +203,7 @@ fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Opti
         // the other rows, so look for the text in a field such as "message" or "msg".
         let other =
             entry.fields.iter().find(|(name, _)| AMBIGUOUS_NAMES.contains(&leaf(name).as_str()));
+        let other = other.or_else(|| entry.fields.iter().find(|(name, _)| names_text(name)));
         let text = columns.labeled_text(&entry.fields).or(other.map(|(_, text)| text));
         entry.text = text.cloned().unwrap_or_default();
     }

@@ -8,11 +8,11 @@ use super::draft::Draft;
 use super::edge::Edge;
 use super::entry::{Entry, excerpt};
 use super::hosts::Hosts;
-use super::notes::{Files, Notes};
+use super::notes::{Files, Notes, count_of};
 use super::time_slices::{checkpoint, yield_now};
 use super::times::missing::{fill_gaps, read_times};
 use super::times::skew::is_newest_first;
-use crate::lesson::{pluralize, with_thousands_separators};
+use crate::lesson::with_thousands_separators;
 use crate::sim::sorted::sort_by;
 
 /// The events that are not shown.
@@ -53,14 +53,14 @@ pub(super) async fn truncate(draft: &mut Draft, files: &Files) -> Result<LeftOut
             remarks += &format!(" All lanes are cut at the time “{end}”.");
         }
         if selection.late_hosts > 0 {
-            let hosts = pluralize(selection.late_hosts as u64, "host");
+            let hosts = count_of(selection.late_hosts, "host");
             remarks += &format!(" A host that starts later shows only its first event ({hosts}).");
         }
         left_out.ids = remove(draft, &selection.is_kept).await;
     }
     if count > 0 {
         let limit = with_thousands_separators(EVENTS_MAX);
-        let count = pluralize(count as u64, "event");
+        let count = count_of(count, "event");
         draft.notes.add_general(format!(
             "The log is too long, so only the first {limit} events are shown. Left out: \
              {count}.{remarks}"

@@ -8,7 +8,7 @@
 use super::infer::Sample;
 use super::names::{SENDERS, leaf, rank};
 use super::unnamed::FEW_ROWS;
-use super::{Columns, Meaning};
+use super::{Columns, Meaning, clock_host};
 use crate::entry::excerpt;
 use crate::notes::Notes;
 use crate::sim::sorted::sort_by;
@@ -45,7 +45,8 @@ impl<'n> Origin<'n> {
     }
 }
 
-/// Chooses a file's host column where the column names are not enough, unless one is already set.
+/// Chooses a file's host column where the column names are not enough. A column that matches the
+/// vector clocks always wins. Otherwise, a host column that is already set stays.
 ///
 /// If the most host-like column cannot be trusted, the next trusted one is used, or else the file's
 /// name.
@@ -57,6 +58,10 @@ impl<'n> Origin<'n> {
 ///
 /// If the host column is `FILE_HOST`, it is filled with the file's name.
 pub(crate) async fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
+    if let Some(at) = clock_host::find(table, origin, notes).await {
+        table.host = Some(at);
+        table.host_matches_clocks = true;
+    }
     if table.host.is_none() && !matches!(origin, Origin::Text) {
         table.host = fallback_column(table, origin, notes).await;
     }

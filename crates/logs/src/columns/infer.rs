@@ -32,7 +32,9 @@ impl Columns {
             Some(host) => columns.choose(Meaning::Host, Some(host)),
             None => columns.improve_host(&table.rows, &sample),
         }
-        if let Some(better) = columns.better_host(&table.rows, &sample) {
+        if !table.host_matches_clocks
+            && let Some(better) = columns.better_host(&table.rows, &sample)
+        {
             columns.replace(Meaning::Host, better, notes);
         }
         yield_now().await;

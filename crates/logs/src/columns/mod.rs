@@ -12,12 +12,14 @@
 //! | `time` | Chooses the time column |
 //! | `date_parts` | Joins columns such as `Month` and `Day` |
 //! | `host` | Chooses the host column, or uses the file's name |
+//! | `clock_host` | Finds the host column from the keys of the vector clocks |
 //! | `unnamed` | Guesses the event and host columns from their contents |
 //! | `counters` | Recognizes numbers that are not hosts |
 //! | `labels` | Replaces a named column that holds only a label |
 //! | `clock_and_id` | Checks the columns that hold vector clocks or message IDs |
 
 mod clock_and_id;
+mod clock_host;
 mod counters;
 pub(super) mod date_parts;
 pub(super) mod host;
@@ -28,7 +30,7 @@ mod time;
 mod unnamed;
 
 pub(super) use names::{
-    AMBIGUOUS_NAMES, RECEIVERS, SENDERS, are_known, leaf, meanings, rank, unit_of,
+    AMBIGUOUS_NAMES, RECEIVERS, SENDERS, are_known, leaf, meanings, names_text, rank, unit_of,
 };
 
 /// The meaning of a column.

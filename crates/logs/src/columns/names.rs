@@ -161,6 +161,11 @@ pub(super) fn text_hint(name: &str) -> TextHint {
     }
 }
 
+/// Whether `name` clearly stands for an event's text, as `description` and `log_text` do.
+pub(crate) fn names_text(name: &str) -> bool {
+    text_hint(name) == TextHint::Clear
+}
+
 /// Whether `name` is not a known name, but hints at the host that wrote the record.
 pub(super) fn hints_at_host(name: &str) -> bool {
     is_in(last_word(name), HOST_WORDS) && !names_peer(name) && rank(name).is_none()

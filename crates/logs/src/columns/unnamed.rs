@@ -4,8 +4,12 @@
 
 use super::counters::{counts_up, is_named_counter};
 use super::infer::{Sample, is_constant};
-use super::names::{TextHint, hints_at_host, is_envelope, is_fallback_event, leaf, text_hint};
+use super::names::{
+    AMBIGUOUS_NAMES, TextHint, hints_at_host, is_envelope, is_fallback_event, is_inside, leaf,
+    text_hint,
+};
 use super::{Columns, Meaning};
+use crate::clocks::parse_clock;
 use crate::entry::excerpt;
 use crate::instances::is_pid;
 use crate::notes::Notes;
@@ -27,7 +31,8 @@ const ROW_NAMES: &str = "id uuid guid index idx seq sequence offset row step key
 
 impl Columns {
     /// Guesses the event and host columns if no name identifies them. Also replaces an event column
-    /// without a clear name if it is constant or numeric while another column has varying text.
+    /// without a clear name if it is constant or numeric while another column has varying text, and
+    /// one that is only part of some events' payload.
     pub(super) fn guess_missing(&mut self, rows: &[Row], sample: &Sample<'_>, notes: &mut Notes) {
         let (envelope, mut unassigned): (Vec<usize>, Vec<usize>) =
             self.indexes_of(Meaning::Other).iter().partition(|at| is_envelope(&self.names, **at));
@@ -43,6 +48,12 @@ impl Columns {
             unassigned.retain(|at| Some(*at) != host && has_varying_text(sample, *at));
             event = self.best_text(&unassigned, sample).or(event);
         }
+        if event.or(named).is_some_and(|at| self.is_sparse_payload(at, sample)) {
+            let is_full = |at: usize| sample.values(at).count() == sample.0.len();
+            unassigned
+                .retain(|at| Some(*at) != host && is_full(*at) && has_varying_text(sample, *at));
+            event = self.best_text(&unassigned, sample).or(event);
+        }
         for (meaning, word, at) in [(Meaning::Host, "host", host), (Meaning::Event, "event", event)]
         {
             let Some(at) = at else { continue };
@@ -56,6 +67,21 @@ impl Columns {
                 "No column is named for the {word}, so “{name}” is used. That is a guess."
             ));
         }
+    }
+
+    /// Whether column `at` is an object or one of its fields, as `Body` and `Body.Type` are, and
+    /// leaves over a third of the rows without a text.
+    fn is_sparse_payload(&self, at: usize, sample: &Sample<'_>) -> bool {
+        let name = &self.names[at];
+        // An object stays one value if it is empty or looks like a vector clock.
+        let is_object = |it: &&str| it.starts_with('{') && parse_clock(it).is_some();
+        let objects = sample.values(at).filter(is_object).count();
+        let is_nested =
+            objects > 0 || name.contains('.') || self.names.iter().any(|it| is_inside(it, name));
+        let has_fallback =
+            self.label.is_some() || self.is_named(Meaning::Message, &AMBIGUOUS_NAMES);
+        let texts = sample.values(at).count() - objects;
+        is_nested && !has_fallback && 3 * texts < 2 * sample.0.len()
     }
 
     fn guess_event(&self, candidates: &[usize], sample: &Sample<'_>) -> Option<usize> {

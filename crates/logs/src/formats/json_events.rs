@@ -10,6 +10,7 @@ use super::otlp_jaeger_zipkin::TraceReader;
 use super::{Parsed, jepsen, lab_export, loki, most_lines_match, sample};
 use crate::columns::are_known;
 use crate::entry::excerpt;
+use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
 use crate::table::Table;
 use crate::time_slices::{checkpoint, yield_now};
@@ -165,7 +166,7 @@ impl Reader<'_, '_> {
         }
         for (_, _, path, other) in lists.iter().filter(|it| it.2 != *chosen).take(20) {
             self.notes.add_remark("other list", self.lines.line(other), || {
-                let count = elements(other).count();
+                let count = with_thousands_separators(elements(other).count());
                 format!("the list “{path}” ({count}) is left out. Events are read from “{chosen}”.")
             });
         }

@@ -2,6 +2,7 @@
 
 use super::json_syntax::Object;
 use crate::lesson::inspect::Tone;
+use crate::lesson::with_thousands_separators;
 use crate::run::imported::ImportedRun;
 use crate::run::trace::{
     Actor, Announcement, Ending, Message, MessageRole, Record, RecordKind, Stretch, StretchKind,
@@ -24,7 +25,8 @@ pub(super) async fn read(object: &Object<'_>) -> Result<Execution, String> {
     let events = object.list("events").count();
     // The synthetic start event does not count toward the limit.
     if events > EVENTS_MAX + 1 {
-        return Err(format!("This run has {events} events; {EVENTS_MAX} can be drawn."));
+        let [events, limit] = [events, EVENTS_MAX].map(with_thousands_separators);
+        return Err(format!("This run has {events} events; {limit} can be drawn."));
     }
     let mut all = serde_json::Map::new();
     for name in ["cast", "events", "messages", "stretches", "logged", "follows"] {

@@ -20,6 +20,7 @@ mod shiviz;
 pub(super) mod spans;
 mod syslog;
 mod otlp_jaeger_zipkin;
+mod python_spans;
 
 pub(super) use detect::{parse, sample};
 pub(super) use errors::missing_columns_error;

@@ -1,14 +1,15 @@
 //! Parses the JSON formats of distributed tracing: OpenTelemetry (OTLP), Jaeger and Zipkin v2. Also
-//! reads OpenTelemetry logs. Skips OpenTelemetry metrics, and refuses the Zipkin v1 format.
-//! `spans.rs` turns the spans into events and arrows.
+//! reads OpenTelemetry logs. Skips OpenTelemetry metrics, and refuses the Zipkin v1 format and Go's
+//! console output. `python_spans.rs` parses Python's, and `spans.rs` turns the spans into events
+//! and arrows.
 
 use super::json_syntax::{LineCounter, Object, elements, text};
 use super::lines::Fields;
+use super::python_spans;
 use super::spans::{Kind, Span};
 use crate::instances::{ATTRIBUTES, RESOURCE};
-use crate::lesson::pluralize;
 use crate::limits::{FIELDS_MAX, ITEMS_MAX, RECORDS_MAX};
-use crate::notes::Notes;
+use crate::notes::{Notes, count_of};
 use crate::sim::sorted::sort_by;
 use crate::table::Table;
 use crate::time_slices::{checkpoint, yield_now};
@@ -22,10 +23,10 @@ const OTLP_LOGS: &str = "resourceLogs resource_logs";
 
 /// The process that recorded a span or a log record.
 #[derive(Clone)]
-struct Process {
-    service: String,
+pub(super) struct Process {
+    pub(super) service: String,
     /// The attributes that identify the instance of the service.
-    instance: Rc<Fields>,
+    pub(super) instance: Rc<Fields>,
 }
 
 impl Process {
@@ -37,6 +38,12 @@ impl Process {
         };
         let instance = Rc::new(ATTRIBUTES.iter().filter_map(short).collect());
         Process { service: prefix(service).to_string(), instance }
+    }
+
+    /// Returns the process that an OpenTelemetry resource with these attributes describes.
+    pub(super) fn of_resource(attributes: &Fields) -> Process {
+        let service = find(attributes, "service.name").or_else(|| find(attributes, "host.name"));
+        Process::new(&service.unwrap_or_default(), attributes)
     }
 }
 
@@ -78,6 +85,11 @@ impl<'t> TraceReader<'t> {
         }
         if object.has("traceId") && object.has("binaryAnnotations") {
             return Err("The spans are in Zipkin's v1 format. Export them as v2.".to_string());
+        }
+        if object.has("StartTime") && object.object("SpanContext").has("SpanID") {
+            return Err("The spans are in the format of Go's console exporter. Export them as \
+                        OTLP JSON, or from Jaeger or Zipkin (v2)."
+                .to_string());
         }
         if self.read_bare(source, object, table, notes).await {
             return Ok(true);
@@ -127,6 +139,8 @@ impl<'t> TraceReader<'t> {
             self.add(source, jaeger(object, &[]), notes);
         } else if object.has("traceId") && object.has("id") && is_zipkin(object) {
             self.add(source, zipkin(object), notes);
+        } else if python_spans::is_span(object) {
+            self.add(source, python_spans::span(object), notes);
         } else {
             return false;
         }
@@ -164,7 +178,7 @@ impl<'t> TraceReader<'t> {
             notes.add_line(row.line, "this record is not a span, so it is left out.");
         }
         if self.omitted > 0 {
-            let omitted = pluralize(self.omitted as u64, "span");
+            let omitted = count_of(self.omitted, "span");
             notes.add_general(format!("The trace is too long. Left out at its end: {omitted}."));
         }
         Ok(Some(self.spans))
@@ -235,10 +249,25 @@ fn find(fields: &Fields, name: &str) -> Option<String> {
     fields.iter().find(|(it, _)| it == name).map(|(_, value)| value.clone())
 }
 
+/// Returns the text of a span's event: its `name`, or else what its attributes say.
+pub(super) fn event_text(name: String, attributes: &Fields) -> String {
+    if !name.trim().is_empty() {
+        return name;
+    }
+    let part = |(key, value): &(String, String)| match key.as_str() {
+        "event" | "event.name" | "message" => value.clone(),
+        _ => format!("{key}={value}"),
+    };
+    attributes.iter().map(part).collect::<Vec<String>>().join(" ")
+}
+
+/// Returns the field that marks a span as failed, given the `message` of its status.
+pub(super) fn error_field(message: String) -> (String, String) {
+    ("error".to_string(), if message.is_empty() { "true".to_string() } else { message })
+}
+
 fn otlp_process(resource: &Object<'_>) -> Process {
-    let attributes = attributes(&resource.object("resource"), "attributes");
-    let service = find(&attributes, "service.name").or_else(|| find(&attributes, "host.name"));
-    Process::new(&service.unwrap_or_default(), &attributes)
+    Process::of_resource(&attributes(&resource.object("resource"), "attributes"))
 }
 
 fn jaeger_process(process: &Object<'_>) -> Process {
@@ -254,11 +283,12 @@ fn otlp(span: &Object<'_>, process: &Process) -> Option<Span> {
     let mut fields = attributes(span, "attributes");
     let status = span.object("status");
     if matches!(status.text("code").as_str(), "2" | "STATUS_CODE_ERROR") {
-        let message = Some(status.text("message")).filter(|it| !it.is_empty());
-        fields.push(("error".to_string(), message.unwrap_or_else(|| "true".to_string())));
+        fields.push(error_field(status.text("message")));
     }
-    let event =
-        |it: Object<'_>| Some((nanos(&it, "timeUnixNano time_unix_nano", 1)?, it.text("name")));
+    let event = |it: Object<'_>| {
+        let text = event_text(it.text("name"), &attributes(&it, "attributes"));
+        Some((nanos(&it, "timeUnixNano time_unix_nano", 1)?, text))
+    };
     Some(Span {
         trace: span.text("traceId trace_id"),
         id: span.text("spanId span_id"),
@@ -285,16 +315,18 @@ fn log_record(record: &Object<'_>, Process { service, instance }: &Process) -> F
         _ => record.text("severityText severity_text"),
     };
     let body = Some(any_value(record.raw("body"))).filter(|body| !body.is_empty());
+    let name = body.unwrap_or_else(|| record.text("eventName event_name"));
+    let attributes = attributes(record, "attributes");
     let own = [
         ("time", time.map(format_unix).unwrap_or_default()),
         ("service", if service.is_empty() { "unknown" } else { service }.to_string()),
-        ("event", body.unwrap_or_else(|| record.text("eventName event_name"))),
+        ("event", event_text(name, &attributes)),
         ("level", level),
         ("trace_id", record.text("traceId trace_id")),
     ];
     let own = own.into_iter().map(|(name, value)| (name.to_string(), value));
-    let attributes = attributes(record, "attributes").into_iter();
-    let attributes = attributes.map(|(name, value)| (format!("attributes.{name}"), value));
+    let attributes =
+        attributes.into_iter().map(|(name, value)| (format!("attributes.{name}"), value));
     let instance = instance.iter().map(|(name, it)| (format!("{RESOURCE}{name}"), it.clone()));
     own.chain(instance).chain(attributes).collect()
 }
@@ -313,11 +345,8 @@ fn jaeger(span: &Object<'_>, processes: &[(String, Process)]) -> Option<Span> {
     let parent = local().find(is_child).or_else(|| local().next());
     let fields = attributes(span, "tags");
     let event = |log: Object<'_>| {
-        let pairs = attributes(&log, "fields").into_iter().map(|(key, value)| match key.as_str() {
-            "event" | "message" => value,
-            _ => format!("{key}={value}"),
-        });
-        Some((nanos(&log, "timestamp", 1_000)?, pairs.collect::<Vec<String>>().join(" ")))
+        let text = event_text(String::new(), &attributes(&log, "fields"));
+        Some((nanos(&log, "timestamp", 1_000)?, text))
     };
     Some(Span {
         id: span.text("spanID"),

@@ -4,16 +4,16 @@
 //!
 //! If a span's parent is in another service, a call arrow leads from the parent to the span's
 //! start. A return arrow leads back from the span's end, unless the caller does not wait for the
-//! answer or cannot have received it.
+//! answer or cannot have received it. If the span outlasts a caller that has received the answer,
+//! the arrow starts at an event "replies" instead.
 
 use crate::columns::Meaning;
 use crate::draft::Draft;
 use crate::edge::{Edge, EdgeKind};
 use crate::entry::{Entry, excerpt};
 use crate::instances::instance_lanes;
-use crate::lesson::pluralize;
 use crate::marks::is_error;
-use crate::notes::Notes;
+use crate::notes::{Notes, count_of};
 use crate::sim::sorted::{sort_by, sort_by_key};
 use crate::time_slices::{checkpoint, yield_now};
 use crate::times::format_unix;
@@ -29,6 +29,10 @@ const STATUS: &str = "http.response.status_code http.status_code rpc.grpc.status
 /// The statuses that a client records without an answer: none at all, and gRPC's codes for a call
 /// that was canceled, timed out or found no server.
 const NO_ANSWER: &str = "0 -1 1 4 14 cancelled deadline_exceeded unavailable";
+/// The attribute in which 0 means success.
+const GRPC_STATUS: &str = "rpc.grpc.status_code";
+/// The longest time, in nanoseconds, that a server is assumed to need for closing a span.
+const CLOSING_MAX: i64 = 1_000_000;
 const MESSAGING_OPERATION: &str =
     "messaging.operation.type messaging.operation messaging.operation.name";
 
@@ -43,9 +47,9 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// Parses a name such as `client` or `SPAN_KIND_CLIENT`, or OTLP's number.
+    /// Parses a name such as `client`, `SPAN_KIND_CLIENT` or `SpanKind.CLIENT`, or OTLP's number.
     pub(super) fn parse(text: &str) -> Kind {
-        match text.to_lowercase().trim_start_matches("span_kind_") {
+        match text.to_lowercase().trim_start_matches("span_kind_").trim_start_matches("spankind.") {
             "server" | "2" => Kind::Server,
             "client" | "3" => Kind::Client,
             "producer" | "4" => Kind::Producer,
@@ -96,6 +100,13 @@ impl Span {
         names.split(' ').find_map(find).map(|(_, value)| value.as_str())
     }
 
+    /// Returns the status of the answer that this client span has received.
+    fn received_status(&self) -> Option<&str> {
+        let status = self.attribute(STATUS)?;
+        let is_grpc_success = self.attribute(GRPC_STATUS) == Some("0");
+        (is_grpc_success || !is_in(status, NO_ANSWER)).then_some(status)
+    }
+
     /// Whether the span asks a broker for messages. Such a span is usually a client span.
     fn is_polling(&self) -> bool {
         self.attribute(MESSAGING_OPERATION).is_some_and(|it| is_in(it, "receive poll"))
@@ -137,15 +148,18 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
         bounds.push(builder.span(span, depth(at)));
         caller(at).into_iter().for_each(|parent| callees[parent] += 1);
     }
-    let (mut calls, mut inferred) = (0_u64, 0_u64);
+    let (mut calls, mut inferred) = (0, 0);
     for (at, span) in spans.iter().enumerate() {
         checkpoint(at).await;
         let Some(parent) = caller(at) else { continue };
-        let (from, end) = (&spans[parent], bounds[at].1);
+        let (from, mut end) = (&spans[parent], bounds[at].1);
         let has_client_span =
             from.kind == Kind::Producer || (from.kind == Kind::Client && callees[parent] == 1);
         let (call, return_event) = if has_client_span {
             let return_event = bounds[parent].1.filter(|_| has_returned(span, from));
+            if return_event.is_some() {
+                end = builder.early_reply(span, from, depth(at)).or(end);
+            }
             (bounds[parent].0, return_event)
         } else {
             inferred += 1;
@@ -164,13 +178,13 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
         }
     }
     builder.links(&spans, &bounds).await;
-    let (count, calls) = (pluralize(spans.len() as u64, "span"), pluralize(calls, "call"));
+    let (count, calls) = (count_of(spans.len(), "span"), count_of(calls, "call"));
     builder.notes.add_general(format!("The trace has {count}, with {calls} between services."));
     if inferred > 0 {
         builder.notes.add_general(format!(
             "The caller has no client span for {}, so the times of the call and its return are \
              taken from the span that was called.",
-            pluralize(inferred, "call")
+            count_of(inferred, "call")
         ));
     }
     builder.finish().await
@@ -193,19 +207,28 @@ fn expects_return(span: &Span, caller: &Span) -> bool {
 
 /// Whether the `client` span received the answer of the `server` span.
 ///
-/// The answer counts as missed if the server span ends later or lasts longer, or if only the client
-/// failed and it has no status from the server. A status such as 404 is an error for the client
-/// alone. A server span may start before its client span, because that can only be clock skew.
+/// The statuses decide if they can, because a server often closes its span after it has replied,
+/// and clocks differ. A status such as 404 is an error for the client alone. Otherwise, the answer
+/// counts as missed if only the client failed, or if the server span ends clearly later.
 fn has_returned(server: &Span, client: &Span) -> bool {
-    let fits = server.duration().zip(client.duration()).is_some_and(|(it, outer)| it <= outer)
-        && server.end <= client.end;
-    let has_status = || {
-        let status = client.attribute(STATUS).filter(|it| !is_in(it, NO_ANSWER));
-        // A different status comes from a proxy.
-        status.is_some_and(|it| server.attribute(STATUS).is_none_or(|sent| sent == it))
-    };
-    fits && expects_return(server, client)
-        && (!client.has_failed() || server.has_failed() || has_status())
+    let (Some(server_end), Some(client_end)) = (server.end, client.end) else { return false };
+    if !expects_return(server, client) {
+        return false;
+    }
+    let (received, sent) = (client.received_status(), server.attribute(STATUS));
+    // A different status comes from a proxy.
+    let has_status = received.is_some() && (sent.is_none() || sent == received);
+    let is_shorter = server.duration() <= client.duration();
+    if is_shorter && server_end <= client_end {
+        return !client.has_failed() || server.has_failed() || has_status;
+    }
+    let has_started = server.start < client_end;
+    if has_status {
+        return (is_shorter || has_started) && (sent.is_some() || !client.has_failed());
+    }
+    let closing = CLOSING_MAX.min((server_end - server.start) / 10);
+    let is_closing = (1..=closing).contains(&(server_end - client_end));
+    is_closing && !client.has_failed() && client.attribute(STATUS).is_none()
 }
 
 /// Normalizes the IDs, sorts the spans by ID, and removes duplicates. If a client span and a server
@@ -313,7 +336,12 @@ impl Builder {
         let start = self.event(span, (span.start, (1, depth)), &format!("starts {}", span.name));
         for (time, text) in &span.events {
             let phase = if Some(*time) == span.end && *time > span.start { 0 } else { 1 };
-            self.event(span, (*time, (phase, if phase == 0 { -depth } else { depth })), text);
+            let rank = (phase, if phase == 0 { -depth } else { depth });
+            if text.trim().is_empty() {
+                self.event(span, (*time, rank), &format!("event in {}", span.name));
+            } else {
+                self.event(span, (*time, rank), text);
+            }
         }
         let end = span.end.map(|end| {
             let phase = if end > span.start { 0 } else { 2 };
@@ -329,6 +357,18 @@ impl Builder {
             entry.set(Meaning::Other, &excerpt(name), value, &mut self.notes);
         }
         (start, end)
+    }
+
+    /// Adds the event at which `span` replies, if it is still open when its `caller` ends. An arrow
+    /// from its end would go back in time, and could follow the caller's next call.
+    fn early_reply(&mut self, span: &Span, caller: &Span, depth: i32) -> Option<usize> {
+        let time = caller.end.filter(|end| span.start < *end && Some(*end) < span.end)?;
+        self.notes.add_line(
+            span.line,
+            "this span is still open when its caller has the answer, so the time of its reply is \
+             taken from the caller.",
+        );
+        Some(self.event(span, (time, (0, -depth)), &format!("replies to {}", span.name)))
     }
 
     /// Adds "calls" and "returns" events to the caller's lane, for a call that has no client span

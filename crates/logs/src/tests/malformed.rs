@@ -171,5 +171,5 @@ fn an_oversized_log_is_refused_with_a_reason() {
     let hosts = only_execution(&table(HOSTS_MAX, |at| at));
     assert_eq!(hosts.trace.cast.len(), HOSTS_MAX);
     let why = log(&table(HOSTS_MAX + 1, |at| at), &Expressions::default()).expect_err("refused");
-    assert!(why.contains("10001 hosts"), "{why}");
+    assert!(why.contains("10,001 hosts"), "{why}");
 }

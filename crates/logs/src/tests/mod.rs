@@ -1,5 +1,6 @@
 //! Declares the tests of the log readers, and the helpers that the tests share.
 
+mod clock_hosts;
 mod columns;
 mod counters_and_labels;
 mod directions;

@@ -6,6 +6,7 @@ use super::numbers::{common_unit, epoch_unit, scale};
 use super::stamp::{DAY, HOUR, SECOND, Stamp};
 use super::{Value, zones};
 use crate::entry::excerpt;
+use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
 use crate::time_slices::checkpoint;
 
@@ -57,6 +58,7 @@ pub(crate) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
         _ => return all,
     };
     if let moved @ 1.. = roll_over(&mut all, period) {
+        let moved = with_thousands_separators(moved);
         notes.add_general(format!(
             "The times have no {missing} and seem to pass {passing}. Events placed after it: \
              {moved}."

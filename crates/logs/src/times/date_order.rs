@@ -2,6 +2,7 @@
 
 use super::stamp::{DateOrder, Stamp};
 use crate::entry::excerpt;
+use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
 
 /// Chooses the order of day, month and year for ambiguous dates. Picks the order that makes the
@@ -35,7 +36,7 @@ pub(super) fn date_order(
             "Dates such as “{}” ({}) do not show which number is the day, month or year. They are \
              read with the {name} first, which gives the shortest log.",
             excerpt(texts[*at].1),
-            ambiguous.count() + 1,
+            with_thousands_separators(ambiguous.count() + 1),
         ));
     }
     order

@@ -39,7 +39,15 @@ pub(super) use numbers::format_unix;
 pub(super) use stamp::month_name;
 
 use numbers::{UNITS, number, scale};
-use stamp::Stamp;
+use stamp::{DAY, DateOrder, Stamp};
+
+/// Parses one ISO 8601 timestamp after 1970 into nanoseconds since then. The default zone is UTC.
+pub(super) fn parse_unix(text: &str) -> Option<i64> {
+    let stamp = Stamp::parse(text)?;
+    let date = stamp.date.filter(|it| it.has_year() && !it.is_ambiguous())?;
+    let midnight = date.days(DateOrder::YearMonthDay)?.checked_mul(DAY)?;
+    midnight.checked_add(stamp.time? - stamp.offset.unwrap_or(0)).filter(|ns| *ns > 0)
+}
 
 enum Value {
     /// A number without a unit, multiplied by 10^9 to keep nine decimal places.

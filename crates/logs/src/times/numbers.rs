@@ -3,6 +3,7 @@
 
 use super::Value;
 use super::stamp::{DAY, HOUR, SECOND, fraction};
+use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
 
 /// The unit suffixes of a duration, each with its length in nanoseconds.
@@ -90,6 +91,7 @@ pub(super) fn common_unit(
         _ => (1_000_000, "milliseconds"),
     };
     if largest > 0 {
+        let count = with_thousands_separators(count);
         notes.add_general(format!("Times without a unit ({count}) are read as {name}."));
     }
     let may_be_grouped = |text: &str| {

@@ -127,6 +127,29 @@ fn an_overdue_status_settles_its_date_and_the_earlier_ones() {
 }
 
 #[test]
+fn an_expired_extension_proves_nothing_about_a_later_due_date() {
+    let list = with_overdue(&worksheet(&[DECEMBER, DECEMBER, FEBRUARY, FEBRUARY, FEBRUARY]), "Cy");
+    let in_status = format!("\"No submission - Extension granted until: {JANUARY} - Overdue\"");
+    let in_status =
+        list.replace("No submission - Assignment is overdue by: 2 days 3 hours", &in_status);
+    let in_column = "Name,Status,Due date,Extension\nAda,,2026-12-18,\nBo,,2026-12-18,\n\
+                     Cy,Overdue,2027-02-01,2027-01-04\nDi,,2027-02-01,\nEd,,2027-02-01,";
+    for list in [&in_status, in_column] {
+        let book = without_work(list);
+        assert_eq!(totals(&book), "00???", "{list}");
+        assert!(warns_of(&book, "“Due date” has several dates"), "{:?}", book.warnings);
+    }
+    assert_eq!(totals(&without_work(&with_overdue(&in_status, "Di"))), "00?00");
+}
+
+#[test]
+fn the_warning_says_that_the_earliest_date_is_only_assumed_to_have_passed() {
+    let book = without_work(&worksheet(&["2099-02-01", "2099-03-01"]));
+    assert_eq!(totals(&book), "0?");
+    assert!(warns_of(&book, "earliest date is assumed to have passed"), "{:?}", book.warnings);
+}
+
+#[test]
 fn the_larger_group_with_a_later_date_stays_out_of_the_import() {
     let list = worksheet(&[DECEMBER, DECEMBER, FEBRUARY, FEBRUARY, FEBRUARY]);
     let filled = fill(STALE, &list, &[("Cy_3_assignsubmission_file/a.txt", RIGHT)], ["Grade", ""]);

@@ -1,6 +1,6 @@
-//! Decides whose due date has certainly passed, if a class has several. Moodle shows an override
-//! for a user or a group only as another date. Today's date plays no part: the earliest date is
-//! taken to have passed, and a later one only if a status says "overdue".
+//! Decides whose due date counts as passed, if a class has several. Moodle shows an override for a
+//! user or a group only as another date. Today's date plays no part: the earliest date is assumed
+//! to have passed, and a later one only if a status says "overdue".
 
 use super::dates::{Date, Order};
 use super::id_column::is_placeholder;
@@ -63,8 +63,9 @@ impl Comparison {
     /// Returns a warning that names the dates.
     pub(super) fn warning(&self, heading: &str) -> String {
         format!(
-            "The column “{heading}” {}: {}. Missing work gets 0 only where it is certainly \
-             overdue, so check the other students without work.",
+            "The column “{heading}” {}: {}. The earliest date is assumed to have passed, and \
+             a later one only if a status says “overdue”. Check that before you import any 0, and \
+             check the other students without work.",
             self.problem,
             abridged(&self.dates)
         )

@@ -242,13 +242,16 @@ impl<'l> Table<'l> {
         lines
     }
 
-    /// Returns the lines of the rows whose status says that the work is overdue.
+    /// Returns the lines of the rows whose status shows that their due date has passed. With an
+    /// extension, “overdue” refers to that instead, and the due date may have moved past it.
     pub(super) fn overdue_lines(&self) -> SortedSet<u32> {
         let affirms = |part: &str| has(part, OVERDUE_WORDS) && !has(part, NEGATIONS);
         let is_overdue = |row: &&HandIn| {
             self.status.is_some_and(|at| row.cell(at).split(STATUS_SEPARATOR).any(affirms))
         };
-        self.rows().filter(is_overdue).map(|row| row.line).collect()
+        let extended: SortedSet<u32> = self.extended_lines().into_iter().collect();
+        let lines = self.rows().filter(is_overdue).map(|row| row.line);
+        lines.filter(|line| !extended.contains(line)).collect()
     }
 
     /// Whether Moodle would ignore a new grade in `row`.

@@ -253,3 +253,20 @@ fn without_an_adaptive_story_a_changed_experiment_stops_where_a_guarantee_breaks
     }
     assert!(violations >= 10, "{violations}");
 }
+
+#[test]
+fn a_fault_at_the_last_event_is_told_before_the_ending() {
+    for (link, fault) in [
+        ("kafka?skip=all&commit=before&do=100ms.order.S.Ana~500ms.crash.P1", "A crash"),
+        ("quorum?skip=all&do=1ms.write.A.x~500ms.pause.B", "A pause"),
+        ("paxos?skip=all&do=0.propose.M.gold~9s.crash.M", "A crash"),
+    ] {
+        let session = open(link);
+        let trace = catalog().run(&Link::parse(link)).unwrap();
+        for text in [told_at(&session, trace.last()), transcript(&session.link, &trace)] {
+            let titles = [fault, "How it ended", "What is not repaired"];
+            let places = titles.map(|title| text.find(title).expect(title));
+            assert!(places.is_sorted(), "{link}: {text}");
+        }
+    }
+}

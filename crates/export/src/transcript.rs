@@ -17,9 +17,10 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
     for complaint in &trace.complaints {
         let _ = writeln!(out, "  ! {complaint}");
     }
-    let added = narrator::parts(trace);
+    let mut story = trace.beats.clone();
+    narrator::insert(&mut story, narrator::parts(trace));
     for (index, record) in (0..).zip(&trace.records) {
-        for beat in trace.beats.iter().chain(&added).filter(|beat| beat.at == Some(index)) {
+        for beat in story.iter().filter(|beat| beat.at == Some(index)) {
             let _ = writeln!(out, "\n## {}\n   {}\n", beat.title, beat.text);
         }
         let _ =

@@ -7,8 +7,10 @@ mod faults;
 mod outcomes;
 mod unrepaired;
 
+use crate::lesson::narration::ENDING;
 use crate::run::trace::{NarratedPart, Trace};
 use crate::sim::sorted::sort_by_key;
+use unrepaired::UNREPAIRED;
 
 #[doc(hidden)]
 pub use counterexample::counterexample;
@@ -32,9 +34,22 @@ pub fn is_about_faults(part: &NarratedPart) -> bool {
     part.name.starts_with(FAULT_PREFIX)
 }
 
-/// Inserts `parts` into `story`, each after the parts that its event has already.
-pub fn insert(story: &mut Vec<NarratedPart>, parts: Vec<NarratedPart>) {
+/// Inserts `parts` into `story`, each after the parts that its event has already. Only the ending
+/// stays behind them, because they may be its cause.
+pub fn insert(story: &mut Vec<NarratedPart>, mut parts: Vec<NarratedPart>) {
     let first_place = story.iter().map(|part| part.place + 1).max().unwrap_or(0);
+    let rank = |part: &NarratedPart| match part.name {
+        ENDING => 1,
+        UNREPAIRED => 2,
+        _ => 0,
+    };
+    let is_early_ending = |told: &NarratedPart| {
+        told.name == ENDING && parts.iter().any(|part| part.at == told.at && rank(part) == 0)
+    };
+    if let Some(index) = story.iter().position(is_early_ending) {
+        parts.push(story.remove(index));
+    }
+    sort_by_key(&mut parts, rank);
     story.extend((first_place..).zip(parts).map(|(place, part)| NarratedPart { place, ..part }));
     sort_by_key(story, |part| (part.at.unwrap_or(u32::MAX), part.place));
 }

@@ -59,7 +59,7 @@ fn a_sloppy_quorum_offers_a_stale_read_with_overlapping_sizes() {
     let session = open(Link::parse("quorum?chapter=2&handoff=sloppy"));
     let (_, chapter) = session.chapter().unwrap();
     let part = chapter.parts.iter().find(|part| part.id == "quorums-overlap").unwrap();
-    assert!(part.text.contains("guarantees no overlap"), "{}", part.text);
+    assert!(part.text.contains("does not guarantee an overlap"), "{}", part.text);
     let stale = open(Link::parse(&format!("quorum?{}", part.runs[0].1)));
     assert_eq!(["n", "r", "w"].map(|name| stale.declared.values.count(name)), [5, 3, 3]);
     let fresh = stale.trace.verdicts.iter().find(|verdict| verdict.name == "fresh").unwrap();

@@ -250,7 +250,8 @@ fn a_row_names_the_cause_in_its_own_run() {
         ("off=keep-larger", "phone-1", "1 like", "overwrites"),
         ("off=keep-larger", "phone-2", "1 like", "erases User C’s like"),
         (limit_with!("0.drop.S1-S2.2"), "phone-2", "2 likes", "no such merge"),
-        (problem_with!("0.drop.S1-S2.1"), "servers", "Out of sync", "misses User B’s like"),
+        (problem_with!("0.drop.S1-S2.1"), "servers", "Equal, but wrong", "same wrong count"),
+        (problem_with!("0.drop.S1-S2.1"), "phone-2", "1 like", "misses User B’s like"),
         (problem_with!("0.split.S1"), "phone-1", "1 like", "only the later count"),
         (problem_with!("0.split.S1"), "servers", "Out of sync", "is cut off"),
         ("do=5ms.crash.S2", "phone-1", "1 like", "comes from User B"),
@@ -313,4 +314,14 @@ fn the_likes_are_told_before_the_final_state() {
     let rows = SUBJECT.card(query).rows;
     let likes = rows.iter().find(|row| row.key == "likes").expect("the likes");
     assert!(rows.iter().all(|row| row == likes || row.event > likes.event), "{rows:?}");
+}
+
+#[test]
+fn servers_with_the_same_count_and_timestamp_are_not_out_of_sync() {
+    let card = SUBJECT.card(problem_with!("30ms.drop.S1-S2.1"));
+    let row = card.rows.iter().find(|row| row.key == "servers").expect("the servers");
+    assert!(row.now == "Equal, but wrong" && !row.is_changed, "{row:?}");
+    assert!(card.broken.is_none());
+    let phone = card.rows.iter().find(|row| row.key == "phone-2").expect("the second phone");
+    assert!(phone.event < row.event, "the phone does not wait for the end: {phone:?}");
 }

@@ -1,12 +1,13 @@
 //! Chapter 3: a parcel is never shipped.
 
-use super::facts::{Charge, Payment, Sequel};
+use super::facts::{Charge, Payment, Sequel, has_missed_restart};
 use super::further_runs::{FURTHER_RUNS, KEYS_EXPIRE, SAVE_THE_MESSAGE};
 use super::{Run, no_retry, second_charge};
 use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::engine::protocol::SERVICE;
 use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
+use crate::run::trace::{RecordKind, StretchKind};
 use crate::scene::TWO_WRITES;
 
 pub(super) const LIMIT: Plot<Idempotency> =
@@ -30,6 +31,7 @@ const WITHOUT_RETRY: Question = Question {
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     two_systems(run, story);
     let payment = Payment::of_ana(run, 1);
+    crash_before_charge(run, story, &payment);
     let charge = *payment.charges.first()?;
     let ordered = charge.ordered(run);
     let crash = charge.next_crash(run).filter(|crash| ordered.is_none_or(|sent| sent > *crash));
@@ -62,6 +64,30 @@ fn two_systems(run: &Run, story: &mut Telling) {
     } else {
         "This time there is no [[outbox]], so OrderPaid will wait in memory."
     });
+}
+
+/// Tells the script's crash if it comes before any charge. It hits the service's next message,
+/// which is another reply if the charge is slow.
+fn crash_before_charge(run: &Run, story: &mut Telling, payment: &Payment) -> Option<()> {
+    let is_mid_step = |event| run.trace.record(event).kind != RecordKind::Fault;
+    let mut outages = run.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(SERVICE));
+    let outage = outages.find(|outage| is_mid_step(outage.from))?;
+    let crash = outage.from;
+    if Charge::first(run).is_some_and(|charge| charge.at <= crash) {
+        return None;
+    }
+    let part = story.part("crash-before", crash, "A crash before the charge").focus(&["service"]);
+    part.say(if payment.still_running == Some(crash) {
+        "The [[payment service]] is still charging the card when a retry arrives. It [[crashes]] \
+         before it can answer, so nothing is saved."
+    } else {
+        "The [[payment service]] [[crashes]] as it answers a request, before it has saved any \
+         charge."
+    });
+    if outage.to.is_none() && has_missed_restart(run) {
+        part.say("The planned restart came too early, so the service stays down.");
+    }
+    Some(())
 }
 
 fn crash_between(run: &Run, story: &mut Telling, payment: &Payment, crash: u32) {

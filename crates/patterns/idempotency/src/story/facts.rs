@@ -5,9 +5,10 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, ChargeId, Message, Note, PRICE, Request};
 use crate::engine::protocol::{self, ANA, SERVICE};
 use crate::kit::words::dollars;
+use crate::lesson::telling::Obstacle;
 use crate::run::trace::{self, Ending, StretchKind};
 use crate::settings::Backoff;
-use crate::sim::OpId;
+use crate::sim::{OpId, Status};
 
 /// The events of one purchase.
 pub(super) struct Payment {
@@ -224,6 +225,16 @@ impl LostReply {
         }
         (*payment.timeouts.first()? < lost).then_some(LostReply { at: lost, is_overdue: true })
     }
+}
+
+/// Whether the service ends down, after a restart that found it still running.
+pub(super) fn has_missed_restart(run: &Run) -> bool {
+    let void = run.trace.acts.iter().filter(|act| act.void.is_some());
+    let is_early = |event| {
+        run.trace.record(event).node == Some(SERVICE)
+            && run.stoppage(SERVICE, event) != Some(Obstacle::Down(SERVICE))
+    };
+    run.end.status(SERVICE) == Status::Down && void.filter_map(|act| act.event).any(is_early)
 }
 
 /// Counts the charges for the wanted purchases that never get a parcel.

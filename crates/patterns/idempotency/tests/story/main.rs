@@ -64,6 +64,8 @@ const OTHER_RUNS: &[&str] = &[
     changed!(3, "off=outbox&customers=2"),
     changed!(3, "attempts=5"),
     changed!(3, "off=outbox&work=10ms"),
+    changed!(3, "off=outbox&work=2s"),
+    changed!(3, "off=outbox&work=2s&customers=5"),
     changed!(outbox, "off=outbox"),
     changed!(outbox, "off=ship-once"),
     changed!(expiry, "key_ttl=off"),
@@ -295,5 +297,19 @@ fn a_row_shows_the_result_and_names_its_cause() {
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
         assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
+    }
+}
+
+#[test]
+fn a_crash_before_a_slow_charge_is_told_with_a_restart_that_came_too_early() {
+    let script = "off=outbox&skip=all&do=100ms.pay.Ana~200ms.crash.S.0";
+    for (rest, is_early) in [
+        ("800ms.restart.S&work=2s", true),
+        ("800ms.restart.S&work=2s&customers=5", true),
+        ("3s.restart.S&work=2s", false),
+    ] {
+        let parts = story().tell((2, None), &run(&format!("{script}~{rest}"))).parts;
+        let crash = parts.iter().find(|part| part.id == "crash-before").expect(rest);
+        assert_eq!(crash.text.contains("restart came too early"), is_early, "{}", crash.text);
     }
 }

@@ -26,6 +26,17 @@ fn the_default_story_is_the_scenario() {
     );
 }
 
+#[test]
+fn each_new_token_of_a_returning_holder_is_told_before_its_write() {
+    let trace = run("latency=constant&skip=all&do=0.crash.B~1s.pause.A~8s.resume.A~9s.update.A.95");
+    let write = trace.beats.iter().find(|part| part.name == "update").expect("a write");
+    let leases: Vec<_> = trace.beats.iter().filter(|part| part.name == "new-lease").collect();
+    let [first, second] = leases[..] else { panic!("{leases:?}") };
+    assert!(first.text.contains("new lease, with token 34"), "{}", first.text);
+    assert!(second.text.contains("second time") && second.text.contains("token 35"));
+    assert!(second.at < write.at);
+}
+
 /// Extra runs, needed because some story parts occur in no experiment.
 const EXTRA_RUNS: &[&str] = &[
     "coordinator=replicated",
@@ -38,6 +49,7 @@ const EXTRA_RUNS: &[&str] = &[
     "off=show-new-token",
     "skip=all&do=0.cut.L-B~1s.crash.A",
     "work=1s&do=1s.update.A.95~1.1s.release.A",
+    "skip=all&do=0.crash.B~1s.pause.A~8s.resume.A",
 ];
 
 #[test]

@@ -13,7 +13,7 @@ pub(super) const OVERLAP: &str = "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N";
 
 /// The sentence that takes back the promise of an overlap.
 pub(super) const SLOPPY_CAVEAT: &str = "In a sloppy quorum, stand-ins can replace clinics, so \
-    R\u{a0}+\u{a0}W\u{a0}>\u{a0}N guarantees no overlap.";
+    R\u{a0}+\u{a0}W\u{a0}>\u{a0}N does not guarantee an overlap.";
 
 pub(super) fn spelled(count: u16) -> String {
     words::spelled(count.into())

@@ -3,8 +3,8 @@
 
 use crate::Raft;
 use crate::engine::rules::acknowledged;
-use crate::engine::run_end::{connected, working_server};
-use crate::engine::state::Server;
+use crate::engine::run_end::{connected, reaches_majority, working_server};
+use crate::engine::state::{Role, Server};
 use crate::sim::{NodeId, Status, World};
 
 impl Raft {
@@ -64,6 +64,26 @@ impl Raft {
         let voters = self.latest_voters(world).iter();
         let working = voters.filter(|id| working_server(world, *id).is_some());
         working.map(|id| self.voters_reached(world, id)).max().unwrap_or(0)
+    }
+
+    /// Returns a leader that cannot commit, but whose heartbeats still reach every voter that could
+    /// replace it. Their election timers never run out.
+    pub(crate) fn blocking_leader(&self, world: &World<Raft>) -> Option<NodeId> {
+        let is_stuck = self.has_majority(world) && self.working_leader(world).is_none();
+        if !is_stuck || self.heartbeat >= self.election {
+            return None;
+        }
+        let leader = self.newest_leader(world).filter(|id| world.is_up(*id))?;
+        let voters = self.latest_voters(world);
+        let can_win = |id: &NodeId| {
+            working_server(world, *id).is_some() && reaches_majority(world, *id, voters)
+        };
+        let hears_leader = |id: NodeId| {
+            let role = working_server(world, id).map(|server| &server.role);
+            matches!(role, Some(Role::Follower(Some(it))) if *it == leader)
+                && world.reaches(leader, id)
+        };
+        voters.iter().filter(can_win).all(hears_leader).then_some(leader)
     }
 
     /// Whether some working voter is connected to a majority.

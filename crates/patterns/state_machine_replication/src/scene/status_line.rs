@@ -24,6 +24,9 @@ impl SceneContext<'_> {
     fn leadership(&self) -> (String, Color) {
         let (raft, world, all) = (self.raft, self.shot.world, self.voters.count());
         let (cluster, leaders) = (Cluster::new(self.voters, raft.nodes), self.leaders().count());
+        if let Some(id) = raft.blocking_leader(world) {
+            return (format!("{}’s heartbeats prevent an election", text::node(id)), Color::Warn);
+        }
         let Some((id, _)) = raft.working_leader(world) else {
             let group = raft.largest_group(world);
             let text = match leaders {

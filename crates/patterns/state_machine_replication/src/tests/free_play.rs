@@ -148,3 +148,23 @@ fn the_feed_names_only_the_nodes_whose_votes_have_arrived() {
         assert_eq!(result.contains(node), !crashed.contains(node), "{crashed}: {result}");
     }
 }
+
+#[test]
+fn a_leader_that_cannot_hear_blocks_the_election_unless_check_quorum_deposes_it() {
+    for (switch, is_deposed) in [("off", false), ("on", true)] {
+        let mut game = Game::open(lesson(), &format!("check_quorum={switch}"));
+        let crash = game.wait(10.0).buttons().into_iter().find(|it| it.id == "crash");
+        let crash = crash.expect("a button").detail;
+        let names = ["A", "B", "C", "D", "E"];
+        let (leader, others): (Vec<&str>, Vec<&str>) =
+            names.iter().partition(|name| crash.contains(&format!("Node {name}")));
+        let cut = format!("cut.{}-{}", others.join(","), leader[0]);
+        let feed = game.act(&cut).wait(60.0).feed().concat();
+        assert!(feed.contains("heartbeats still arrive"), "{feed}");
+        assert_eq!(feed.contains("CheckQuorum, is an addition"), is_deposed, "{feed}");
+        assert_eq!(feed.contains("leads term 2"), is_deposed, "{feed}");
+        let scene = game.scene(Room::Wide).expect("a scene");
+        let (verdict, _) = scene.verdict.clone().expect("a verdict");
+        assert_eq!(verdict.contains("heartbeats prevent an election"), !is_deposed, "{verdict}");
+    }
+}

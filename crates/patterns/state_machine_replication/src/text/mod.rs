@@ -29,5 +29,6 @@ pub use events::{
 };
 pub use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
 pub use names::{alerts, entries, letter, letters, node};
+pub(crate) use obstacles::blocks_election;
 pub use obstacles::{because, obstacle, timeouts};
 pub use settings::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD, rule_off_effect};

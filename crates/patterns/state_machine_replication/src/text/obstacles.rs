@@ -1,7 +1,9 @@
 //! The wording of the reasons why no node wins an election, for verdicts and for the story.
 
+use super::node;
 use crate::Raft;
 use crate::checks::leaderless::Obstacle;
+use crate::sim::NodeId;
 
 /// Returns a clause such as ", because no node reaches a majority", or nothing without a reason.
 pub fn because(raft: &Raft, why: Option<Obstacle>) -> String {
@@ -45,4 +47,13 @@ pub fn timeouts(raft: &Raft) -> String {
         (shortest, longest) if shortest == longest => format!("exactly {shortest}"),
         (shortest, longest) => format!("{shortest} to {longest}"),
     }
+}
+
+/// Says why a `leader` that hears no majority is not replaced.
+pub(crate) fn blocks_election(leader: NodeId) -> String {
+    format!(
+        "{} hears no majority, so it cannot commit. But its heartbeats still arrive, and keep the \
+         followers from starting an election.",
+        node(leader)
+    )
 }

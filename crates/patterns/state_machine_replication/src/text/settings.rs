@@ -50,12 +50,13 @@ pub const SETTINGS: &[Phrase] = &[
     phrase(
         "prevote",
         "PreVote",
-        "Whether a node asks if it could win before it starts an election",
+        "Whether a node asks if it could win before it starts an election (added to basic Raft)",
     ),
     phrase(
         "check_quorum",
         "CheckQuorum",
-        "Whether a cut-off leader steps down, and followers of a live leader ignore candidates",
+        "Whether a cut-off leader steps down, and a live one’s rivals are ignored (added to basic \
+         Raft)",
     ),
     phrase(
         "standby",

@@ -349,3 +349,16 @@ fn a_request_that_never_becomes_due_names_the_fault_of_an_earlier_one() {
     let check = all.iter().find(|it| it.result == "The operator never asks.").expect("a check");
     assert!(check.cause.contains("cut off from Sensor 1"), "{}", check.cause);
 }
+
+#[test]
+fn an_alert_that_outlives_its_leader_is_not_credited_to_a_retry() {
+    let cause = |query: &str| {
+        let rows = SUBJECT.card(&format!("{query}&note=chapter.2")).rows;
+        rows.into_iter().find(|row| row.subject == "The hot machine").expect(query).cause
+    };
+    let survived = cause("do=535436us.crash.C&skip=8");
+    assert!(survived.starts_with("Node C had sent the alert on before it crashed"), "{survived}");
+    assert!(survived.contains("Node B") && !survived.contains("tries"), "{survived}");
+    let lost = cause("do=520ms.crash.C&skip=8");
+    assert!(lost.contains("tries") && !lost.contains("had sent"), "{lost}");
+}

@@ -6,6 +6,7 @@ use super::violations::{broken, unless};
 use super::{event_order, laws};
 use crate::engine::algorithm::Line;
 use crate::engine::feed::{Comment, Feed, Post};
+use crate::engine::likes::Likes;
 use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use crate::sim::When::{Always, Sometimes};
 use crate::sim::{NodeId, World};
@@ -164,7 +165,8 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         CONVERGED,
         "Connected servers end up identical",
         "When nothing more happens, servers that are up and can reach each other, also by way of \
-         others, have the same version, likes and comments.",
+         others, have the same version, likes and comments. Under last write wins, the version is \
+         the timestamp.",
     )
     .exported_as("In the end all connected servers are equal")
     .reported(
@@ -322,17 +324,31 @@ fn groups(lesson: &VectorClocks, world: &World<VectorClocks>) -> Vec<Vec<NodeId>
     world.groups(lesson.ids(), |id| lesson.neighbours(id))
 }
 
+/// Whether two copies of the post are the same for a reader. Under last write wins, a copy is a
+/// count with its timestamp, whichever likes its version has heard of.
+pub(crate) fn is_same_post(one: &Post, other: &Post) -> bool {
+    match (&one.likes, &other.likes) {
+        (Likes::Register(Some(one)), Likes::Register(Some(other))) => {
+            (one.count, one.written) == (other.count, other.written)
+        }
+        _ => one == other,
+    }
+}
+
 fn converged(lesson: &VectorClocks, world: &World<VectorClocks>) -> FinalFinding {
     let feed = |id: NodeId| -> &Feed { &world.node(id).feed };
+    let differ = |a: NodeId, b: NodeId| {
+        !is_same_post(&feed(a).post, &feed(b).post) || feed(a).thread != feed(b).thread
+    };
     let groups = groups(lesson, world);
     for group in &groups {
         let first = group[0];
-        if let Some(&id) = group.iter().find(|id| feed(**id) != feed(first)) {
+        if let Some(&id) = group.iter().find(|id| differ(**id, first)) {
             return Err(Unmet::Broken(broken::converged((first, feed(first)), (id, feed(id)))));
         }
     }
     let has_pair = groups.iter().any(|group| group.len() > 1);
-    if !has_pair && lesson.ids().any(|id| feed(id) != feed(NodeId(0))) {
+    if !has_pair && lesson.ids().any(|id| differ(id, NodeId(0))) {
         return Err(Unmet::NotJudged(unless::NO_PAIR.to_string()));
     }
     Ok(())

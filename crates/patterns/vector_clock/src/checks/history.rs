@@ -37,6 +37,11 @@ pub struct History {
 }
 
 impl History {
+    /// Returns the users who have ever liked the post.
+    pub(crate) fn likers(&self) -> impl Iterator<Item = &String> {
+        self.live_likes.keys()
+    }
+
     /// Records a note that `node` emitted at `now`.
     pub(crate) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         self.event_order.record(node, note);

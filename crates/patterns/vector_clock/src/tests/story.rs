@@ -260,3 +260,18 @@ fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
 fn every_other_answer_is_correct_in_some_run() {
     testing::check_alternative_answers::<VectorClocks>();
 }
+
+#[test]
+fn the_merge_of_two_sets_tells_what_an_unlike_removes() {
+    for (clicks, expected) in [
+        ("1.5s.like.S1.D~1.5s.like.S2.C", "keeps the users of both copies"),
+        ("1.5s.unlike.S1.B~1.5s.like.S2.C", "drops User B, whose like Server 1 has seen"),
+        ("1.5s.unlike.S1.B~1.5s.like.S1.D~1.5s.like.S2.C", "neither copy has removed"),
+        ("1.5s.unlike.S2.B~1.5s.like.S1.C", "neither copy has removed"),
+    ] {
+        let query = "merge=set-of-users&gossip=off&skip=all&do=10ms.like.S1.B~20ms.sync.S1";
+        let trace = run(&format!("{query}~{clicks}~2s.sync.S1"));
+        let merge = trace.beats.iter().find(|part| part.name == "merge").expect("a part");
+        assert!(merge.text.contains(expected), "{clicks}: {}", merge.text);
+    }
+}

@@ -87,3 +87,14 @@ fn a_reply_inside_a_copy_can_be_early_too() {
     let synced = format!("{query}~50ms.sync.S3~70ms.sync.S3");
     assert_eq!(measured(&synced, "comments_early"), Some(2.0));
 }
+
+#[test]
+fn under_last_write_wins_the_same_count_and_timestamp_have_converged() {
+    let query = "merge=last-writer-wins&gossip=off&skip=all&do=10ms.like.S1.B~12ms.like.S2.C";
+    assert_holds(&run(&format!("{query}~50ms.sync.S2")), CONVERGED);
+    assert_violated(&run(&format!("{query}~50ms.sync.S1")), CONVERGED);
+    assert_violated(
+        &run(&format!("{query}~50ms.sync.S2~90ms.comment.S1.A.hi~0.drop.S1-S2.1")),
+        CONVERGED,
+    );
+}

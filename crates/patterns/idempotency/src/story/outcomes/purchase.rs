@@ -8,8 +8,8 @@ use crate::kit::words::{counted, pluralize};
 use crate::lesson::telling::{Obstacle, Outcome};
 use crate::live::duration;
 use crate::run::trace::Ending;
-use crate::sim::{Span, Status, Time};
-use crate::story::facts::{Charge, Payment, Repeat, messages, unshipped};
+use crate::sim::{Span, Time};
+use crate::story::facts::{Charge, Payment, Repeat, has_missed_restart, messages, unshipped};
 use crate::story::{Run, second_charge};
 use pieces::causes::holdups;
 
@@ -135,16 +135,6 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
         ""
     };
     format!("The phone gives up after {attempts}{reason}.{sequel}")
-}
-
-/// Whether the service ends down, after a restart that found it still running.
-fn has_missed_restart(run: &Run) -> bool {
-    let void = run.trace.acts.iter().filter(|act| act.void.is_some());
-    let is_early = |event| {
-        run.trace.record(event).node == Some(SERVICE)
-            && run.stoppage(SERVICE, event) != Some(Obstacle::Down(SERVICE))
-    };
-    run.end.status(SERVICE) == Status::Down && void.filter_map(|act| act.event).any(is_early)
 }
 
 /// Whether a crash of the service has no effect, because it is already down.

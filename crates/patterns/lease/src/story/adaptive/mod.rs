@@ -54,11 +54,13 @@ pub(crate) fn narration() -> Narration<Lease> {
     let narration = Narration::ending_with(ending::ending)
         .part(part("too-late", too_late))
         .part(part("crash-between", crash_between_leases))
+        .part(part("new-lease", new_lease))
         .question("holds", questions::second_request)
         .question("update", questions::price_at_b)
         .question("crash", questions::takeover)
         .question("old-token", questions::old_token)
         .retold("step-down", reason_to_step_down)
+        .retold("new-lease", |now| Some(if has_asked_twice(now)? { "twice" } else { "again" }))
         .retold("late-write", outcome_of_write);
     writers::declare(narration)
 }
@@ -240,6 +242,28 @@ fn restart(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Back { holder, waits } => Some(wording::restart(now.protocol, *holder, *waits)),
         _ => None,
+    })
+}
+
+/// If a node gets a new lease and has held one before, returns whether it sent this request before
+/// that earlier lease began.
+fn has_asked_twice(now: &Now) -> Option<bool> {
+    let (who, _) = new_holder(now)?;
+    let (.., Message::Grant { request, .. }) = now.arrived()? else { return None };
+    let first_of_step = now.step.sent.first().map_or(now.flights.len(), |id| *id as usize);
+    let earlier = || now.flights[..first_of_step].iter().filter(|it| it.name.from == who);
+    // Every new holder sends `Load` to the store.
+    let load = earlier().rfind(|it| matches!(it.message, Message::Load { .. }))?;
+    let acquire = Message::Acquire { request: *request };
+    Some(earlier().any(|it| it.message == acquire && it.sent < load.sent))
+}
+
+fn new_lease(now: &Now) -> Option<String> {
+    let holder = new_holder(now)?;
+    Some(if has_asked_twice(now)? {
+        wording::second_grant(holder)
+    } else {
+        wording::new_lease(holder)
     })
 }
 

@@ -241,7 +241,7 @@ pub(super) fn compare_quorums(
         part.focus(&["result-0"]);
     }
     part.say(if is_sloppy {
-        format!("With stand-ins, even {OVERLAP} guarantees no overlap.")
+        format!("With stand-ins, even {OVERLAP} does not guarantee an overlap.")
     } else {
         format!("Only {OVERLAP} guarantees an overlap.")
     });

@@ -16,6 +16,8 @@ use crate::sim::{Fault, NodeId, Status, Time, World};
 use crate::text::{self, Cluster, names};
 use crate::{Raft, Replication};
 
+const CHECK_QUORUM: &str = " This rule, CheckQuorum, is an addition to basic Raft.";
+
 /// The result that an entry of the feed waits for.
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Goal {
@@ -196,6 +198,9 @@ impl Watches {
                 }
             };
         }
+        if let Some(id) = raft.blocking_leader(world) {
+            return text::blocks_election(id);
+        }
         match self.leader {
             Some(id) if fault.node() == Some(id) => {
                 format!("The heartbeats have stopped. {}", election_wait(raft))
@@ -271,7 +276,11 @@ impl Watch {
                 }
                 moment.notes().find_map(|(by, note)| match note {
                     Note::StepsDown { why, .. } if by == id => {
-                        Some(format!("After {}, {name} steps down, because {why}.", elapsed()))
+                        let rule = if *why == Why::NoQuorum { CHECK_QUORUM } else { "" };
+                        Some(format!(
+                            "After {}, {name} steps down, because {why}.{rule}",
+                            elapsed()
+                        ))
                     }
                     _ => None,
                 })

@@ -97,6 +97,19 @@ impl Request {
         all.collect()
     }
 
+    /// Returns the append that created the entry from which the request is first applied.
+    pub fn applied_append(&self, run: &Run) -> Option<Append> {
+        let index = self.index(run)?;
+        let applied = self.applications(run).first()?.at;
+        self.appends(run, applied).into_iter().rfind(|append| append.index == index)
+    }
+
+    /// Returns the event at which the client sent the try that is first applied.
+    pub fn decisive_try(&self, run: &Run) -> Option<u32> {
+        let message = run.trace.record(self.applied_append(run)?.at).message?;
+        Some(run.trace.letters[message as usize].sent_by)
+    }
+
     pub fn copies(&self, run: &Run) -> Vec<Step> {
         steps(run, &|note| matches!(note, Note::Logged { entries, .. } if self.is_in(entries)))
     }

@@ -27,6 +27,9 @@ pub(super) fn open_request(run: &Run, client: NodeId, event: u32) -> Option<Requ
 pub(super) fn why_leaderless(run: &Run) -> String {
     let raft = run.settings;
     let faults = told(run, ". In the end, ", &obstacles::at_end(run, None), run.trace.last());
+    if let Some(leader) = raft.blocking_leader(run.end.world) {
+        return format!("There is no working leader{faults}. {}", text::blocks_election(leader));
+    }
     let reason = raft.obstacle(run.end.world).or(raft.built_in_obstacle());
     // A vote that waits for a slow disk looks like bad luck, or like a lost message.
     let reason = reason.filter(|it| !matches!(it, Unanswered | Chance) || faults.is_empty());
@@ -93,8 +96,16 @@ pub(super) fn with_course(
     );
     let leader = wins(run, 0, event).pop().map_or(order.node, |win| win.node);
     let mut others = obstacles::among_nodes(run, leader, order.due, event);
-    let opening = match (previous, request.tries(run, event)) {
+    // An alert takes effect without a reply, so a later try may play no part.
+    let decisive_try = request.decisive_try(run).filter(|_| request.ask == Action::Alert);
+    let opening = match (previous, request.tries(run, decisive_try.unwrap_or(event))) {
         (Some(_), _) => "waits for the previous one".to_string(),
+        // `plain` tells how the entry has outlived its term, which also explains the wait.
+        (None, 1) if decisive_try.is_some() && has_outlived_term(run, request, event) => {
+            outcome.holdups.clear();
+            let faults = told(run, ". Meanwhile, ", &[own, others].concat(), event);
+            return outcome.because(format!("{plain}{faults}."));
+        }
         (None, 1) => {
             let faults = told(run, ", although ", &[own, others].concat(), event);
             return outcome.because(format!("{plain}{faults}."));
@@ -133,6 +144,11 @@ pub(super) fn with_course(
     let wait = request.age(run, event);
     outcome.holdups.extend(stall.map(|obstacle| Holdup { obstacle, wait, sentence }));
     outcome.because(cause(". Meanwhile, ", &others))
+}
+
+/// Whether a leader is elected between the append of `request` and its application at `event`.
+fn has_outlived_term(run: &Run, request: &Request, event: u32) -> bool {
+    request.applied_append(run).is_some_and(|append| !wins(run, append.at, event).is_empty())
 }
 
 /// Returns a sentence about a stopped node among `faults` that is cut off from a majority at

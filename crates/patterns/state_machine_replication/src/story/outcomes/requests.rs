@@ -6,8 +6,8 @@ use super::{Task, asks_for, is_replicated};
 use crate::engine::machine::{Action, Status};
 use crate::lesson::telling::Outcome;
 use crate::story::Run;
-use crate::story::facts::cluster::{holders, until};
-use crate::story::facts::requests::{Order, Replies};
+use crate::story::facts::cluster::{Crash, Step, crashes, holders, until, wins};
+use crate::story::facts::requests::{Order, Replies, Request};
 use crate::text::{self, names};
 use pieces::causes::outage;
 
@@ -51,8 +51,30 @@ pub(super) fn alert(run: &Run, task: &Task) -> Outcome {
         }
         None => format!("The alert reaches {node}, which acts on it"),
     };
+    let plain = survival(run, &alert, first).unwrap_or(plain);
     let outcome = row(first.at, "The machine is shut down.", "Shut down");
     with_course(run, outcome, (order, &alert), &plain)
+}
+
+/// Tells how the entry of `alert` outlives its term, if a later leader commits it.
+fn survival(run: &Run, alert: &Request, commit: Step) -> Option<String> {
+    let append = alert.applied_append(run)?;
+    let elections = wins(run, append.at, commit.at);
+    let win = elections.last().filter(|win| win.node == commit.node)?;
+    let (old, new) = (text::node(append.node), text::node(win.node));
+    if win.node == append.node {
+        return Some(format!(
+            "{old} keeps the alert in its log, and commits it in term {}",
+            win.term
+        ));
+    }
+    let ends_term = |it: &Crash| it.node == append.node && (append.at..win.at).contains(&it.at);
+    let has_led_again = elections.iter().any(|it| it.node == append.node);
+    let has_crashed = crashes(run).iter().any(ends_term) && !has_led_again;
+    let end = if has_crashed { "crashed" } else { "was replaced" };
+    Some(format!(
+        "{old} had sent the alert on before it {end}. The new leader, {new}, has it and commits it"
+    ))
 }
 
 pub(super) fn operator(run: &Run, task: &Task) -> Outcome {

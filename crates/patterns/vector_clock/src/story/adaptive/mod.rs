@@ -11,7 +11,8 @@ pub(crate) mod wording;
 use crate::checks::history::expected_likes;
 use crate::engine::algorithm::Line;
 use crate::engine::feed::{Comment, VersionOrder};
-use crate::engine::message::{Body, Comparison, CountedClick, Early, Note};
+use crate::engine::likes::Likes;
+use crate::engine::message::{Body, Comparison, CountedClick, Early, MergeAction, Note};
 use crate::engine::slot::PostClock;
 use crate::kit::faults::fault;
 use crate::kit::story::part;
@@ -192,7 +193,19 @@ fn clock(now: &Now) -> Option<String> {
 fn merge(now: &Now) -> Option<String> {
     let (node, comparison) =
         compared(now).filter(|(_, it)| it.found == VersionOrder::Concurrent)?;
-    Some(text::merge(node, comparison))
+    let history = now.world.history();
+    match &now.world.node(node).feed.post.likes {
+        Likes::Users(kept)
+            if comparison.merges != MergeAction::Replaces && history.unlikes() > 0 =>
+        {
+            // The set before the merge is gone. If it has shrunk, it has lost some absent user.
+            let has_shrunk = comparison.count < comparison.had;
+            let absent = history.likers().filter(|user| has_shrunk && !kept.contains(user));
+            let absent: Vec<&str> = absent.map(String::as_str).collect();
+            Some(text::merge_after_unlike(node, comparison, &absent))
+        }
+        _ => Some(text::merge(node, comparison)),
+    }
 }
 
 /// If a newer copy reached a server in this step, returns that server and its comparison. A server

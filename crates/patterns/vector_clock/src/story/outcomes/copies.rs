@@ -2,11 +2,12 @@
 
 use super::taps::likes_of;
 use crate::Disk;
+use crate::checks::guarantees::is_same_post;
 use crate::engine::message::{Body, Command, Comparison, CountedClick, Note};
 use crate::engine::slot::{PostClock, server};
 use crate::kit::words::{capitalize, listed};
 use crate::lesson::telling::Obstacle;
-use crate::run::trace::Message;
+use crate::run::trace::{Ending, Message};
 use crate::sim::NodeId;
 use crate::story::facts::Run;
 use pieces::causes::{clause, hindrance, messages, outage};
@@ -85,6 +86,20 @@ pub(super) fn why_behind(run: &Run, id: NodeId) -> Option<String> {
 /// Whether a fault keeps some like from server `id` until the end.
 pub(super) fn is_kept_behind(run: &Run, id: NodeId) -> bool {
     missing(run, id).iter().any(|change| fault_behind(run, change, id).is_some())
+}
+
+/// Returns the last loss of a copy for server `id`, if that server still ends with the same post as
+/// every other. Under last write wins, it would have ignored the copy.
+pub(super) fn harmless_loss(run: &Run, id: NodeId) -> Option<u32> {
+    let post = |id: NodeId| &run.end.world.node(id).feed.post;
+    if !run.settings.ids().all(|other| is_same_post(post(id), post(other))) {
+        return None;
+    }
+    let losses = run.trace.letters.iter().filter_map(|message| match message.ending {
+        Ending::Lost(event, _) if message.name.to == id => Some(event),
+        _ => None,
+    });
+    losses.max()
 }
 
 /// Whether server `id` ends without some like because no copy with that like has arrived.

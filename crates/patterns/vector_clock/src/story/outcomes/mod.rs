@@ -6,6 +6,7 @@ mod phones;
 mod taps;
 
 use super::facts::Run;
+use crate::checks::guarantees::is_same_post;
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::engine::slot::likes;
@@ -68,7 +69,7 @@ fn servers(run: &Run, taps: &[taps::Tap]) -> Outcome {
     } else {
         String::new()
     };
-    if ids().all(|id| post(id) == post(NodeId(0))) {
+    if ids().all(|id| is_same_post(post(id), post(NodeId(0)))) {
         if count != right {
             let cause = "All servers have the same wrong count, so no exchange can correct it.";
             let cause = phones::broken_rule(run).unwrap_or_else(|| cause.to_string());

@@ -77,7 +77,11 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     });
     let decided = overwrite.map_or_else(|| settling(run, id), |(event, _)| event);
     let settled = taps.iter().map(|tap| tap.event).fold(decided, u32::max);
-    let event = if is_open { run.trace.last() } else { settled };
+    let event = match copies::harmless_loss(run, id) {
+        Some(loss) if is_open && why_uncounted(taps).is_none() => settled.max(loss),
+        _ if is_open => run.trace.last(),
+        _ => settled,
+    };
     let is_wrong = count != right || why_uncounted(taps).is_some();
     let outcome = Outcome::new(event, result + ".").because(cause);
     let mut outcome = row(outcome.failures(usize::from(is_wrong)), id, &cell);

@@ -82,6 +82,7 @@ pub(crate) const PARTS: &[Phrase] = &[
     phrase("reordered", "Another write reaches the store", ""),
     phrase("untold", "A node hears nothing", ""),
     phrase("unheard-grant", "A grant is sent over a cut connection", ""),
+    phrase("new-lease", "A node gets a new lease", ""),
 ];
 
 /// The parts whose text says that their step sends a message.
@@ -424,6 +425,18 @@ pub(crate) fn takeover(who: NodeId, token: u32, sends_token: bool) -> String {
         "It asks the store for the current price."
     };
     format!("{} now holds the lease, with token {token}. {first}", node(who))
+}
+
+pub(crate) fn new_lease((who, token): Holder) -> String {
+    format!("{} has asked again and gets a new lease, with token {token}.", node(who))
+}
+
+pub(crate) fn second_grant((who, token): Holder) -> String {
+    format!(
+        "{} had asked a second time before the first grant arrived. That request is granted too, \
+         so the node now uses token {token}.",
+        node(who)
+    )
 }
 
 /// Narrates that two nodes hold the lease. `rates` belong to `earlier`, which has the older token.

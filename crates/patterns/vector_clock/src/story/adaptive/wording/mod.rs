@@ -140,14 +140,29 @@ pub fn clock(sent: &[u64], to: NodeId, after: &[u64]) -> String {
 }
 
 pub fn merge(who: NodeId, comparison: &Comparison) -> String {
-    let Comparison { merges, mine, theirs, clock, had, count, .. } = comparison;
-    let how = match merges {
+    let how = match comparison.merges {
         MergeAction::Replaces => "It takes the other copy instead of its own",
         MergeAction::By(Merge::PerSlotMax) => "For every server it keeps the larger count",
         MergeAction::By(Merge::SetOfUsers) => "It keeps the users of both copies",
         MergeAction::By(Merge::LastWriterWins) => "It keeps the number with the later timestamp",
         MergeAction::By(Merge::Add) => "It adds the two totals",
     };
+    concurrent_copies(who, comparison, how)
+}
+
+/// Narrates the merge of two sets of users after an unlike. `dropped` has the users whom the server
+/// may have dropped from its own set. A single one is certain.
+pub(crate) fn merge_after_unlike(who: NodeId, comparison: &Comparison, dropped: &[&str]) -> String {
+    let sender = server(comparison.from);
+    let how = match dropped {
+        [user] => format!("It drops User {user}, whose like {sender} has seen and removed"),
+        _ => "It keeps each like that neither copy has removed".to_string(),
+    };
+    concurrent_copies(who, comparison, &how)
+}
+
+fn concurrent_copies(who: NodeId, comparison: &Comparison, how: &str) -> String {
+    let Comparison { mine, theirs, clock, had, count, .. } = comparison;
     let shows = if had == count { "still shows" } else { "now shows" };
     format!(
         "{} has {mine} and receives {theirs}. Neither includes the other, so they are concurrent. \

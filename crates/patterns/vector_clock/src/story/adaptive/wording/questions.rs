@@ -57,7 +57,7 @@ pub fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
     let how = match it.merges {
         MergeAction::Replaces => "takes the other copy instead of its own",
         MergeAction::By(Merge::PerSlotMax) => "keeps the larger count for each server",
-        MergeAction::By(Merge::SetOfUsers) => "keeps the users of both copies",
+        MergeAction::By(Merge::SetOfUsers) => "keeps each like that neither copy has removed",
         MergeAction::By(Merge::LastWriterWins) => "keeps only the number with the later timestamp",
         MergeAction::By(Merge::Add) => "adds the number that arrived to its own",
     };

@@ -157,6 +157,10 @@ pub(super) fn Lanes(props: &Props) -> Html {
                         gestures={render.gestures()} />
                 }
             </div>
+            if vectors.is_some() && session.clocks() {
+                <p class="clock-key" data-test="clock-key">
+                    { "Boxed vectors count changes, plain ones count events" }</p>
+            }
             <div class="chart" ref={chart_container.clone()}>
                 if has_chart && chart.1 > 0.0 {
                     <RunChart drawing={props.clone()} options={render.options.clone()}

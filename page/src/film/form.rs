@@ -145,7 +145,10 @@ impl Film {
             }
             (Format::Video, _) => {
                 let limit = format_size(video::max_size(self.plan.ms()) as f64);
-                format!("It will have at most {limit}. Recording it takes as long as playing it.")
+                format!(
+                    "It will have at most {limit}. Recording it takes as long as playing it. Keep \
+                     this tab in view."
+                )
             }
         };
         let (is_running, link) = (self.progress.is_some(), ctx.link());

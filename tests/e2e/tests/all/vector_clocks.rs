@@ -57,10 +57,11 @@ fn clocks_are_shown_beside_events_and_kept_in_the_link() {
     let page = open("#/vector-clock?at=4");
     panels::open(&page, "diagram");
     page.wait_for("[data-test=diagram] .event");
-    assert_eq!(page.count("[data-test=diagram] .clocked"), 0);
+    assert_eq!(page.count("[data-test=diagram] .clocked, [data-test=clock-key]"), 0);
     page.press('0');
     page.press('l');
     page.wait_for("[data-test=diagram] .clocked");
+    page.wait_text("[data-test=clock-key]", "count events");
     page.wait_until("the address", "location.hash.includes('clocks=1')");
     page.reload();
     page.wait_for("[data-test=diagram] .clocked");

@@ -38,6 +38,27 @@ fn crashes_stay_in_the_chapter_and_are_undone_one_by_one() {
 }
 
 #[test]
+fn a_long_word_stays_whole_beside_the_algorithm() {
+    let page = Page::open("#/two-phase-commit?do=0.pause.N2&chapter=2&at=end");
+    panels::open(&page, "algorithm");
+    page.wait_for("[data-test=algorithm]");
+    page.wait_until(
+        "the word on one line",
+        "(() => {
+            const texts = document.createTreeWalker(document.querySelector('.fault-card'), 4);
+            while (texts.nextNode()) {
+                const start = texts.currentNode.data.indexOf('unavailable');
+                if (start < 0) continue;
+                const word = new Range();
+                word.setStart(texts.currentNode, start);
+                word.setEnd(texts.currentNode, start + 'unavailable'.length);
+                return word.getClientRects().length === 1;
+            }
+        })()",
+    );
+}
+
+#[test]
 fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
     let page = Page::open("#/quorum?at=12");
     crash(&page, 1);

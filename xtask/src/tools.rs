@@ -11,8 +11,8 @@ use crate::install::install;
 use crate::shell::{Result, Shell};
 use crate::{browser, code_files, engine};
 
-/// The accepted trunk versions: the minimum and the exclusive maximum. Trunk.toml has the same
-/// range.
+/// The trunk versions for a release build: the minimum and the exclusive maximum. Trunk.toml has
+/// only the minimum.
 const TRUNK: [&str; 2] = ["0.21.14", "0.23"];
 /// The minimum version of Binaryen, which provides wasm-opt. It is the version that trunk 0.21.14
 /// uses by default. Trunk.toml names it too.
@@ -178,24 +178,26 @@ impl Toolbox {
     }
 
     fn component(&self, subcommand: &str, component: &str) -> Result {
-        if self.shell.try_output("cargo", &[subcommand, "--version"]).is_some() {
-            return Ok(());
-        }
-        self.rustup("component", component)
+        let is_present = || self.shell.try_output("cargo", &[subcommand, "--version"]).is_some();
+        self.rustup("component", component, is_present)
     }
 
     fn wasm_target(&self) -> Result {
-        let sysroot = self.shell.try_output("rustc", &["--print", "sysroot"]).unwrap_or_default();
-        let library = PathBuf::from(sysroot.trim()).join("lib/rustlib").join(WASM).join("lib");
-        if library.is_dir() {
-            return Ok(());
-        }
-        self.rustup("target", WASM)
+        let library = self.sysroot().join("lib/rustlib").join(WASM).join("lib");
+        self.rustup("target", WASM, || library.is_dir())
     }
 
-    /// Adds a component or a target. Retries once, because a timeout on a slow network rarely
-    /// repeats.
-    fn rustup(&self, kind: &str, name: &str) -> Result {
+    /// Returns the folder of the Rust installation in use.
+    fn sysroot(&self) -> PathBuf {
+        self.shell.try_output("rustc", &["--print", "sysroot"]).unwrap_or_default().trim().into()
+    }
+
+    /// Adds a component or a target unless it is present. Retries once, because a timeout on a slow
+    /// network rarely repeats.
+    fn rustup(&self, kind: &str, name: &str, is_present: impl Fn() -> bool) -> Result {
+        if is_present() {
+            return Ok(());
+        }
         if self.shell.which("rustup").is_none() {
             return Err(format!(
                 "A Rust {kind} is missing, and so is rustup. Get rustup from https://rustup.rs and \
@@ -204,7 +206,19 @@ impl Toolbox {
         }
         report(&format!("A Rust {kind} is missing. Adding it with `rustup {kind} add {name}`."));
         let mut command = self.shell.command("rustup", [kind, "add", name]);
-        install(name, &mut command).or_else(|_| install(name, &mut command))
+        install(name, &mut command).or_else(|_| install(name, &mut command))?;
+        if is_present() {
+            return Ok(());
+        }
+        // Another Rust, such as Homebrew's, often precedes rustup's on the PATH.
+        let version = self.shell.try_output("rustc", &["--version"]).unwrap_or_default();
+        Err(format!(
+            "rustup added the {kind} {name}, but the Rust in use still lacks it: {}, in {}. \
+             If that Rust is not rustup's, uninstall it, or put rustup's folder (usually \
+             ~/.cargo/bin) first on your PATH.",
+            version.trim(),
+            self.sysroot().display()
+        ))
     }
 
     fn program(&mut self, program: &Program) -> Result {
@@ -384,10 +398,9 @@ version = \"9.9.9\"
     }
 
     #[test]
-    fn trunk_toml_requires_the_same_versions() {
+    fn trunk_toml_requires_the_same_versions_or_a_newer_trunk() {
         let settings = include_str!("../../Trunk.toml");
-        let [from, below] = TRUNK;
-        let wanted = format!("trunk-version = \">={from}, <{below}\"");
+        let wanted = format!("trunk-version = \">={}\"", TRUNK[0]);
         assert!(settings.lines().any(|line| line == wanted));
         let wasm_opt = format!("wasm_opt = \"version_{BINARYEN}\"");
         assert!(settings.lines().any(|line| line == wasm_opt));

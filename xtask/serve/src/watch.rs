@@ -105,6 +105,13 @@ mod tests {
     }
 
     #[test]
+    fn trunk_watches_the_same_folders() {
+        let paths = [&super::WATCHED[..], &["index.html", "Cargo.toml"]].concat();
+        let setting = format!("\n[watch]\nwatch = {paths:?}\n");
+        assert!(include_str!("../../../Trunk.toml").contains(&setting), "{setting}");
+    }
+
+    #[test]
     fn edits_are_polled_if_the_watcher_cannot_be_created() {
         assert_polls::<Failing<false>>("creation");
     }

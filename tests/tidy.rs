@@ -300,6 +300,37 @@ fn files_have_a_header_and_fit_in_100_columns() {
     assert_no_problems(&problems);
 }
 
+/// `cargo xtask test` finds the ignored tests by this word, so any other would never run.
+#[test]
+fn every_ignored_test_has_a_reason_and_quickjs_in_its_path() {
+    let mut problems = Vec::new();
+    for Source { path, text } in product().into_iter().chain(sources("tests")) {
+        let lines: Vec<&str> = text.lines().map(str::trim).collect();
+        for pair in lines.windows(2).filter(|pair| pair[0].starts_with("#[ignore")) {
+            let is_found = path.contains("quickjs") || pair[1].contains("quickjs");
+            if !is_found || !pair[0].starts_with("#[ignore = ") {
+                problems.push(format!("{path}: {}", pair[1]));
+            }
+        }
+    }
+    assert_no_problems(&problems);
+}
+
+#[test]
+fn plain_cargo_commands_cover_every_crate_of_the_lab() {
+    let list = |key: &str| -> Vec<&str> {
+        let (_, rest) = include_str!("../Cargo.toml").split_once(key).expect("a list of crates");
+        let (list, _) = rest.split_once(']').expect("the list's end");
+        list.split('"').skip(1).step_by(2).collect()
+    };
+    let defaults = list("\ndefault-members = [");
+    let is_tool =
+        |path: &str| ["xtask", "benches/", "tests/e2e"].iter().any(|it| path.starts_with(it));
+    let mut missing = list("\nmembers = [");
+    missing.retain(|path| !is_tool(path) && !defaults.contains(path));
+    assert!(missing.is_empty(), "add {missing:?} to default-members in Cargo.toml");
+}
+
 #[test]
 fn no_code_matches_on_a_bool() {
     assert_no_problems(&offending(|_, line| line.trim_start().starts_with("true =>")));

@@ -67,6 +67,7 @@ fn a_worksheet_keeps_its_test_in_every_stored_form() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_worksheet_is_graded_with_its_own_test_in_quickjs() {
     assert_eq!(points("old-sheet", &[OLD_LINK], &format!("ada #{OLD_HAND_IN}")).0, ["1"]);
     let new = Worksheet::from_file(&OLD_FILE.replace("-numbers", "-numbers&test=2")).unwrap();
@@ -77,6 +78,7 @@ fn a_worksheet_is_graded_with_its_own_test_in_quickjs() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn only_the_lecturers_link_chooses_the_test_in_quickjs() {
     let code = link("order-numbers", "on('take', (m) => reply(m, { number: m.id }));");
     let list = format!("Ada #{}", code.with_param("test", Some("1")).address());
@@ -89,6 +91,7 @@ fn only_the_lecturers_link_chooses_the_test_in_quickjs() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_command_plays_and_exports_a_failing_link_in_quickjs() {
     let (_, text) = command(&["--challenge", "order-numbers", &format!("{SOLUTIONS}/wrong-3.js")]);
     let link = text.lines().nth(1).expect("a link");
@@ -101,6 +104,7 @@ fn the_command_plays_and_exports_a_failing_link_in_quickjs() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_code_file_may_have_any_encoding_of_a_log_in_quickjs() {
     let source = "throw new Error('café');";
     let utf16 = format!("\u{feff}{source}").encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -169,6 +173,7 @@ fn a_worksheet_drops_the_teachers_code_and_has_each_program_tested_once() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_grader_and_the_command_give_the_same_verdict_and_link_in_quickjs() {
     let file = format!("{SOLUTIONS}/wrong-3.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
@@ -194,6 +199,7 @@ fn the_grader_and_the_command_give_the_same_verdict_and_link_in_quickjs() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in_in_quickjs() {
     let file = format!("{SOLUTIONS}/reference.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
@@ -216,6 +222,7 @@ fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in_in_quickjs() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_engine_of_a_site_comes_before_that_of_the_sources_in_quickjs() {
     let site = [("dist/index.html", "<title>patternscope"), ("dist/code-engine-1f.wasm", "bad")];
     let folder = folder("engine", &site);

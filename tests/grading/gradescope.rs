@@ -77,6 +77,7 @@ fn engine() -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_challenge_is_graded_from_a_hand_in_or_a_code_file_in_quickjs() {
     let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
     let source = [("worksheet.txt", sheet.as_bytes()), ("code-engine.wasm", &engine())];
@@ -88,6 +89,7 @@ fn a_challenge_is_graded_from_a_hand_in_or_a_code_file_in_quickjs() {
 
 /// The missing engine also shows that the program does not fall back on its checkout.
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_challenge_that_cannot_be_tested_gets_no_score_and_costs_nothing_else_in_quickjs() {
     let (good, engine) = (opening_link(Challenge::OrderNumbers, CODE), engine());
     // The engine still loads without the names in its JavaScript.
@@ -142,6 +144,7 @@ fn a_groups_hand_in_may_be_made_for_any_member() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn code_that_outlasts_the_time_limit_is_ungraded_and_the_other_items_count_in_quickjs() {
     let (sheet, link) = challenge_sheet(opening_link(Challenge::OrderNumbers, CODE));
     let folder = folder("time-limit", &[("sheet.txt", &sheet), ("a.txt", &link)]);

@@ -169,6 +169,7 @@ fn another_maximum_or_a_scale_is_reported() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_commands_feedback_links_to_the_site_in_quickjs() {
     let folder = folder("import-site", &[("class.csv", MOODLE), (BO, BAD)]);
     let args = [NUMBERS, ".", "--feedback-column", "Feedback comments"];

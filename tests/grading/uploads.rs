@@ -235,6 +235,7 @@ fn a_list_with_a_date_in_its_name_is_no_students_file() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_command_reads_a_folder_of_code_in_any_encoding_in_quickjs() {
     let folder = folder("uploads", &[("studentb_102_9002_server.js", BAD), (".DS_Store", "\0")]);
     let utf16: Vec<u8> =

@@ -1,5 +1,5 @@
-//! The `native` step of `cargo xtask test`. The tests that run JavaScript are a group of their own,
-//! which is left out if the challenges' engine could not be built.
+//! The `native` step of `cargo xtask test`. The tests that run JavaScript are ignored by default.
+//! They run as a second group, which is left out if the challenges' engine could not be built.
 
 use std::env;
 use std::path::PathBuf;
@@ -18,7 +18,7 @@ const MAIN: &str = "--workspace --exclude e2e --exclude compress --exclude devse
 pub const NEEDS_ENGINE: &str = "quickjs";
 
 /// The variable that makes `crates/script/src/native.rs` refuse to load the engine. A test that
-/// lacks [`NEEDS_ENGINE`] by mistake thus fails on every machine.
+/// lacks `#[ignore]` by mistake thus fails on every machine, and not only on those without Python.
 const WITHHELD: &str = "PATTERNSCOPE_TEST_WITHOUT_ENGINE";
 
 /// Says how long the tests take, if they have never been compiled.
@@ -36,12 +36,10 @@ fn native_command(toolbox: &Toolbox) -> Result<PathBuf> {
 }
 
 pub fn run(toolbox: &mut Toolbox) -> Result {
-    let test = |filter: &str| {
-        toolbox.shell.cargo(&format!("test --no-fail-fast {MAIN} {filter} {NEEDS_ENGINE}"))
-    };
-    let others = shell::run(test("-- --skip").env(WITHHELD, "1"));
+    let test = || toolbox.shell.cargo(&format!("test --no-fail-fast {MAIN}"));
+    let others = shell::run(test().env(WITHHELD, "1"));
     if ENGINE.is_cached(toolbox) {
-        shell::run(test("--tests").args(["--", "--quiet"]))?;
+        shell::run(test().args(["--tests", NEEDS_ENGINE, "--", "--include-ignored", "--quiet"]))?;
     }
     others?;
     reuse_native_command(toolbox)

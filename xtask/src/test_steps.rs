@@ -144,7 +144,8 @@ fn wasmtime_tests(toolbox: &mut Toolbox) -> Result {
     let selection = "--package challenges --features wasmtime";
     lints::clippy_with(toolbox, &format!("--package patternscope {selection} --all-targets"))?;
     // An unoptimized wasmtime takes minutes to compile the engine.
-    shell::run(&mut toolbox.shell.cargo(&format!("test --release {selection} engines::")))
+    let line = format!("test --release {selection} engines:: -- --include-ignored");
+    shell::run(&mut toolbox.shell.cargo(&line))
 }
 
 fn tool_tests(toolbox: &mut Toolbox) -> Result {

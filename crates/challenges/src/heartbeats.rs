@@ -60,6 +60,7 @@ mod tests {
     use crate::{Challenge, handled, lesson, opening_link};
 
     #[test]
+    #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
     fn of_a_detectors_run_only_the_faults_and_the_suspicions_are_notable_in_quickjs() {
         script::native::install_from_checkout().unwrap();
         let source = include_str!("../tests/solutions/failure-detector/reference.js");

@@ -58,7 +58,8 @@ pub fn install_file(file: &Path) -> Result<(), String> {
 pub fn install_from_checkout() -> Result<(), String> {
     static OUTCOME: OnceLock<Result<(), String>> = OnceLock::new();
     if std::env::var_os(WITHHELD).is_some() {
-        return Err("a test that runs JavaScript needs `quickjs` in its path".to_owned());
+        let why = "a test that runs JavaScript needs `#[ignore]`, and `quickjs` in its path";
+        return Err(why.to_owned());
     }
     let install = || {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");

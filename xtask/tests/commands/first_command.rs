@@ -111,7 +111,7 @@ fn only_the_quick_test_goes_on_without_the_engine() {
         let (_, summary) = text.split_once("\nPassed").unwrap();
         assert!(["quickjs", "clang", cause].iter().all(|it| summary.contains(it)), "{summary}");
         let calls = project.take_calls().join("\n");
-        assert!(calls.contains("--skip quickjs") && !calls.contains("--tests quickjs"), "{calls}");
+        assert!(calls.contains("test --no-fail-fast") && !calls.contains("ignored"), "{calls}");
 
         for line in ["test --full native", "test --deep native", "engine"] {
             assert!(error(&project.run(line)).contains(cause), "{line}");
@@ -140,11 +140,12 @@ fn a_release_build_fails_with_a_failing_tool() {
 
 #[test]
 fn with_the_engine_both_groups_of_tests_run_and_either_can_fail() {
-    for group in ["--skip", "--tests"] {
-        let cargo = format!("case \"$*\" in *{group}*) exit 1;; esac");
+    for (test, is_ignored) in [("-z", false), ("-n", true)] {
+        let cargo = format!("[ {test} \"$PATTERNSCOPE_TEST_WITHOUT_ENGINE\" ]");
         let project = Project::new("groups", super::CI_RUST, &cargo);
         fill_cache(&project, &["code-engine.wasm"]);
-        assert!(error(&project.run("test")).contains(group));
+        let why = error(&project.run("test"));
+        assert_eq!(why.contains("--tests quickjs -- --include-ignored"), is_ignored, "{why}");
         assert_eq!(project.take_calls().len(), 2);
     }
 }

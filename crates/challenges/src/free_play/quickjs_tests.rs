@@ -65,6 +65,7 @@ impl Game {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn every_button_gets_an_entry_at_once() {
     for &challenge in Challenge::ALL {
         let first = Game::with_starter(challenge);
@@ -77,6 +78,7 @@ fn every_button_gets_an_entry_at_once() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_buttons_make_the_starter_charge_twice() {
     let mut game = Game::with_starter(Challenge::ChargeOnce);
     let lines = game.press("lose").press("pay").wait(300).press("total").wait(30).lines();
@@ -95,6 +97,7 @@ fn the_buttons_make_the_starter_charge_twice() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_crash_and_a_split_list_the_messages_that_they_cost() {
     for fault in ["crash.C", "split.C"] {
         let lines =
@@ -105,6 +108,7 @@ fn a_crash_and_a_split_list_the_messages_that_they_cost() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn traffic_and_chaos_stay_within_what_the_judges_cover() {
     for &challenge in Challenge::ALL {
         let mut game = Game::with_starter(challenge);

@@ -22,6 +22,7 @@ const SHOP: &str = r#"disk = { items: [] };
     on("shipped", (msg) => { log(msg.nmber + 1); throw new Error("stop"); });"#;
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_handler_that_did_nothing_or_threw_is_listed_with_every_field_and_log_line() {
     let mut game = Game::with_source(Challenge::ShipOnce, SHOP);
     let lines = game.press("order").wait(30).press("shipped").wait(30).lines();
@@ -40,6 +41,7 @@ fn a_handler_that_did_nothing_or_threw_is_listed_with_every_field_and_log_line()
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_fault_follows_its_message_and_only_a_second_arrival_is_again() {
     let mut game = Game::with_source(Challenge::ShipOnce, SHOP);
     game.act("dup.A-B.1").act("delay.A-B.1.50ms").wait(20).press("order").wait(100);
@@ -53,6 +55,7 @@ fn a_fault_follows_its_message_and_only_a_second_arrival_is_again() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn heartbeats_fold_but_no_handler_is_left_out() {
     let source = include_str!("../../tests/solutions/election/reference.js");
     let mut game = Game::with_source(Challenge::Election, source);
@@ -66,6 +69,7 @@ fn heartbeats_fold_but_no_handler_is_left_out() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_timers_message_that_changes_nothing_is_unfolded_if_it_has_consequences() {
     let source = r#"memory = { n: 0 };
         every(20, () => send(me, "ask", { n: ++memory.n }));
@@ -80,12 +84,14 @@ fn a_timers_message_that_changes_nothing_is_unfolded_if_it_has_consequences() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_fault_beyond_the_assumptions_ends_the_judging() {
     let lines = Game::with_starter(Challenge::FailureDetector).act("split.C").wait(10).lines();
     assert_in_order(&lines, &["The network cut off", "the run is not judged"]);
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_failing_run_ends_before_a_step_that_comes_too_late() {
     let source = "disk = { term: 1 }; memory = { leader: null };
         on('start', () => after(me == 'A' ? 1000 : 2005, 'follow'));

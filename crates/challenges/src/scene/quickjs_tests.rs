@@ -30,6 +30,7 @@ fn problems(game: &mut Game, samples: u64) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn every_challenge_fits_every_room_under_traffic_and_chaos() {
     let found = Challenge::ALL.iter().flat_map(|&challenge| {
         let mut game = Game::with_starter(challenge);
@@ -40,6 +41,7 @@ fn every_challenge_fits_every_room_under_traffic_and_chaos() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn any_state_and_any_answer_fit() {
     let source = r#"
         const wide = "W".repeat(40);
@@ -61,6 +63,7 @@ fn any_state_and_any_answer_fit() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_change_shows_its_old_value_and_a_crash_keeps_the_disk() {
     let mut game = Game::with_starter(Challenge::ChargeOnce);
     let server = |game: &mut Game| scene(game, Room::Wide).node(NodeId(0)).cloned().expect("A");
@@ -71,6 +74,7 @@ fn a_change_shows_its_old_value_and_a_crash_keeps_the_disk() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_wrong_answer_is_red_and_labeled_from_the_moment_it_is_sent() {
     let mut game = Game::with_starter(Challenge::OrderNumbers);
     game.press("take").wait(30).press("crash").wait(1).press("repair").wait(1);
@@ -81,6 +85,7 @@ fn a_wrong_answer_is_red_and_labeled_from_the_moment_it_is_sent() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_late_answer_that_conflicts_is_shown_and_marked_with_the_other_one() {
     let mut game = Game::with_starter(Challenge::ChargeOnce);
     let scene = scene(game.act("delay.A-c1.1.300ms").press("pay").wait(320), Room::Wide);
@@ -95,6 +100,7 @@ fn a_late_answer_that_conflicts_is_shown_and_marked_with_the_other_one() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_bubble_keeps_the_conflicting_answer_while_the_wrong_one_is_sent() {
     let mut game = Game::with_starter(Challenge::OrderNumbers);
     game.act("take.c1.A").wait(30).act("take.c1.A").wait(30);
@@ -104,6 +110,7 @@ fn a_bubble_keeps_the_conflicting_answer_while_the_wrong_one_is_sent() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_selected_one_of_nine_servers_shows_its_tables() {
     let mut game = Game::with_starter(Challenge::Gossip);
     let mut scene = scene(game.press("post").wait(30), Room::Wide);
@@ -114,6 +121,7 @@ fn the_selected_one_of_nine_servers_shows_its_tables() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_label_has_the_name_and_the_state_of_its_node() {
     let mut game = Game::with_source(Challenge::OrderNumbers, "disk = { a: 1 }; memory = { b: 2 }");
     let label = |game: &mut Game| node_labels(&game.trace, game.event()).remove(0).1;
@@ -128,6 +136,7 @@ fn a_label_has_the_name_and_the_state_of_its_node() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn no_other_answer_hides_the_wrong_one() {
     let source = "memory = { all: [] };
         on('take', (msg) => {

@@ -10,6 +10,7 @@ use std::{env, fs};
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/browser_verdict.txt");
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_verdict_that_browsers_must_give_is_the_native_one() {
     install_engine();
     let test = Test::new(Challenge::ChargeOnce, &solution(Challenge::ChargeOnce, "wrong-1"));

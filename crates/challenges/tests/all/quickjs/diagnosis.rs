@@ -5,6 +5,7 @@ use challenges::protocol::{diagnosis, warnings_of, warnings_until};
 use challenges::{Challenge, failure, lesson, opening_link};
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_handler_that_threw_keeps_its_log_lines_and_its_warnings() {
     let source = "on('start', () => after(2, 'draw'));
         on('draw', () => { memory.drawn = random(1000); log(memory.drawn, now()); });
@@ -30,6 +31,7 @@ fn a_handler_that_threw_keeps_its_log_lines_and_its_warnings() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_diagnosis_leaves_the_run_as_it_is() {
     install_engine();
     let link = opening_link(Challenge::Election, &solution(Challenge::Election, "reference"));

@@ -87,6 +87,7 @@ fn compare_solutions(challenge: Challenge) {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn both_engines_agree_on_every_solution() {
     thread::scope(|scope| {
         for &challenge in Challenge::ALL {
@@ -111,6 +112,7 @@ fn call_handler(source: &str) {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn both_engines_agree_at_every_limit_wherever_they_switch() {
     let cases = files("../script/tests/limit-cases");
     let mut sources: Vec<_> = cases.iter().map(|file| fs::read_to_string(file).unwrap()).collect();
@@ -131,6 +133,7 @@ fn both_engines_agree_at_every_limit_wherever_they_switch() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn both_engines_agree_on_floods_and_busy_timers() {
     Lockstep::install(0);
     crate::quickjs::limits::check_floods_and_busy_timers();

@@ -7,6 +7,7 @@ use challenges::{failure, lesson, opening_link};
 use lesson::link::Link;
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn an_exception_is_reported_with_its_line_in_a_run_with_one_request() {
     let failed = failure_of(OrderNumbers, "\non('take', (msg) => replay(msg));");
     assert_eq!((&*failed.guarantee, failed.seed, failed.requests), (NO_ERROR, None, 1));
@@ -14,6 +15,7 @@ fn an_exception_is_reported_with_its_line_in_a_run_with_one_request() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_syntax_error_needs_no_request() {
     let failed = failure_of(OrderNumbers, "on('take', (msg) => {");
     assert_eq!((&*failed.guarantee, failed.requests), (NO_ERROR, 0));
@@ -21,6 +23,7 @@ fn a_syntax_error_needs_no_request() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn floods_and_busy_timers_stop_the_code_early() {
     install_engine();
     check_floods_and_busy_timers();
@@ -42,6 +45,7 @@ pub fn check_floods_and_busy_timers() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn damaged_code_in_a_link_is_an_error_of_the_run() {
     install_engine();
     let trace = lesson().run(&Link::parse("write?challenge=register&code=1!!&live=on"));

@@ -19,6 +19,7 @@ fn marked_line(challenge: Challenge, name: &str) -> Option<String> {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_line_that_applies_a_message_again_is_marked() {
     for (challenge, name, line) in [
         (ChargeOnce, "starter", "disk.total += msg.amount;"),
@@ -29,6 +30,7 @@ fn the_line_that_applies_a_message_again_is_marked() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_retry_after_a_lost_reply_comes_before_the_wrong_total() {
     let source = solution(ChargeOnce, "starter");
     let acts = "2ms.drop.A-c1.1 5ms.pay.c1.k1.40 400ms.total.c2";
@@ -39,6 +41,7 @@ fn a_retry_after_a_lost_reply_comes_before_the_wrong_total() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_payment_with_a_known_key_is_a_repeat_although_its_id_is_new() {
     let source = solution(ChargeOnce, "starter");
     let trace = play(ChargeOnce, &source, "5ms.pay.c1.k1.40 50ms.pay.c1.k1.40");
@@ -46,6 +49,7 @@ fn a_payment_with_a_known_key_is_a_repeat_although_its_id_is_new() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_failure_with_another_cause_has_no_repeat() {
     // It ignores the retry, but charges each payment double.
     let source = "disk = { total: 0, seen: {} };

@@ -23,6 +23,7 @@ fn broken(challenge: Challenge, source: &str, acts: &str) -> Option<&'static str
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_prompt_answer_may_take_exactly_100_ms() {
     let slow = |ms: u32| {
         format!(
@@ -35,6 +36,7 @@ fn a_prompt_answer_may_take_exactly_100_ms() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_server_is_not_blamed_for_its_crash_or_a_lost_client_message() {
     let code = solution(OrderNumbers, "reference");
     for fault in ["9ms.crash.A 30ms.restart.A", "6ms.drop.c1-A.1", "1ms.drop.A-c1.1"] {
@@ -44,6 +46,7 @@ fn a_server_is_not_blamed_for_its_crash_or_a_lost_client_message() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn progress_is_required_only_after_a_calm_period() {
     let silent = "on('read', () => {}); on('write', () => {});";
     for (acts, expected) in [
@@ -59,6 +62,7 @@ fn progress_is_required_only_after_a_calm_period() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_late_message_is_a_fault_until_it_arrives() {
     let code = "on('like', (msg) => { send('B', 'note'); reply(msg); }); on('note', () => {});
                 on('count', (msg) => reply(msg, { count: 0 }));";
@@ -71,6 +75,7 @@ fn a_late_message_is_a_fault_until_it_arrives() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_refusal_after_an_effect_has_been_seen_is_a_violation() {
     let code = "disk = { value: null };
         on('write', (msg) => { disk.value = msg.value; memory.msg = msg; after(200, 'no'); });
@@ -82,6 +87,7 @@ fn a_refusal_after_an_effect_has_been_seen_is_a_violation() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_total_between_the_bounds_must_be_a_sum_of_payments() {
     let code = |total: u32| {
         format!(
@@ -97,6 +103,7 @@ fn a_total_between_the_bounds_must_be_a_sum_of_payments() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_detector_is_judged_even_if_no_handler_runs_at_the_deadline() {
     let suspects_after = |ms: u32| {
         format!(
@@ -109,6 +116,7 @@ fn the_detector_is_judged_even_if_no_handler_runs_at_the_deadline() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn an_election_has_its_full_two_seconds_and_must_then_keep_its_leader() {
     let names = |leader_ms: u32, end_ms: u32| {
         format!(
@@ -124,6 +132,7 @@ fn an_election_has_its_full_two_seconds_and_must_then_keep_its_leader() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_run_beyond_the_assumptions_is_not_judged() {
     let code = "memory = { suspects: [] }; on('beat', () => {});
         on('go', () => { memory.suspects = ['A']; });
@@ -142,6 +151,7 @@ fn a_run_beyond_the_assumptions_is_not_judged() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn only_workers_reach_the_store_and_it_refuses_old_tokens() {
     let from = |node: &str| {
         format!(
@@ -161,6 +171,7 @@ fn only_workers_reach_the_store_and_it_refuses_old_tokens() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_failure_points_at_the_line_that_sent_the_wrong_answer() {
     let code = "on('take', (msg) => {\n  reply(msg, { number: 7 });\n});";
     let trace = play(OrderNumbers, code, "5ms.take.c1.A 9ms.take.c2.B");

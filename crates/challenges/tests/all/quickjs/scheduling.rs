@@ -33,11 +33,13 @@ fn assert_same_verdict(challenge: Challenge, name: &str) -> Verdict {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_failure_does_not_depend_on_the_workers() {
     assert!(matches!(assert_same_verdict(ChargeOnce, "wrong-1"), Verdict::Failed(_)));
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_pass_does_not_depend_on_the_workers() {
     let verdict = assert_same_verdict(OrderNumbers, "reference");
     assert!(matches!(verdict, Verdict::Passed { runs: 50, .. }), "{verdict}");

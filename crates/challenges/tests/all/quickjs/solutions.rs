@@ -98,6 +98,7 @@ fn costs_of(challenge: Challenge, name: &str, version: Version) -> Vec<Cost> {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn an_election_with_long_timeouts_passes_both_versions() {
     for version in [Version::One, Version::Two] {
         costs_of(Election, "400-800", version);
@@ -179,16 +180,19 @@ macro_rules! test_each {
     ($($module:ident: $challenge:ident,)+) => {$(
         mod $module {
             #[test]
+            #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
             fn the_reference_passes_with_its_stated_costs() {
                 super::reference_passes(super::$challenge);
             }
 
             #[test]
+            #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
             fn wrong_solutions_fail_in_a_short_run_that_replays() {
                 super::wrong_solutions_fail(super::$challenge);
             }
 
             #[test]
+            #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
             fn lazy_solutions_fail() {
                 super::lazy_solutions_fail(super::$challenge);
             }

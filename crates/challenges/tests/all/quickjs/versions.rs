@@ -30,6 +30,7 @@ fn failure_of_edit(
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn version_1_makes_its_released_number_of_requests_and_faults() {
     let count = |challenge: &Challenge| {
         let mut test = first_version(*challenge, "reference", 3);
@@ -43,6 +44,7 @@ fn version_1_makes_its_released_number_of_requests_and_faults() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn version_1_finds_its_released_failure() {
     let verdict = first_version(ChargeOnce, "wrong-1", 1_000).finish();
     let Verdict::Failed(failed) = verdict else { panic!("{verdict}") };
@@ -51,6 +53,7 @@ fn version_1_finds_its_released_failure() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn only_version_2_has_random_ids() {
     let test = first_version(OrderNumbers, "request-id", 20);
     assert!(matches!(test.clone().finish(), Verdict::Passed { .. }));
@@ -60,6 +63,7 @@ fn only_version_2_has_random_ids() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn missing_a_deadline_regularly_is_no_bad_luck() {
     let source = solution(Election, "reference").replace("[250, 450]", "[1900, 2600]");
     let failed = failure_of(Election, &source);
@@ -68,6 +72,7 @@ fn missing_a_deadline_regularly_is_no_bad_luck() {
 
 /// The last request for the total arrives at 2.61 s, and later if the judges are lenient.
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn five_narrow_misses_of_a_deadline_are_forgiven_and_nothing_else() {
     let failure = |condition: &str, answer: &str, runs| {
         let new = format!("now() > 2600 && {condition} ? {answer} : reply(msg, {{ total");
@@ -84,6 +89,7 @@ fn five_narrow_misses_of_a_deadline_are_forgiven_and_nothing_else() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn both_versions_allow_ten_billion_steps() {
     for version in [Version::One, Version::Two] {
         let mut test = Test::new(ChargeOnce, "").with_version(version);
@@ -93,6 +99,7 @@ fn both_versions_allow_ten_billion_steps() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn only_version_2_requires_every_amount_that_the_payer_has() {
     let one_dollar = ("if (memory.open)", "if (memory.open || msg.amount > 1)");
     assert_eq!(failure_of_edit((Transfer, Version::One), one_dollar, 3), None);
@@ -108,6 +115,7 @@ fn only_version_2_requires_every_amount_that_the_payer_has() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn version_2_requires_a_save_after_the_faults() {
     let stops_after_a_crash = "if (disk.version > 0 && !memory.hasSaved) return refuse(msg);
         memory.hasSaved = true; disk.address = msg.address;";

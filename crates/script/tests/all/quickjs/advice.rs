@@ -34,6 +34,7 @@ const HANDLERS: [(&str, &str); 25] = [
 ];
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn an_error_in_a_handler_names_the_slip() {
     let mut source = "const STATE = {}; disk = { n: 0, list: [1] };\n".to_string();
     let mut lines = Vec::new();
@@ -51,6 +52,7 @@ fn an_error_in_a_handler_names_the_slip() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn an_error_at_the_top_level_names_the_slip() {
     for (source, part) in [
         ("\n# it's a note\ndisk.n = 0;", "starts with //"),
@@ -69,6 +71,7 @@ fn an_error_at_the_top_level_names_the_slip() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_message_without_a_handler_is_traced_to_its_sender() {
     let program = program(
         "on('load', (request) => send('B', 'load', request));

@@ -19,6 +19,7 @@ on('late', (msg) => log(msg.type, msg.from));
 every(100, () => console.log({ nodes }));";
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_top_level_gives_each_node_its_state_and_handlers() {
     let outline = program(NODE).outline(1).unwrap();
     assert_eq!(&*outline.disk, r#"{"visits":0}"#);
@@ -31,6 +32,7 @@ fn the_top_level_gives_each_node_its_state_and_handlers() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn effects_come_in_order_with_their_lines() {
     let step = handle_at(&program(NODE), GO, 0).unwrap();
     assert_eq!(&*step.disk, r#"{"visits":1}"#);
@@ -52,6 +54,7 @@ fn effects_come_in_order_with_their_lines() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn timers_run_their_handlers_and_only_a_boot_needs_none() {
     let program = program(NODE);
     let run = |input| handle_at(&program, input, 0);
@@ -65,6 +68,7 @@ fn timers_run_their_handlers_and_only_a_boot_needs_none() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_sender_cannot_choose_its_name() {
     let program = program("on('go', (msg) => log(msg.type, msg.from));");
     let input = Input::Message { kind: "go", from: "B", fields: r#"{"type":"x","from":"c1"}"# };
@@ -72,6 +76,7 @@ fn a_sender_cannot_choose_its_name() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_state_comes_back_as_it_went_in() {
     let program = program("on('go', () => {});");
     for disk in [
@@ -87,6 +92,7 @@ fn a_state_comes_back_as_it_went_in() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_cached_call_rolls_and_counts_like_the_first() {
     let program = program("on('go', () => { try { log(random(6), random(9)); } catch {} });");
     let run = |rolls: [u32; 2]| {
@@ -106,6 +112,7 @@ fn a_cached_call_rolls_and_counts_like_the_first() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_cache_tells_times_apart_if_the_handler_reads_the_clock() {
     let program = program("on('go', () => log(now() > 5 ? random(3) : 'early', now()));");
     for (now, text) in [(1, "early 1"), (9, "2 9"), (-2, "early -2"), (1, "early 1"), (8, "2 8")] {
@@ -114,12 +121,14 @@ fn the_cache_tells_times_apart_if_the_handler_reads_the_clock() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_failed_send_that_is_caught_leaves_no_trace() {
     let step = handle("try { send('B', 'x', { a: NaN }); } catch { log('caught'); }").unwrap();
     assert_eq!((step.effects.len(), logs(&step)), (1, vec!["caught"]));
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn console_methods_and_structured_clone_work() {
     let body = "const old = { list: [1], seen: new Set([2]) }, copy = structuredClone(old);
         copy.list.push(3); console.time(); console.assert(true, 'a'); console.assert(false, 'b');
@@ -128,6 +137,7 @@ fn console_methods_and_structured_clone_work() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_misuse_names_its_line_and_the_remedy() {
     for (body, part) in [
         ("send('Z', 'x');", "no node called \"Z\""),
@@ -156,6 +166,7 @@ fn a_misuse_names_its_line_and_the_remedy() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_top_level_may_declare_helpers_and_shadow_the_api() {
     let source = "class Sum { of(a, b) { return a + b; } }
         const log = (entry) => disk.log.push(entry), LIMITS = { most: 2 };

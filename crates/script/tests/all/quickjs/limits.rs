@@ -57,6 +57,7 @@ const CASES: [(&str, End); 31] = [
 ];
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn every_limit_case_ends_as_expected() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/limit-cases");
     let names = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().file_name());
@@ -88,6 +89,7 @@ fn every_limit_case_ends_as_expected() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn floods_and_huge_values_are_refused() {
     for (body, part) in [
         ("for (;;) send(peers, 'x');", "at most 100"),
@@ -107,6 +109,7 @@ fn floods_and_huge_values_are_refused() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_top_level_has_the_same_limits() {
     let too_long = " ".repeat(limits::SOURCE_BYTES + 1);
     for source in ["for (;;) {}", "const big = 'x'.repeat(2e6).toUpperCase();", &too_long] {
@@ -115,6 +118,7 @@ fn the_top_level_has_the_same_limits() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn output_has_no_control_characters() {
     let step = handle(r"log('a\nstate\x1b[2J\x9b'); disk.a = '\n\0\ud800🙂é\x7f';").unwrap();
     assert_eq!(logs(&step), ["a state [2J "]);

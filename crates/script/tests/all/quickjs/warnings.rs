@@ -19,6 +19,7 @@ fn handlers<'a>(top: &str, bodies: impl Iterator<Item = &'a str>) -> Program {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn log_lines_survive_every_end_of_their_handler() {
     let ends =
         ["", "nothing();", "disk.n = NaN;", "for (;;) {}", "for (;;) 'x'.repeat(1e6).at(0);"];
@@ -31,6 +32,7 @@ fn log_lines_survive_every_end_of_their_handler() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_silent_slip_gets_a_warning_in_its_line() {
     let cases = [
         ("log(msg.ver);", "has no field ver. It has id, entry, type and from."),
@@ -60,6 +62,7 @@ fn a_silent_slip_gets_a_warning_in_its_line() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn correct_code_gets_only_routine_warnings_and_no_steps_are_charged() {
     let cases = [
         ("if (msg.extra) send('B', 'x', { extra: 1 });", 1),
@@ -80,6 +83,7 @@ fn correct_code_gets_only_routine_warnings_and_no_steps_are_charged() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn state_outside_disk_and_memory_is_named_where_it_is_declared() {
     let program = program(
         "class Counter {

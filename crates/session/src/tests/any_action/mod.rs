@@ -180,6 +180,7 @@ fn in_free_play() {
 }
 
 #[test]
+#[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn in_a_challenge_in_quickjs() {
     script::native::install_from_checkout().expect("an engine");
     let open = |challenge: &Challenge| {

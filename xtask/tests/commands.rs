@@ -160,7 +160,7 @@ fn all_missing_tools_are_reported_before_anything_is_compiled() {
 #[test]
 fn a_target_that_rustup_adds_to_another_rust_is_an_error_that_names_the_rust_in_use() {
     let project = Project::new("other-rust", "1.999.0", "");
-    fs::rename(project.0.join("lib"), project.0.join("spare")).unwrap();
+    fs::remove_dir_all(project.0.join("lib")).unwrap();
     project.add_program("rustup", "");
     let sysroot = fs::canonicalize(&project.0).unwrap();
     for line in ["preflight", "serve --port 0"] {
@@ -170,8 +170,6 @@ fn a_target_that_rustup_adds_to_another_rust_is_an_error_that_names_the_rust_in_
         }
     }
     assert_eq!(project.take_calls(), [""; 0]);
-    project.add_program("rustup", "/bin/mv spare lib");
-    assert!(project.run("preflight").status.success());
 }
 
 #[test]

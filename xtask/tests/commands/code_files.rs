@@ -90,10 +90,9 @@ fn trunks_first_hook_adds_the_wasm_target_or_starts_with_its_command() {
     project.add_program("rustup", "echo offline >&2; exit 1");
     assert_fails_with_command();
 
-    project.add_program("rustup", "echo \"$*\" >>log");
+    project.add_program("rustup", "echo \"$*\" >>log; /bin/mkdir -p lib/rustlib/$3/lib");
     assert!(preflight().status.success());
     assert_eq!(project.take_calls(), [ADD]);
-    project.write("lib/rustlib/wasm32-unknown-unknown/lib/libcore.rlib", "");
     assert!(preflight().status.success());
     assert_eq!(project.take_calls(), [""; 0]);
 }

@@ -52,7 +52,7 @@ async fn clocked_rows(table: &Table, column: usize) -> Vec<ClockedRow<'_>> {
 }
 
 /// Returns the number of events that the clocks tell apart, if `host_of` gives each row's host.
-/// Returns 0 if over a tenth of the clocks lack that host, or if half of its counts are repeats.
+/// Returns 0 if over a quarter of the clocks lack that host, or if half of its counts are repeats.
 fn score<'t>(rows: &[ClockedRow<'t>], host_of: &dyn Fn(&'t Row) -> &'t str) -> usize {
     let own_entry = |(row, clock): &ClockedRow<'t>| {
         let host = host_of(row);
@@ -61,5 +61,5 @@ fn score<'t>(rows: &[ClockedRow<'t>], host_of: &dyn Fn(&'t Row) -> &'t str) -> u
     };
     let entries: Vec<(&str, u64)> = rows.iter().filter_map(own_entry).collect();
     let distinct = entries.iter().collect::<SortedSet<_>>().len();
-    if 10 * entries.len() >= 9 * rows.len() && 2 * distinct > rows.len() { distinct } else { 0 }
+    if 4 * entries.len() >= 3 * rows.len() && 2 * distinct > rows.len() { distinct } else { 0 }
 }

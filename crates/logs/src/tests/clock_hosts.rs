@@ -59,6 +59,14 @@ fn the_clocks_name_the_host_in_a_table_and_in_several_files() {
 }
 
 #[test]
+fn a_row_without_a_host_does_not_cost_the_others_their_lanes() {
+    let log = lines("Body", in_sends(&json!({"ServerId": 1}), &json!({}))).join("\n");
+    let execution = open(log.replacen(r#""TracerIdentity":"n1","#, "", 1));
+    assert_eq!(hosts(&execution).len(), 3);
+    assert_eq!(arrows(&execution).len(), 2);
+}
+
+#[test]
 fn a_peer_in_the_clocks_does_not_replace_the_name_of_the_file() {
     let sends = r#"{"event":"sends a","clock":{"n1":1}}
 {"event":"sends b","clock":{"n1":2}}"#;

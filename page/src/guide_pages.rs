@@ -56,7 +56,9 @@ pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) ->
     }
     // Only match the name here, because the pages and their texts are loaded lazily.
     let content = match Page::named(&link.pattern) {
-        Some(Page::Log) => html! { <Lazy key="log" view={LazyView::Log(context.clone())} /> },
+        Some(Page::Log) => {
+            html! { <Lazy key="log" view={LazyView::Log(context.clone(), link.clone())} /> }
+        }
         Some(Page::WORKSHEET) => {
             let lazy_view = LazyView::Worksheet(context.clone(), View::Page(link.clone()));
             html! { <Lazy key="worksheet" view={lazy_view} /> }

@@ -43,6 +43,8 @@ pub enum LazyView {
     Guide(AppContext, Link),
     /// The tab Summary, which also closes the story.
     Summary(Panel),
+    /// The advantages and limits of the pattern with this name.
+    ProsAndCons(&'static str),
     /// The exercises of the pattern.
     Exercises(Panel),
     /// The exercise that is being solved.
@@ -99,8 +101,8 @@ pub enum LazyView {
     Editor(Panel, Callback<()>),
     /// The goals of a custom exercise.
     Goals(Panel),
-    /// The log viewer, which is a separate chunk (page/src/logs).
-    Log(AppContext),
+    /// The log viewer at this address. It is a separate chunk (page/src/logs).
+    Log(AppContext, Link),
     /// The page “Mark hand-ins”, with the exercise that the user came from. It is a separate chunk
     /// (page/src/exercise/grading).
     Marking(AppContext, String),

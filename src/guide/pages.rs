@@ -124,7 +124,12 @@ fn glossary(context: UrlContext) -> Markup {
             @for term in reasons::terms() {
                 div id=(term.id) {
                     dt { (term.title) }
-                    dd { (term.text) (see_links(context, term.runs())) }
+                    dd {
+                        (term.text) (see_links(context, term.runs()))
+                        @if let Some(diagram) = term.diagram() {
+                            " " a href=(context.run(diagram)) { "See the clocks of a diagram" }
+                        }
+                    }
                 }
             }
         }

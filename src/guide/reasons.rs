@@ -8,6 +8,17 @@ use super::{GLOSSARY, Page, WHICH, text_lessons};
 use crate::link::Link;
 use crate::session::Reason;
 
+/// The address of the log viewer with a small diagram, whose events show their logical clocks.
+pub(super) const CLOCK_EXAMPLE: &str = "your-log?example=clocks";
+/// The glossary's terms that lead to [`CLOCK_EXAMPLE`].
+const CLOCK_TERMS: [&str; 4] = ["concurrent", "happened before", "Lamport clock", "vector clock"];
+
+/// Whether `link` asks the log viewer for its example of logical clocks.
+#[doc(hidden)]
+pub fn is_clock_example(link: &Link) -> bool {
+    link.param("example") == Some("clocks")
+}
+
 /// A glossary term or a problem, with the runs that demonstrate it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
@@ -26,6 +37,24 @@ impl Explanation {
     /// Returns the link to the entry on its page.
     pub fn entry_link(&self) -> String {
         format!("{}?entry={}", self.page.name(), self.id)
+    }
+
+    /// Returns the link to a diagram that shows the entry's clocks, if it is about logical time.
+    #[doc(hidden)]
+    pub fn diagram(&self) -> Option<&'static str> {
+        CLOCK_TERMS.contains(&self.title).then_some(CLOCK_EXAMPLE)
+    }
+
+    /// Returns the link to the first example of the entry: a run, or else its diagram.
+    #[doc(hidden)]
+    pub fn example(&self) -> Option<String> {
+        self.runs().next().or_else(|| self.diagram().map(str::to_string))
+    }
+
+    /// Whether a run demonstrates the entry. A stored link may name one that has none.
+    #[doc(hidden)]
+    pub fn has_run(&self) -> bool {
+        !self.item.shown.is_empty()
     }
 
     /// Returns the link to the lesson's part that teaches the entry, and to each of its runs.
@@ -119,6 +148,16 @@ mod tests {
         let closed = session.update(&catalog, Action::Notes(Vec::new()));
         assert_eq!((closed.guide_reason(), closed.cursor), (None, 14));
         assert!(closed.follows());
+    }
+
+    #[test]
+    fn the_terms_about_clocks_lead_to_the_log_viewer() {
+        let diagrams: Vec<&str> = terms().iter().filter_map(Explanation::diagram).collect();
+        assert_eq!(diagrams.len(), CLOCK_TERMS.len());
+        let lamport = explanation("lamport-clock").expect("a term");
+        let link = Link::parse(&lamport.example().expect("an example"));
+        assert_eq!(Page::named(&link.pattern), Some(Page::Log));
+        assert!(is_clock_example(&link) && !lamport.has_run());
     }
 
     #[test]

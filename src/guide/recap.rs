@@ -29,8 +29,8 @@ pub struct Recap {
     pub link: Link,
     /// The chapter's title.
     chapter: &'static str,
-    pub(super) title: &'static str,
-    pub(super) text: String,
+    title: &'static str,
+    text: String,
 }
 
 impl Recap {

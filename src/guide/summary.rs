@@ -1,22 +1,26 @@
 //! Renders a pattern's summary, which the lab shows in the tab Summary and `--pages` as a static
-//! page. Its texts are those of the pattern's `guide/closing.txt`, `guide/recap.txt` and About.
+//! page. Its texts are in the pattern's `guide/closing.txt`, and `guide/recap.txt` names its
+//! picture.
 //!
 //! The lab renders the one-minute answer itself, so that its sentences can play
 //! (`page/src/story/summary/`). `static/summary.css` lays out both.
 
 use super::closing::title;
 use super::read::{Item, Section};
-use super::recap::{Recap, recaps};
+use super::recap::recaps;
 use super::run_table::run_table;
-use super::write::{UrlContext, question, run_links, see_links, sentences, strip_citations};
+use super::write::{UrlContext, question, run_links, sentences, strip_citations};
 use super::{CLOSINGS, closing};
-use crate::lesson::{AnyLesson, Catalog, Shows, TradeOff};
+use crate::lesson::Catalog;
 use crate::link::Link;
-use crate::session::{Session, experiment_link};
+use crate::session::Session;
 use maud::{Markup, html};
 
 /// The index of the chapter that shows the pattern at work.
 const MAIN_CHAPTER: usize = 1;
+
+/// The icon of the Print button, as SVG path data on a 16 × 16 grid.
+pub const PRINT_ICON: &str = "M4.5 6V2.5h7V6M4.5 11.5H2V6h12v5.5h-2.5M4.5 9.5h7v4h-7z";
 
 /// Returns the link to the first summary of the learning path, and a label that invites to all.
 pub fn invitation() -> (Link, String) {
@@ -32,22 +36,39 @@ pub fn main_question(pattern: &str) -> Option<Section<'static>> {
     of_kind(pattern, "ask").into_iter().next()
 }
 
-fn main_recap(catalog: &Catalog, pattern: &str) -> Option<Recap> {
-    recaps(catalog, pattern).into_iter().nth(MAIN_CHAPTER)
+/// Returns the lines of all sections of one kind, such as `advantages` or `limits`.
+pub fn lines(pattern: &str, kind: &'static str) -> Vec<Item<'static>> {
+    of_kind(pattern, kind).into_iter().flat_map(|section| section.items).collect()
 }
 
-/// Renders the pattern's takeaway.
+/// Renders the pattern's takeaway and its definition, or else its title.
 pub fn heading(catalog: &Catalog, pattern: &str) -> Markup {
+    let definition = of_kind(pattern, "definition").pop();
+    let takeaway = definition.as_ref().map(|section| section.title);
     html! {
-        @if let Some(recap) = main_recap(catalog, pattern) {
-            div.takeaway { h2 { (recap.title) } p { (recap.text) } }
+        div.takeaway {
+            h2 { (takeaway.or_else(|| title(catalog, pattern)).unwrap_or_default()) }
+            @for item in definition.iter().flat_map(|section| &section.items) {
+                p { (strip_citations(item.part(0))) }
+            }
+        }
+    }
+}
+
+/// Renders the Print button of a static page. `static/print-button.js` shows it.
+pub fn print_button() -> Markup {
+    html! {
+        button.button.print-button hidden aria-label="Print" data-test="print" {
+            svg.icon viewBox="0 0 16 16" aria-hidden="true" { path d=(PRINT_ICON) {} }
+            span { "Print" }
         }
     }
 }
 
 /// Renders the scene that shows the takeaway.
 pub fn picture(catalog: &Catalog, pattern: &str) -> Markup {
-    main_recap(catalog, pattern).map(|recap| recap.picture(catalog)).unwrap_or_default()
+    let all = recaps(catalog, pattern);
+    all.get(MAIN_CHAPTER).map(|recap| recap.picture(catalog)).unwrap_or_default()
 }
 
 /// Renders the one-minute answer of a static page, whose sentences link to their runs.
@@ -75,7 +96,7 @@ pub fn essentials(catalog: &Catalog, pattern: &str, context: UrlContext) -> Mark
     };
     html! {
         (advice(catalog, pattern, &summary_url))
-        @if let Some(lesson) = catalog.get(pattern) { (trade_offs(lesson, context)) }
+        (pros_and_cons(pattern, context))
         (misconceptions(pattern, context))
     }
 }
@@ -150,19 +171,25 @@ fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
     }
 }
 
-/// Renders the advantages and the limits, each with a link to the experiment that shows it.
-fn trade_offs(lesson: &dyn AnyLesson, context: UrlContext) -> Markup {
-    let item = |trade: &TradeOff| {
-        let preset = lesson.presets().iter().find(|it| it.shows == Shows::Claim(trade.claim));
-        let run = preset.map(|preset| experiment_link(lesson, preset).to_string());
-        html! { li { (trade.text) (see_links(context, run.into_iter())) } }
+/// Renders the advantages and the limits. A line that a run shows has a link to it.
+fn pros_and_cons(pattern: &str, context: UrlContext) -> Markup {
+    let list = |items: &[Item<'_>]| {
+        html! {
+            ul {
+                @for item in items {
+                    li { (strip_citations(item.part(0))) (run_links(context, item)) }
+                }
+            }
+        }
     };
-    let (advantages, limits): (Vec<&TradeOff>, Vec<&TradeOff>) =
-        lesson.about().trade_offs.iter().partition(|trade| trade.good);
+    let advantages = lines(pattern, "advantages");
+    let limits = lines(pattern, "limits");
     html! {
-        section.card.pros-and-cons data-test="pros-and-cons" {
-            div.pros { h2 { "Advantages" } ul { @for trade in advantages { (item(trade)) } } }
-            div.cons { h2 { "Limits" } ul { @for trade in limits { (item(trade)) } } }
+        @if !advantages.is_empty() || !limits.is_empty() {
+            section.card.pros-and-cons data-test="pros-and-cons" {
+                div.pros { h2 { "Advantages" } (list(&advantages)) }
+                div.cons { h2 { "Limits" } (list(&limits)) }
+            }
         }
     }
 }

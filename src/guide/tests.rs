@@ -51,6 +51,9 @@ fn the_closing_of_a_complete_pattern_has_every_section() {
         let count = |kind: &str| all.iter().filter(|section| section.kind == kind).count();
         let of = |kind: &str| all.iter().find(|section| section.kind == kind);
         for (kind, least) in [
+            ("definition", 1),
+            ("advantages", 1),
+            ("limits", 1),
             ("seen", 1),
             ("ask", 3),
             ("senior", 1),
@@ -70,7 +73,19 @@ fn the_closing_of_a_complete_pattern_has_every_section() {
 fn every_section_of_a_closing_is_well_formed() {
     for (name, text) in CLOSINGS {
         let all = sections(text);
-        let known = ["table", "seen", "ask", "senior", "use", "instead", "wrong", "figures"];
+        let known = [
+            "definition",
+            "table",
+            "seen",
+            "ask",
+            "senior",
+            "advantages",
+            "limits",
+            "use",
+            "instead",
+            "wrong",
+            "figures",
+        ];
         for section in &all {
             assert!(known.contains(&section.kind), "{name}: {}", section.kind);
             assert!(!section.items.is_empty(), "{name}: nothing below {}", section.title);
@@ -82,6 +97,21 @@ fn every_section_of_a_closing_is_well_formed() {
         ids.sort_unstable();
         ids.dedup();
         assert_eq!(ids.len(), id_count, "{name}: an id twice");
+    }
+}
+
+#[test]
+fn every_summary_has_a_definition_and_three_or_four_short_advantages_and_limits() {
+    for (name, _) in CLOSINGS.iter().filter(|(_, text)| !text.is_empty()) {
+        assert_eq!(summary::lines(name, "definition").len(), 1, "{name}");
+        for kind in ["advantages", "limits"] {
+            let lines = summary::lines(name, kind);
+            assert!((3..=4).contains(&lines.len()), "{name}: {} {kind}", lines.len());
+            for line in &lines {
+                assert!(line.part(0).split(' ').count() <= 16, "{name}: {}", line.part(0));
+                assert!(line.shown.len() <= 1, "{name}: {}", line.part(0));
+            }
+        }
     }
 }
 

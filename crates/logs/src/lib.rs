@@ -56,6 +56,8 @@ mod table;
 mod tests;
 mod time_slices;
 mod times;
+#[doc(hidden)]
+pub mod timestamps;
 mod trace_builder;
 mod truncate;
 mod words;

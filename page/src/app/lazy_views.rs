@@ -33,6 +33,7 @@ use crate::stage::blame::BlameSearch;
 use crate::stage::effects::Twin;
 use crate::stage::menu::selection_menu;
 use crate::stage::ring;
+use crate::story::about::pros_and_cons;
 use crate::story::definition::definition;
 use crate::story::end;
 use crate::story::experiments::experiments;
@@ -55,9 +56,9 @@ pub const REPLAY: Chunk<Renderer> = chunk!("replay", Renderer, replayed);
 /// Returns the chunk that renders `view`.
 pub fn chunk_of(view: &LazyView) -> Chunk<Renderer> {
     match view {
-        LazyView::Guide(..) | LazyView::Summary(_) => GUIDE,
+        LazyView::Guide(..) | LazyView::Summary(_) | LazyView::ProsAndCons(_) => GUIDE,
         LazyView::Replay(..) => REPLAY,
-        LazyView::Log(_) => chunk!("your_log", Renderer, log),
+        LazyView::Log(..) => chunk!("your_log", Renderer, log),
         LazyView::Worksheet(..) => chunk!("worksheet", Renderer, worksheet),
         LazyView::Marking(..) => chunk!("marking", Renderer, marking),
         LazyView::TradeOffs(..) => chunk!("trade_offs", Renderer, trade_offs),
@@ -81,8 +82,8 @@ pub fn chunk_of(view: &LazyView) -> Chunk<Renderer> {
 }
 
 fn log(view: &LazyView) -> Html {
-    let LazyView::Log(context) = view else { return Html::default() };
-    logs::render_viewer(context)
+    let LazyView::Log(context, link) = view else { return Html::default() };
+    logs::render_viewer(context, link)
 }
 
 fn worksheet(view: &LazyView) -> Html {
@@ -119,6 +120,7 @@ fn guide(view: &LazyView) -> Html {
             html! { <GuidePage context={context.clone()} link={link.clone()} /> }
         }
         LazyView::Summary(panel) => html! { <Summary ..panel.clone() /> },
+        LazyView::ProsAndCons(pattern) => pros_and_cons(pattern),
         _ => Html::default(),
     }
 }

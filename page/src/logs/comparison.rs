@@ -8,6 +8,7 @@ use super::msg::Msg;
 use super::pane::Pane;
 use patternscope::logs::Execution;
 use patternscope::logs::compare::{Difference, compare, flagged};
+use patternscope::logs::timestamps::with_vector_clocks;
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
@@ -75,7 +76,8 @@ impl LogViewer {
             } else {
                 flagged(&pane.execution, only)
             };
-            pane.session = Rc::new(Session::of_log(trace));
+            let stamped = with_vector_clocks(&trace).map(Rc::new);
+            pane.session = Rc::new(Session::of_log(stamped.unwrap_or(trace)));
         }
         // Move both panes to their first difference.
         for (pane, event) in first.into_iter().flatten().enumerate() {

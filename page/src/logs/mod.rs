@@ -15,6 +15,7 @@
 //!    a worker runs that `Search` and returns the matches as `Found`.
 //! 3. Each `Pane` shows an execution as a diagram and an event list, with a text search.
 
+mod clock_example;
 mod columns;
 mod comparison;
 mod event_links;
@@ -39,7 +40,9 @@ use open_form::{DropListener, FormState, open_form};
 use opening::{Job, Selection};
 use pane::Pane;
 use patternscope::guide::Page;
+use patternscope::guide::reasons::is_clock_example;
 use patternscope::lesson::Catalog;
+use patternscope::link::Link;
 use patternscope::logs::compare::Difference;
 use patternscope::logs::{Columns, Execution, Expressions, Source};
 use patternscope::session::Action;
@@ -47,8 +50,15 @@ use patternscope::view::Target;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub fn render_viewer(context: &AppContext) -> Html {
-    html! { <LogViewer ..context.clone() /> }
+pub fn render_viewer(context: &AppContext, link: &Link) -> Html {
+    html! { <LogViewer context={context.clone()} is_about_clocks={is_clock_example(link)} /> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    context: AppContext,
+    /// Whether the address asks for the example of logical clocks.
+    is_about_clocks: bool,
 }
 
 /// A log that has been opened.
@@ -86,7 +96,7 @@ pub struct LogViewer {
 
 impl Component for LogViewer {
     type Message = Msg;
-    type Properties = AppContext;
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> LogViewer {
         let link = ctx.link().clone();
@@ -98,8 +108,8 @@ impl Component for LogViewer {
             is_read_only
         });
         set_title(&format!("{} · patternscope", Page::Log.title()));
-        LogViewer {
-            catalog: ctx.props().catalog.clone(),
+        let mut viewer = LogViewer {
+            catalog: ctx.props().context.catalog.clone(),
             expressions: Expressions::default(),
             last_sources: Vec::new(),
             sample: AttrValue::default(),
@@ -113,7 +123,18 @@ impl Component for LogViewer {
             status: String::new(),
             _keys: intercept(handler),
             _drops: DropListener::new(ctx.link().callback(Msg::Files)),
+        };
+        if ctx.props().is_about_clocks {
+            viewer.open_clock_example(ctx);
         }
+        viewer
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        if ctx.props().is_about_clocks && !old.is_about_clocks {
+            self.open_clock_example(ctx);
+        }
+        true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -125,7 +146,7 @@ impl Component for LogViewer {
             Msg::Pasted(text) => {
                 self.open(ctx, vec![Source::new("Pasted log".to_string(), text.into_bytes())]);
             }
-            Msg::Slice => return self.slice(),
+            Msg::Slice => return self.slice(ctx),
             Msg::Sample(text) => self.sample = text.into(),
             Msg::Suggest => {
                 self.expressions.event = patternscope::logs::suggest_expression(&self.sample)
@@ -173,7 +194,9 @@ impl Component for LogViewer {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let send = ctx.link().callback(|msg: Msg| msg);
         let is_open = !self.panes.is_empty();
+        let is_about_clocks = ctx.props().is_about_clocks;
         let state = FormState {
+            is_about_clocks,
             expressions: &self.expressions,
             sample: &self.sample,
             has_parse_failed: self.has_parse_failed,
@@ -201,8 +224,10 @@ impl Component for LogViewer {
                                 pane.view(&send, at, &self.name(pane.place))
                             }) }
                         </div>
+                        if is_about_clocks { <p>{ clock_example::HINT }</p> }
                         { comparison_lists(&send, &self.comparison()) }
-                        <details class="card" data-test="log-more" open={self.has_parse_failed}>
+                        <details class="card" data-test="log-more"
+                            open={self.has_parse_failed || is_about_clocks}>
                             <summary>{ "Open another log" }</summary>{ form }
                         </details>
                     } else {

@@ -3,6 +3,7 @@
 //! expression fields. A preview shows what the expressions match in the first 64 KiB of a pasted
 //! text.
 
+use super::clock_example;
 use super::msg::{Msg, RegexField};
 use super::regex_preview::Preview;
 use crate::browser::window;
@@ -73,6 +74,8 @@ pub struct FormState<'a> {
     pub has_parse_failed: bool,
     /// Whether there is an earlier log that can be parsed again.
     pub can_reparse: bool,
+    /// Whether the paste field starts with the example of logical clocks.
+    pub is_about_clocks: bool,
 }
 
 /// Returns the text in the paste field of the form whose button was clicked.
@@ -85,7 +88,12 @@ fn pasted_text(click: &MouseEvent) -> Option<String> {
 
 /// The form for opening a log.
 pub fn open_form(send: &Callback<Msg>, state: FormState<'_>) -> Html {
-    let FormState { expressions, sample, has_parse_failed, can_reparse } = state;
+    let FormState { expressions, sample, has_parse_failed, can_reparse, is_about_clocks } = state;
+    let (label, rows, table) = if is_about_clocks {
+        (clock_example::TABLE_HINT, "13", clock_example::TABLE)
+    } else {
+        ("Or paste the log", "6", "")
+    };
     let edited = send.reform(|event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         Msg::Sample(text[..text.floor_char_boundary(SAMPLE_MAX)].to_string())
@@ -131,9 +139,9 @@ pub fn open_form(send: &Callback<Msg>, state: FormState<'_>) -> Html {
                     onclick={send.reform(|_: MouseEvent| Msg::Pasted(EXAMPLE.to_string()))}>
                     { "Show an example" }</button>
             </p>
-            <label class="own">{ "Or paste the log" }
-                <textarea class="mono" rows="6" data-test="log-text" spellcheck="false"
-                    oninput={edited}
+            <label class="own">{ label }
+                <textarea class="mono" {rows} data-test="log-text" spellcheck="false"
+                    defaultvalue={table} oninput={edited}
                     placeholder={"time,host,event,message\n09:00:00,shop,sends order 7,order-7"} />
             </label>
             <p class="row">

@@ -128,7 +128,7 @@ impl LogViewer {
     }
 
     /// Parses for one time slice, and returns whether the view needs to be rendered again.
-    pub(super) fn slice(&mut self) -> bool {
+    pub(super) fn slice(&mut self, ctx: &Context<Self>) -> bool {
         let result = self.job.as_mut().and_then(|job| job.loader.slice());
         let Some(result) = result else { return false };
         let Some(Job { name, replaces, .. }) = self.job.take() else { return false };
@@ -137,6 +137,9 @@ impl LogViewer {
         self.status = match (result, replaces) {
             (Ok(log), _) => {
                 self.show(name, log, replaces);
+                if ctx.props().is_about_clocks {
+                    self.show_clocks();
+                }
                 String::new()
             }
             (Err(why), None) => format!("“{name}” is not shown. {why}"),

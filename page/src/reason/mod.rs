@@ -36,8 +36,10 @@ pub fn Reason(panel: &Panel) -> Html {
                 <button class="button square small bare" aria-label="Close, and show the story"
                     data-test="close-reason" onclick={close}>{ icon("cross") }</button>
                 { entry.as_ref().as_ref().map_or_else(unknown, banner) }
-                <p class="why-moment" role="status" data-test="moment">
-                    { moment(panel, event) }</p>
+                if entry.as_ref().as_ref().is_none_or(Explanation::has_run) {
+                    <p class="why-moment" role="status" data-test="moment">
+                        { moment(panel, event) }</p>
+                }
             </section>
             { announcement(panel) }
             { notes(panel) }
@@ -57,6 +59,9 @@ fn banner(entry: &Explanation) -> Html {
                 { if is_term { "Back to the glossary" } else { "Back to Which pattern when?" } }</a>
             <h2>{ if is_latin { capitalize(entry.title) } else { entry.title.to_string() } }</h2>
             <p>{ &entry.text }</p>
+            if let Some(diagram) = entry.diagram() {
+                <p><a href={UrlContext::Lab.run(diagram)}>{ "See the clocks of a diagram" }</a></p>
+            }
         </>
     }
 }

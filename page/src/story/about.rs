@@ -1,8 +1,12 @@
 //! A pattern's "About" section: its idea, advantages and limits, what the model leaves out, and the
-//! sources. The texts are in each pattern's own `about.rs`.
+//! sources. The advantages and limits are those of its summary, and the other texts are in its
+//! `about.rs`.
 
+use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
-use patternscope::lesson::{Preset, Shows, TradeOff};
+use patternscope::guide::read::Item;
+use patternscope::guide::summary;
+use patternscope::guide::write::{UrlContext, strip_citations};
 use yew::prelude::*;
 
 /// The "About" section.
@@ -17,39 +21,56 @@ pub fn about(panel: &Panel) -> Html {
 
 /// The section without its heading.
 pub fn description(panel: &Panel) -> Html {
-    let declared = &panel.session.declared;
-    let about = declared.about;
-    let claim = |number: u8| -> Option<&Preset> {
-        let mut all = declared.presets.iter();
-        all.find(|preset| preset.shows == Shows::Claim(number))
-    };
-    let trade_off = |is_advantage: bool, trade: &TradeOff| {
-        let see = claim(trade.claim).map(|preset| {
-            let href = super::experiments::href_of(panel, preset);
-            html! { <>{ " " }<a {href} aria-label={format!("See it: {}", preset.title)}>
-            { "See it" }</a></> }
-        });
-        html! {
-            <li class={if is_advantage { "for" } else { "against" }}>
-                { trade.text }{ see.unwrap_or_default() }
-            </li>
-        }
-    };
-    let side = |is_advantage: bool| {
-        let all = about.trade_offs.iter().filter(move |trade| trade.good == is_advantage);
-        html! { <ul class="trades">{ for all.map(|trade| trade_off(is_advantage, trade)) }</ul> }
-    };
+    let about = panel.session.declared.about;
     html! {
         <>
             <p>{ about.idea }</p>
-            <details>
-                <summary>{ "Advantages and limits" }</summary>
-                <h3>{ "Advantages" }</h3>
-                { side(true) }
-                <h3>{ "Limits" }</h3>
-                { side(false) }
-            </details>
+            <ProsAndConsFold pattern={about.name} />
             { omissions_and_sources(panel) }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FoldProps {
+    pattern: &'static str,
+}
+
+/// The fold with the advantages and limits. It loads the guide's texts only when it is opened.
+#[component]
+fn ProsAndConsFold(FoldProps { pattern }: &FoldProps) -> Html {
+    let was_opened = use_state_eq(|| false);
+    let setter = was_opened.setter();
+    html! {
+        <details data-test="about-pros-and-cons" ontoggle={move |_: Event| setter.set(true)}>
+            <summary>{ "Advantages and limits" }</summary>
+            if *was_opened { <Lazy view={LazyView::ProsAndCons(pattern)} /> }
+        </details>
+    }
+}
+
+/// The contents of that fold.
+pub fn pros_and_cons(pattern: &str) -> Html {
+    let line = |class: &'static str, item: &Item<'_>| {
+        html! {
+            <li {class}>
+                { strip_citations(item.part(0)) }
+                if let Some(run) = item.shown.first() {
+                    { " " }<a href={UrlContext::Lab.run(run.link)}>{ "See it" }</a>
+                }
+            </li>
+        }
+    };
+    let list = |kind: &'static str, class: &'static str| {
+        let items = summary::lines(pattern, kind);
+        html! { <ul class="trades">{ for items.iter().map(|item| line(class, item)) }</ul> }
+    };
+    html! {
+        <>
+            <h3>{ "Advantages" }</h3>
+            { list("advantages", "for") }
+            <h3>{ "Limits" }</h3>
+            { list("limits", "against") }
         </>
     }
 }

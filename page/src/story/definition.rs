@@ -21,7 +21,7 @@ pub fn definition(name: &str) -> Html {
     }
 }
 
-/// Returns the URL of the run or the lesson's part that demonstrates `term`.
+/// Returns the URL of the run, the lesson's part or the diagram that demonstrates `term`.
 fn example(term: &Term) -> Option<String> {
-    Some(UrlContext::Lab.run(&explanation(&anchor(term.name))?.runs().next()?))
+    Some(UrlContext::Lab.run(&explanation(&anchor(term.name))?.example()?))
 }

@@ -55,7 +55,7 @@ pub fn ExperimentsFold(&FoldProps { count, is_open }: &FoldProps) -> Html {
 }
 
 /// Returns the address that opens an experiment.
-pub fn href_of(panel: &Panel, preset: &Preset) -> String {
+fn href_of(panel: &Panel, preset: &Preset) -> String {
     let lesson = catalog().get(panel.session.declared.about.name);
     lesson.map(|lesson| href(&experiment_link(lesson, preset))).unwrap_or_default()
 }

@@ -13,8 +13,8 @@ use crate::session::trade_offs::{Excerpt, Side};
 use crate::view::icons::icon;
 use maud::{DOCTYPE, Markup, html};
 
-/// The Content Security Policy of the static pages. Their only scripts are the search and the
-/// choice of colors.
+/// The Content Security Policy of the static pages. Their only scripts are the search, the Print
+/// button and the choice of colors.
 const POLICY: &str = "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; \
     style-src-attr 'unsafe-inline'; img-src 'self' data:; frame-src 'self'; base-uri 'none'; \
     form-action 'none'";
@@ -76,6 +76,7 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
             p.lead { (about.idea) }
             div.summary-top {
                 (summary::heading(catalog, name))
+                (summary::print_button())
                 a.button.primary href=(story_url(name, context)) { "Play the story" }
             }
             div.essentials {
@@ -165,6 +166,7 @@ pub(super) fn render(document: &Document, styles: &[&str], site: Option<&SiteUrl
                 link rel="stylesheet" href="./summary.css";
                 script src="./theme.js" {}
                 script src="./search-button.js" defer {}
+                script src="./print-button.js" defer {}
             }
             body.document {
                 (top_bar())

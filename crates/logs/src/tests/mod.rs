@@ -21,6 +21,7 @@ mod shiviz;
 mod spans;
 mod tables;
 mod times;
+mod timestamps;
 mod wide;
 
 use crate::Execution;

@@ -1,9 +1,15 @@
-//! Shows the details of a log's current event: its line, time, host, text and fields. Has the
-//! button "Show what could have influenced it".
+//! Shows the details of a log's current event: its line, time, host, text and fields, its vector
+//! clock and its Lamport timestamp. Has the button "Show what could have influenced it".
 
 use super::Pane;
 use crate::logs::msg::Msg;
+use patternscope::logs::CLOCKS_MAX;
+use patternscope::logs::timestamps::{lamport_timestamp, vector_clock};
+use patternscope::run::Trace;
 use yew::prelude::*;
+
+/// Maximum number of hosts for which a vector clock also lists the entries that are 0.
+const WHOLE_VECTOR_MAX: usize = 8;
 
 impl Pane {
     /// The details of the current event.
@@ -28,5 +34,44 @@ impl Pane {
                     { "Show what could have influenced it" }</button>
             </p>
         }
+    }
+
+    /// The logical time of the current event. The line is empty if the event has no host.
+    pub(super) fn timestamps(&self) -> Html {
+        let (trace, at) = (&self.execution.trace, self.session.cursor);
+        html! {
+            <p class="told-event" aria-live="polite" data-test="log-clocks"
+                style="min-height:21px">
+                if trace.record(at).node.is_some() {
+                    { "Lamport timestamp " }<b>{ lamport_timestamp(trace, at) }</b>
+                    { " · Vector clock " }{ vector(trace, at) }
+                }
+            </p>
+        }
+    }
+}
+
+/// Renders the vector clock of `event`, followed by the hosts of its entries.
+fn vector(trace: &Trace, event: u32) -> Html {
+    let mut entries = vector_clock(trace, event);
+    let host_count = entries.len();
+    if host_count > WHOLE_VECTOR_MAX {
+        entries.retain(|(_, count)| *count > 0);
+    }
+    let rest = if entries.len() > CLOCKS_MAX {
+        format!(". Only the first {CLOCKS_MAX} of {} entries above 0 are listed", entries.len())
+    } else if entries.len() < host_count {
+        ", and 0 for all other hosts".to_string()
+    } else {
+        String::new()
+    };
+    entries.truncate(CLOCKS_MAX);
+    let counts: Vec<String> = entries.iter().map(|(_, count)| count.to_string()).collect();
+    let hosts: Vec<&str> = entries.iter().map(|(host, _)| trace.name(*host)).collect();
+    html! {
+        <>
+            <b>{ format!("[{}]", counts.join(", ")) }</b>
+            <span class="soft">{ format!(" for {}{rest}", hosts.join(", ")) }</span>
+        </>
     }
 }

@@ -96,6 +96,7 @@ impl Pane {
                 }
                 <div class="row">{ self.search(send, at) }{ self.hosts(send, at) }</div>
                 { self.event(send, at) }
+                { self.timestamps() }
                 <div class="log-panes" style={format!("--high:clamp(340px,{height}px,66vh)")}>
                     <div class="frame"><Lazy view={LazyView::Diagram(props)} /></div>
                     <EventList execution={self.execution.clone()} cursor={self.session.cursor}

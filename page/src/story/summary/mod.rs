@@ -7,7 +7,7 @@ mod answer;
 mod pager;
 mod recap;
 
-use crate::browser::adopt_styles;
+use crate::browser::{adopt_styles, window};
 use crate::context::AppContext;
 use crate::exercise::list::next_exercise;
 use crate::ladder::invitation::invitation;
@@ -48,6 +48,7 @@ pub fn Summary(panel: &Panel) -> Html {
             if is_own_run { { recap.clone() } }
             <div class="summary-top">
                 { raw(summary::heading(catalog, pattern).into_string()) }
+                { print_button() }
                 { pager::pager(catalog, pattern) }
             </div>
             <div class="essentials">
@@ -76,5 +77,16 @@ pub fn Summary(panel: &Panel) -> Html {
                 { raw(sources(&closing(pattern)).into_string()) }
             </section>
         </main>
+    }
+}
+
+fn print_button() -> Html {
+    html! {
+        <button class="button print-button" aria-label="Print" data-test="print"
+            onclick={|_: MouseEvent| drop(window().print())}>
+            <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
+                <path d={summary::PRINT_ICON} /></svg>
+            <span>{ "Print" }</span>
+        </button>
     }
 }

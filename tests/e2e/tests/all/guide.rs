@@ -201,7 +201,9 @@ fn pages_are_read_in_the_lab_and_as_documents() {
     page.wait_text("h1", "Quorum");
     page.wait_at_least(".see", 20);
     assert_eq!(
-        page.count("script:not([src$='search-button.js'], [src$='theme.js'])"),
+        page.count(
+            "script:not([src$='search-button.js'], [src$='print-button.js'], [src$='theme.js'])"
+        ),
         0,
         "it is a document"
     );

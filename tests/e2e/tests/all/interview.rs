@@ -98,7 +98,7 @@ fn questions_are_listed_and_can_be_skipped_or_picked() {
     page.wait_for("[data-test=asked]:focus");
     answer_well(&page);
     page.wait_count("[data-mark=check]", 1);
-    page.wait_text("[data-test=plan]", "1 of 4 questions");
+    page.wait_text("[data-test=plan]", "1 of 5 questions");
     assert_ne!(page.text("[data-test=asked]"), skipped, "a skipped question waits");
     assert_eq!(page.axe(), Vec::<String>::new());
     page.click("[data-question='quorum.choose']");

@@ -54,6 +54,23 @@ fn a_pasted_log_is_drawn_and_its_contradiction_is_reported() {
 }
 
 #[test]
+fn the_glossary_opens_a_diagram_with_clocks_that_a_student_can_replace() {
+    const CLOCKS: &str = "[data-test=log-clocks]";
+    let page = Page::open("#/glossary");
+    page.click("#lamport-clock a");
+    page.wait_text(CLOCKS, "Lamport timestamp 3 · Vector clock [2, 2, 0] for A, B, C");
+    page.wait_count("[data-test=diagram] .clocked", 11);
+    assert_eq!(page.axe(), [""; 0]);
+    page.type_keys("[data-test=log-text]", "D,receives m3,m3\n");
+    page.click("[data-test=log-open]");
+    page.wait_text("[data-test=log-size]", "4 hosts, 12 events");
+    page.exec("document.activeElement.blur()");
+    page.press(Key::End);
+    page.wait_text(CLOCKS, "Lamport timestamp 5 · Vector clock [2, 3, 0, 1] for A, B, C, D");
+    page.assert_no_console_errors();
+}
+
+#[test]
 fn a_table_shows_its_column_mapping_which_can_be_changed() {
     let page = open();
     page.type_keys("[data-test=log-text]", "service,msg,job\nshop,asks,7\nbank,pays,7\n");

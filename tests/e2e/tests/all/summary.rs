@@ -14,7 +14,7 @@ fn two_clicks_lead_from_the_home_page_to_the_answer_and_the_limits() {
     page.click("[data-test=entry-two-phase-commit]");
     page.wait_loaded();
     page.click(TAB);
-    page.wait_text(ANSWER, "How does two-phase commit work?");
+    page.wait_text(ANSWER, "What is two-phase commit, and how does it work?");
     page.wait_for(&format!("{TAB}[aria-current]"));
     assert_eq!(page.link(), "#/two-phase-commit?at=end");
     assert!(page.rect(".cons li").1 < 790.0, "the limits begin on the first screen");
@@ -56,7 +56,7 @@ fn a_sentence_plays_in_place_of_the_picture_or_below_itself() {
         // On a phone, the sentence starts out under the pager.
         page.center("[data-test=sentence-3]");
         page.click("[data-test=sentence-3]");
-        page.wait_for(&format!("{place} .show-scene[data-event='13'] svg"));
+        page.wait_for(&format!("{place} .show-scene[data-event='20'] svg"));
         assert_eq!(page.link(), "#/quorum?at=end");
         assert_eq!(page.axe(), [""; 0]);
         page.click("[data-test=sentence-3]");
@@ -65,7 +65,7 @@ fn a_sentence_plays_in_place_of_the_picture_or_below_itself() {
         page.wait_for("[data-test=open-lesson]");
         page.center("[data-test=open-lesson]");
         page.click("[data-test=open-lesson]");
-        page.wait_event(20);
+        page.wait_event(10);
         page.assert_no_console_errors();
     }
 }
@@ -101,19 +101,52 @@ fn axe_finds_nothing_in_a_summary() {
 }
 
 #[test]
-fn the_essentials_of_every_summary_fit_on_one_sheet() {
+fn the_essentials_of_every_summary_fill_one_sheet() {
     // The printable width of A4 and the printable height of Letter, which are the smaller ones.
     let (width, height) = (703, 965);
     let page = Page::open_sized("#/", width, height);
     page.emulate_print();
-    let printed = "return ['.sentences', '.cons', '.wrong', '.figures', '.summary-pager']
+    let printed = "return ['.sentences', '.cons', '.wrong', '.figures', '.summary-pager',
+        '.print-button']
         .map((css) => document.querySelector(css).checkVisibility())";
     for pattern in crate::patterns() {
         page.visit(&format!("#/{pattern}?at=end"));
         page.wait_text(".on-paper", &pattern);
         page.wait_for(ANSWER);
-        assert_eq!(page.exec(printed), json!([true, true, true, false, false]), "{pattern}");
+        assert_eq!(page.exec(printed), json!([true, true, true, false, false, false]), "{pattern}");
         let (_, top, _, own_height) = page.rect(".essentials");
-        assert!(top + own_height <= f64::from(height), "{pattern}: {top} + {own_height}");
+        let filled = (top + own_height) / f64::from(height);
+        assert!((0.9..=1.0).contains(&filled), "{pattern}: {top} + {own_height}");
     }
+}
+
+/// Clicks Print, and waits until the page has asked the browser for its print dialog.
+fn assert_print_opens_the_dialog(page: &Page) {
+    page.wait_for("[data-test=print]:not([hidden])");
+    page.exec("window.print = () => { window.isPrinted = true; }");
+    page.click("[data-test=print]");
+    page.wait_until("the print dialog", "window.isPrinted");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_print_button_works_in_the_lab() {
+    assert_print_opens_the_dialog(&Page::open("#/caching?at=end"));
+}
+
+#[test]
+fn the_print_button_works_on_a_static_page() {
+    assert_print_opens_the_dialog(&Page::open("caching.html"));
+}
+
+#[test]
+fn the_fold_about_a_pattern_has_the_advantages_of_its_summary() {
+    let page = Page::open("#/caching?at=end");
+    page.click("[data-test=to-experiments]");
+    page.click("details[data-test=about] > summary");
+    page.click("[data-test=about-pros-and-cons] > summary");
+    page.wait_text(".trades .for", "A cache hit is answered from memory");
+    page.click(".trades .for a");
+    page.wait_event(24);
+    page.assert_no_console_errors();
 }

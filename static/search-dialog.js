@@ -4,14 +4,14 @@
 // Takes over this module's query string, which differs on each retry of a failed download.
 const matching = import(`./search-match.js${new URL(import.meta.url).search}`);
 
-/** @typedef {import('./search-match.js').Entry} Entry */
-/** @typedef {import('./search-match.js').Result} Result */
-/** @typedef {import('./search-match.js').Matches} Matches */
+/** @typedef {import('./search-corpus.js').Entry} Entry */
+/** @typedef {import('./search-rules.js').Result} Result */
+/** @typedef {import('./search-words.js').Matches} Matches */
 
 const GROUPS = {
   missing: 'Not covered', term: 'Glossary', pattern: 'Patterns', summary: 'Summaries', part: 'Story parts',
   experiment: 'Experiments', exercise: 'Exercises', question: 'Interview', guide: 'Guide',
-  challenge: 'Write it yourself', scene: 'In a scene',
+  comparison: 'Comparisons', code: 'Pseudocode', challenge: 'Write it yourself', scene: 'In a scene',
 };
 // Number of results that a group shows before "Show more".
 const GROUP_SIZE = 2;
@@ -151,6 +151,12 @@ function addResult(group, { entry, passage }, query) {
   addText(text, ['term', 'missing'].includes(entry.kind) ? passage : snippet(passage, query), query);
 }
 
+/** @type {(first: Result) => string} */
+function describeGuess({ entry, lacks, isSuggestion }) {
+  if (isSuggestion) return `${entry.title} is only a guess. Try fewer or other words.`;
+  return `The first result leaves out ${new Intl.ListFormat('en').format(lacks.map((word) => `“${word}”`))}.`;
+}
+
 /** Shows the results for the input. Without any, lists the patterns. */
 function render() {
   const text = input.value.trim();
@@ -167,7 +173,7 @@ function render() {
     if (!isWhole) addOption(group, 'div', { class: 'search-more' }).append(`Show ${own.length - GROUP_SIZE} more`);
   }
   say(text && results.length === 0 ? `Nothing matches “${text}”. Try fewer words, or choose a pattern.` : '');
-  if (omitted) say(`Nothing matches all of “${text}”. These results leave out “${omitted}”.`);
+  if (omitted.length > 0) say(`Nothing matches all of “${text}”. ${describeGuess(results[0])}`);
   else if (results.length > 0) status.textContent = `${results.length} ${results.length === 1 ? 'result' : 'results'}`;
   list.hidden = false;
   list.scrollTop = 0;

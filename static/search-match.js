@@ -1,247 +1,159 @@
-// Searches the index that src/guide/search.rs builds. Matching ignores case, accents, punctuation
-// and endings. A word also matches as a prefix, and an unknown word may have one typo, or two if
-// it is long.
-//
-// A result has every word of the query, except for two: the page that the query's topic points to,
-// and that page's summary or questions, if the query asks for them. Without any result, the search
-// leaves out one word.
+// Searches the index that src/guide/search.rs builds. search-rules.js ranks its entries. This file
+// adds the results that need not have the query's words: the page that a use case points to, the
+// topics that the lab does not teach, and what a cue asks for. If no result has all the words, it
+// reports the missing ones.
+
+// Takes over this module's query string, which differs on each retry of a failed download.
+const { search } = new URL(import.meta.url);
+const [matching, { Corpus, isAbout, ownerOf }, { BY_NAME_ONLY, KIND_BONUS, RULE, byRank, rateAll, sum }] =
+  await Promise.all(['words', 'corpus', 'rules'].map((name) => import(`./search-${name}.js${search}`)));
+const {
+  QUALITY, asName, contains, essential, hasPhrase, isEssential, quality, startOf, stemsOf, withAlike, withoutFillers,
+  wordsOf,
+} = matching;
+export const { highlight, snippet } = matching;
 
 /**
- * @typedef {object} Entry
- * @property {string} kind A key of KIND_BONUS.
- * @property {string} title
- * @property {string} place Where the entry belongs, such as its pattern. May be empty.
- * @property {string[]} keywords Other names, which count almost as much as the title.
- * @property {string[]} [topics] Use cases, symptoms and products. A query may have further words.
- * @property {string[]} [cues] Phrases that ask for this entry, once the query has named its lesson.
- * @property {string[]} passages Texts. The words of a query must not be spread over several.
- * @property {string} link A link without `#`.
- *
- * @typedef {object} Result
- * @property {Entry} entry
- * @property {number} score
- * @property {string} passage The passage that matches best.
- * @property {boolean} [isHeading] Whether the title or a keyword has the query as a phrase.
+ * @typedef {import('./search-words.js').Matches} Matches
+ * @typedef {import('./search-corpus.js').Document} Document
+ * @typedef {import('./search-corpus.js').Query} Query
+ * @typedef {import('./search-rules.js').Result} Result
  *
  * @typedef {object} Found
  * @property {Result[]} results The best one first.
  * @property {Matches[]} query
- * @property {string} [omitted] The word that the search had to leave out.
- *
- * @typedef {Map<string, number>} Matches The stems that a query word matches, with a quality up to 1.
+ * @property {string[]} [omitted] The words that the first result lacks, unless a result has them all.
  */
 
-const KIND_BONUS = {
-  missing: 1000, term: 4, pattern: 3, part: 1.5, question: 1, exercise: 0.5, experiment: 0.5, guide: 0,
-  summary: 0.5, challenge: -8, scene: -7,
-};
 const SHOWN = ['part', 'experiment', 'scene'];
-const WEIGHT = { title: 10, keyword: 8, passage: 3, place: 2, name: 30, phrase: 3 };
-const QUALITY = { exact: 1, ending: 0.85, prefix: 0.6, typo: 0.8, twoTypos: 0.5, alike: 0.7 };
-// A page that the topic points to outranks mentions in a passage, but not a title with every word.
-const SCORE = { topic: 9.5, cue: 25, belowTopic: 9 };
 // Evidence for a page: of a word in one of its whole topics, of a word in any of them, of a word in
 // its lesson's texts, and the least sum that counts.
 const EVIDENCE = { phrase: 1.5, topic: 0.6, text: 1, least: 0.75 };
-// Shorter words are one typo, or two, away from too many others.
-const TYPO_LENGTH_MIN = 4;
-const TWO_TYPOS_LENGTH_MIN = 8;
-const SNIPPET_LENGTH = 150;
-const WORD = /[\p{L}\p{M}\p{N}]+/gu;
-const FILLERS = new Set(`a about an and are be between can compare comparison define definition difference do does
-  example explain explained for how i if in is it me meaning my of or our s should that the their they to tutorial
-  versus vs we what when why with`.split(/\s+/));
 // Beside a cue, these words name no lesson.
-const GENERAL = new Set('all design distributed pattern patterns quick system systems'.split(' '));
-// In a symptom, the words of a group stand for each other.
-const ALIKE = [
-  'node server machine instance host', 'crash crashed die died dead fail failed down', 'stale old outdated',
-  'twice duplicate duplicated double again', 'lost lose disappear disappeared vanish vanished missing',
-  'database db', 'leader primary master', 'replica follower secondary slave', 'write update save edit change',
-  'reload refresh', 'message event', 'stuck blocked hang frozen', 'multiple several many', 'big large huge',
-].map((group) => group.split(' '));
+const UNSPECIFIC = new Set('all design distributed quick system systems'.split(' '));
 
-/** @type {(word: string) => string} */
-const fold = (word) => word.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/φ/g, 'phi');
+/** @type {(document: Document, rule: number, lacks: string[]) => Result} */
+const resultOf = ({ entry }, rule, lacks) =>
+  ({ entry, rule, score: KIND_BONUS[entry.kind], passage: entry.passages[0], lacks });
 
-/** @type {(word: string) => string} */
-const singular = (word) =>
-  word.length < 4 ? word : word.replace(/ies$/, 'y').replace(/(ss|sh|x|tch)es$/, '$1').replace(/([^s])s$/, '$1');
+/** @type {(page: Document) => string[][]} */
+const phrasesOf = ({ products, topics }) => [...products, ...topics];
 
 /**
- * Returns what "charge", "charged" and "charging" have in common.
- * @type {(stem: string) => string}
+ * Returns whether the query is a longer name with one wrong word, as in "two face commit".
+ * @type {(query: Matches[], name: string[]) => boolean}
  */
-const root = (stem) => stem.replace(/(?<=...)(ing|ed|e)$/, '').replace(/(.)\1$/, '$1');
-
-/** @type {(text: string) => string[]} */
-const wordsOf = (text) => (text.match(WORD) ?? []).map(fold);
-
-/** @type {(text: string) => string[]} */
-const stemsOf = (text) => wordsOf(text).map(singular);
+const isOneWordApart = (query, name) =>
+  name.length > 2 && name.length === query.length && name.filter((stem, at) => !query[at].has(stem)).length === 1;
 
 /**
- * Returns whether `edits` insertions, deletions, substitutions or transpositions turn `a` into `b`.
- * @type {(a: string, b: string, edits: number) => boolean}
+ * Sorts the results, and keeps the first one of each entry.
+ * @type {(results: Result[]) => Result[]}
  */
-function isWithinEdits(a, b, edits) {
-  if (a === b) return true;
-  if (edits === 0 || Math.abs(a.length - b.length) > edits) return false;
-  let at = 0;
-  while (at < a.length && a[at] === b[at]) at += 1;
-  const isNearAfter = (inA, inB) => isWithinEdits(a.slice(at + inA), b.slice(at + inB), edits - 1);
-  const isSwapped = a[at] === b[at + 1] && a[at + 1] === b[at] && isNearAfter(2, 2);
-  return isNearAfter(1, 1) || isNearAfter(1, 0) || isNearAfter(0, 1) || isSwapped;
+function ranked(results) {
+  const seen = new Set();
+  return results.sort(byRank).filter(({ entry }) => !seen.has(entry) && seen.add(entry));
 }
 
 /**
- * Returns the name of the lesson or page that an entry belongs to.
- * @type {(entry: Entry) => string}
+ * Returns the best of the entries that lack some words, and those that lack the same ones. They must
+ * belong to the lesson that the query names. Otherwise they need half of its words, and must belong
+ * to the suggested `page`, if there is one.
+ * @type {(partial: Result[], query: Query, page: Result | undefined) => Result[]}
  */
-const ownerOf = ({ link }) => (link.match(/[?&](?:question|topic)=([^.&]+)/) ?? link.match(/([^/?]+)/))[1];
-
-/** @type {(matches: Matches, stems: string[]) => number} */
-const quality = (matches, stems) => stems.reduce((best, stem) => Math.max(best, matches.get(stem) ?? 0), 0);
-
-/** @type {(query: Matches[], stems: string[]) => boolean} */
-const hasPhrase = (query, stems) =>
-  stems.some((_, start) => query.every((matches, at) => matches.has(stems[start + at])));
-
-/** @type {(stems: string[]) => string[]} */
-function withoutFillers(stems) {
-  const rest = stems.filter((stem) => !FILLERS.has(stem));
-  return rest.length > 0 ? rest : stems;
+function closest(partial, query, page) {
+  const lessonWords = query.lessons.flat().map((at) => query.words[at]);
+  const isClose = ({ entry, lacks }) => {
+    const kept = query.words.filter((word) => !lacks.includes(word));
+    // A single letter, such as a node's name, is too little to go on.
+    if (BY_NAME_ONLY.includes(entry.kind) || kept.join('').length < 2) return false;
+    if (lessonWords.length > 0) return lessonWords.some((word) => kept.includes(word));
+    if (page && (ownerOf(entry) !== ownerOf(page.entry) || lacks.length > page.lacks.length)) return false;
+    return kept.length >= lacks.length;
+  };
+  const close = partial.filter(isClose).sort(byRank);
+  return close.filter(({ lacks }) => lacks.every((word) => close[0].lacks.includes(word)));
 }
 
 export class Index {
-  /** @param {Entry[]} entries */
+  /** @param {import('./search-corpus.js').Entry[]} entries */
   constructor(entries) {
     this.entries = entries;
-    /** @type {Map<string, string>} The stem of every word in the index. */
-    this.vocabulary = new Map();
-    const read = (text) => {
-      const words = wordsOf(text);
-      for (const word of words) if (!this.vocabulary.has(word)) this.vocabulary.set(word, singular(word));
-      return words.map((word) => this.vocabulary.get(word));
-    };
-    const name = (text) => withoutFillers(wordsOf(text)).map(singular);
-    this.documents = entries.map((entry) => ({
-      entry,
-      owner: ownerOf(entry),
-      title: read(entry.title),
-      names: [entry.title, ...entry.keywords].map(name),
-      keywords: entry.keywords.flatMap(read),
-      topics: (entry.topics ?? []).map((text) => withoutFillers(wordsOf(text))).map((words) => read(words.join(' '))),
-      cues: (entry.cues ?? []).map(wordsOf),
-      place: read(entry.place),
-      passages: entry.passages.map(read),
-    }));
-    this.pages = this.documents.filter(({ topics }) => topics.length > 0);
-    /** @type {Map<string, string[]>} For each stem, the owner of every entry that has it. */
-    this.owners = new Map();
-    for (const { owner, title, keywords, passages } of this.documents) {
-      for (const stem of new Set([title, keywords, ...passages].flat())) {
-        if (!this.owners.has(stem)) this.owners.set(stem, []);
-        this.owners.get(stem).push(owner);
-      }
-    }
+    this.corpus = new Corpus(entries);
+    this.pages = this.corpus.documents.filter(({ topics }) => topics.length > 0);
   }
 
-  /** @type {(word: string) => Matches} */
-  #matches(word) {
-    const [found, own] = [new Map(), singular(word)];
-    const ownRoot = root(own);
-    for (const [known, stem] of this.vocabulary) {
-      if (stem === own) found.set(stem, QUALITY.exact);
-      else if (stem.startsWith(ownRoot) && root(stem) === ownRoot) found.set(stem, QUALITY.ending);
-      else if (known.startsWith(word) && !found.has(stem)) found.set(stem, QUALITY.prefix);
-    }
-    // A short word that is complete, such as "cap" or "R", is not meant as a prefix.
-    if (found.has(own) && word.length < TYPO_LENGTH_MIN) return new Map([[own, QUALITY.exact]]);
-    if (found.has(own) || word.length < TYPO_LENGTH_MIN) return found;
-    const typo = found.size > 0 ? QUALITY.prefix / 2 : QUALITY.typo;
-    if (found.size > 0 && word.length === TYPO_LENGTH_MIN) return found;
-    for (const [known, stem] of this.vocabulary) {
-      const isNear = isWithinEdits(word, known, 1) || isWithinEdits(own, stem, 1);
-      if (isNear && !found.has(stem)) found.set(stem, typo);
-    }
-    if (found.size > 0 || word.length < TWO_TYPOS_LENGTH_MIN) return found;
-    for (const [known, stem] of this.vocabulary) {
-      if (known[0] === word[0] && isWithinEdits(word, known, 2)) found.set(stem, QUALITY.twoTypos);
-    }
-    return found;
-  }
-
-  /** @type {(text: string) => Found} */
+  /** @type {(text: string) => Required<Found>} */
   search(text) {
     const typed = wordsOf(text);
-    const words = withoutFillers(typed);
-    let found = this.#find(words);
-    if (!found.results.some(({ isHeading }) => isHeading)) found = this.#respaced(words, found);
-    const cued = this.#cued(typed);
-    const others = found.results.filter(({ entry }) => !cued.some((result) => result.entry === entry));
-    const results = [...cued, ...others].sort(byScore);
-    return results.length > 0 ? { ...found, results } : this.#withoutOne(words) ?? found;
+    const found = this.#respaced(typed, this.#find(typed));
+    const results = ranked([...this.#cued(typed), ...found.results]);
+    const isGuess = results.length > 0 && results.every(({ lacks }) => lacks.length > 0);
+    return { results, query: found.query, omitted: isGuess ? results[0].lacks : [] };
+  }
+
+  /** @type {(typed: string[]) => Found} */
+  #find(typed) {
+    const query = this.corpus.parse(typed);
+    if (query.words.length === 0) return { results: [], query: [] };
+    const rated = rateAll(this.corpus, query);
+    const results = rated.filter(({ rule }) => rule !== RULE.partial);
+    const page = this.#byTopic(query);
+    results.push(...this.#untaught(query, results));
+    if (page) results.push(page);
+    if (!results.some(({ rule, lacks }) => rule <= RULE.passage && lacks.length === 0)) {
+      results.push(...closest(rated.filter(({ rule }) => rule === RULE.partial), query, page));
+    }
+    return { results: ranked(results), query: query.loose };
   }
 
   /**
-   * Finds the entries that have all `words`, and the page that they point to.
-   * @type {(words: string[]) => Found}
+   * Returns the topics that the query names and the lab does not teach.
+   * @type {(query: Query, others: Result[]) => Result[]}
    */
-  #find(words) {
-    const query = words.map((word) => this.#matches(word));
-    const rated = this.documents.map((document) => rate(document, query)).filter(Boolean);
-    // What the lab shows under this very name comes before a topic that it does not teach.
-    if (rated.some(({ entry, isHeading }) => isHeading && SHOWN.includes(entry.kind))) {
-      for (const result of rated) if (result.entry.kind === 'missing') result.score = -Infinity;
-    }
-    for (const result of rated) {
-      if (result.entry.kind === 'missing' && this.#namesOtherPattern(query, result.entry)) {
-        result.score = Math.min(result.score, SCORE.belowTopic);
+  #untaught({ words, literal }, others) {
+    // What the lab shows under this very name comes first.
+    const isShown = others.some(({ entry }) => SHOWN.includes(entry.kind)
+      && [entry.title, ...entry.keywords].some((name) => hasPhrase(literal, stemsOf(name))));
+    return this.corpus.documents.filter(({ entry }) => entry.kind === 'missing').flatMap((missing) => {
+      const [, ...names] = missing.names;
+      if (!names.some((name) => contains(literal, name))) {
+        // A part of the main name, such as "circuit", puts the topic after all other results.
+        return literal.every((matches) => quality(matches, names[0]) > 0) ? [resultOf(missing, RULE.last, [])] : [];
       }
-    }
-    const results = [...rated, ...this.#byTopic(query)].sort(byScore);
-    const best = new Map([...results].reverse().map((result) => [result.entry, result]));
-    return { results: results.filter((result) => best.get(result.entry) === result), query };
-  }
-
-  /**
-   * Returns whether the query's words beside a missing topic name a pattern other than its nearest
-   * one, as in "zookeeper lock".
-   * @type {(query: Matches[], missing: Entry) => boolean}
-   */
-  #namesOtherPattern(query, missing) {
-    const own = missing.keywords.flatMap(stemsOf);
-    const rest = query.filter((matches) => quality(matches, own) === 0);
-    const others = this.pages.filter(({ entry, owner }) => entry.kind === 'pattern' && owner !== ownerOf(missing));
-    return others.some(({ topics, names }) => [...topics, ...names].some((name) => asName(rest, name) >= QUALITY.ending));
-  }
-
-  /**
-   * Returns what `words` find if their typo is a space too many, or a missing one, or else `found`.
-   * @type {(words: string[], found: Found) => Found}
-   */
-  #respaced(words, found) {
-    const joined = words.join('');
-    const isKnown = (word) => word.length > 1 && this.vocabulary.has(word);
-    const halves = [...joined].map((_, at) => [joined.slice(0, at), joined.slice(at)]);
-    const split = halves.find((pair) => pair.every(isKnown));
-    const other = this.#find(words.length === 1 && split ? split : [joined].filter(Boolean));
-    return found.results.length === 0 || other.results[0]?.isHeading ? other : found;
-  }
-
-  /**
-   * Leaves out the word without which the best result is found.
-   * @type {(words: string[]) => Found | undefined}
-   */
-  #withoutOne(words) {
-    const attempts = words.flatMap((omitted, at) => {
-      const rest = words.filter((_, other) => other !== at);
-      // A single letter, such as a node's name, is too little to go on.
-      return rest.join('').length > 1 ? [{ ...this.#find(rest), omitted }] : [];
+      const rest = [...words.keys()].filter((at) => quality(literal[at], names.flat()) === 0);
+      const pattern = this.#otherPattern(rest.map((at) => literal[at]), missing);
+      if (!isShown && !pattern) return [resultOf(missing, RULE.untaught, [])];
+      const last = resultOf(missing, RULE.last, rest.map((at) => words[at]));
+      return pattern ? [resultOf(pattern, RULE.passage, words.filter((_, at) => !rest.includes(at))), last] : [last];
     });
-    const found = attempts.filter(({ results }) => results.length > 0);
-    return found.sort((a, b) => byScore(a.results[0], b.results[0]))[0];
+  }
+
+  /**
+   * Returns the pattern that the words beside a missing topic name, unless it is that topic's nearest
+   * one, as in "zookeeper lock".
+   * @type {(rest: Matches[], missing: Document) => Document | undefined}
+   */
+  #otherPattern(rest, missing) {
+    const others = this.pages.filter(({ entry, owner }) => entry.kind === 'pattern' && owner !== missing.owner);
+    return others.find((page) => [...phrasesOf(page), ...page.names].some((name) => asName(rest, name) >= QUALITY.ending));
+  }
+
+  /**
+   * Returns what the words find if their typo is a space too many, or a missing one, or else `found`.
+   * @type {(typed: string[], found: Found) => Found}
+   */
+  #respaced(typed, found) {
+    const ruleOf = ({ results }) => results[0]?.rule ?? Infinity;
+    if (ruleOf(found) <= RULE.named) return found;
+    const words = essential(typed);
+    const isKnown = (word) => word.length > 1 && this.corpus.vocabulary.has(word);
+    const halves = (word) => [...word].map((_, at) => [word.slice(0, at), word.slice(at)]);
+    const split = words.flatMap((word) => (isKnown(word) ? word : halves(word).find((pair) => pair.every(isKnown)) ?? word));
+    const joined = words.slice(1).map((word, at) => [...words.slice(0, at), words[at] + word, ...words.slice(at + 2)]);
+    const others = [split, [words.join('')], ...joined].filter((it) => it.length !== words.length && it.every(isKnown));
+    const isBetter = (other) => ruleOf(other) <= RULE.heading && ruleOf(other) < ruleOf(found);
+    return others.map((it) => this.#find(it)).find(isBetter) ?? found;
   }
 
   /**
@@ -250,41 +162,61 @@ export class Index {
    * @type {(typed: string[]) => Result[]}
    */
   #cued(typed) {
-    const asked = this.documents.filter(({ cues }) => cues.some((cue) => startOf(cue, typed) >= 0));
+    const asked = this.corpus.documents.filter(({ cues }) => cues.some((cue) => startOf(cue, typed) >= 0));
+    if (asked.length === 0) return [];
     const isInCue = (at) => asked.some(({ cues }) => cues.some((cue) => {
       const start = startOf(cue, typed);
       return start >= 0 && at >= start && at < start + cue.length;
     }));
-    const rest = typed.filter((word, at) => !isInCue(at) && !FILLERS.has(word) && !GENERAL.has(word));
-    const isAsked = ({ entry }) => asked.some(({ owner }) => owner === ownerOf(entry));
-    const subject = asked.length > 0 && this.#find(rest).results.find((result) => result.score >= SCORE.topic);
-    if (subject && !isAsked(subject)) return [];
-    const own = asked.filter(({ owner }) => !subject || owner === ownerOf(subject.entry));
-    const score = subject || rest.length === 0 ? SCORE.cue : SCORE.belowTopic;
-    return own.map(({ entry }) => ({ entry, score, passage: entry.passages[0] }));
+    const subjectOf = (words) => this.#find(words).results.find(({ rule }) => rule <= RULE.topic)?.entry;
+    const beside = typed.filter((word, at) => !isInCue(at) && isEssential(word));
+    // "System design" has questions of its own, but no summary.
+    const page = subjectOf(beside);
+    const named = asked.find(({ entry }) => entry === page && entry.kind === 'guide');
+    if (named) return [resultOf(named, RULE.cued, [])];
+    const rest = beside.filter((word) => !UNSPECIFIC.has(word));
+    const subject = subjectOf(rest);
+    if (!subject) return asked.map((document) => resultOf(document, rest.length === 0 ? RULE.namedInLesson : RULE.last, rest));
+    // A lesson's summary is not about each of its terms, as in "saga drawbacks".
+    const isWholeLesson = ['pattern', 'guide'].includes(subject.kind) || this.corpus.parse(rest).own.length === 0;
+    const own = asked.filter(({ owner }) => owner === ownerOf(subject));
+    return own.map((document) => resultOf(document, isWholeLesson ? RULE.cued : RULE.passage, []));
   }
 
   /**
    * Returns the page for which the query has the most evidence, if that is enough.
-   * @type {(query: Matches[]) => Result[]}
+   * @type {(query: Query) => Result | undefined}
    */
   #byTopic(query) {
-    const mentions = query.map((matches) => this.#mentions(matches));
-    const loose = query.map(withAlike);
-    const weigh = ({ entry, owner, topics, names }) => {
-      const isNamed = (stems) => namesTopic(loose, stems);
-      const whole = [...topics.filter(isNamed), ...names.filter((it) => isNamed(it) || isOneWordApart(query, it))];
-      const evidence = loose.map((matches, at) => {
-        const inPhrases = whole.map((stems) => quality(matches, stems) * Math.sqrt(stems.length));
-        return EVIDENCE.phrase * Math.max(0, ...inPhrases) + (mentions[at].get(owner) ?? 0);
+    // A topic keeps its general words, as in "practice problems".
+    const typed = withoutFillers(query.typed).map((word) => withAlike(this.corpus.vocabulary.matches(word)));
+    const hints = query.literal.map((matches) => this.#mentions(matches));
+    const weigh = (page) => {
+      const phrases = phrasesOf(page).filter((stems) => contains(typed, stems));
+      const names = page.names.filter((stems) => contains(query.loose, stems) || isOneWordApart(query.literal, stems));
+      const evidence = query.loose.map((matches, at) => {
+        const inPhrases = [...phrases, ...names].map((stems) => quality(matches, stems) * Math.sqrt(stems.length));
+        return EVIDENCE.phrase * Math.max(0, ...inPhrases) + (hints[at].get(page.owner) ?? 0);
       });
-      const named = topics.filter((stems) => whole.includes(stems)).map((stems) => asName(query, stems));
-      return { entry, exactness: Math.max(0, ...named), evidence: evidence.reduce((a, b) => a + b, 0) };
+      const merit = Math.max(0, ...phrases.flatMap((stems) => [asName(typed, stems), asName(query.loose, stems)]));
+      return { page, merit, evidence: sum(evidence) };
     };
-    const [best] = this.pages.map(weigh).sort((a, b) => b.exactness - a.exactness || b.evidence - a.evidence);
-    if (!best || best.evidence < EVIDENCE.least) return [];
-    const { entry, exactness } = best;
-    return [{ entry, score: SCORE.topic + WEIGHT.name * exactness, passage: entry.passages[0], isHeading: exactness > 0 }];
+    const meant = this.pages.map(weigh).filter(({ page, merit }) => merit > 0 || isAbout(query, page.owner));
+    const [best] = meant.sort((a, b) => b.merit - a.merit || b.evidence - a.evidence);
+    if (!best || best.evidence < EVIDENCE.least) return undefined;
+    const { page, merit } = best;
+    const stems = [...phrasesOf(page), ...page.names].flat();
+    const result = resultOf(page, RULE.suggested, query.words.filter((_, at) => quality(query.loose[at], stems) === 0));
+    // "What is 2PC" asks for more than the story's first page.
+    const isAsked = query.lessons.length > 0 && query.typed.length > query.words.length;
+    if (merit > 0) return { ...result, rule: isAsked ? RULE.namedInLesson : RULE.named, merit };
+    const isMisspelled = result.lacks.length === 1 && page.names.some((name) => isOneWordApart(query.literal, name));
+    if (isMisspelled) return { ...result, rule: RULE.heading };
+    // Beside a lesson's name, the other words ask for a place in that lesson.
+    if (query.lessons.length > 0) return { ...result, isSuggestion: true };
+    const useCase = Math.max(0, ...page.topics.filter((it) => contains(typed, it)).map((it) => it.length));
+    if (useCase > 0) return { ...result, rule: RULE.term, merit: useCase };
+    return result.lacks.length === 0 ? { ...result, rule: RULE.topic } : { ...result, isSuggestion: true };
   }
 
   /**
@@ -299,112 +231,11 @@ export class Index {
     };
     const best = Math.max(0, ...matches.values());
     const stems = [...matches.keys()].filter((stem) => matches.get(stem) >= Math.min(best, QUALITY.ending));
-    const pages = this.pages.filter(({ topics }) => topics.flat().some((stem) => stems.includes(stem)));
+    const pages = this.pages.filter((page) => phrasesOf(page).flat().some((stem) => stems.includes(stem)));
     share(pages.map(({ owner }) => owner), best * EVIDENCE.topic / pages.length);
-    const owners = stems.flatMap((stem) => this.owners.get(stem) ?? []);
+    const owners = stems.flatMap((stem) => this.corpus.owners.get(stem) ?? []);
     // One or two mentions may be chance.
     share(owners, best * EVIDENCE.text / (owners.length + 2));
     return evidence;
   }
-}
-
-/** @type {(a: Result, b: Result) => number} */
-const byScore = (a, b) => b.score - a.score;
-
-/**
- * Returns how well the query matches a name, or 0 unless both have the same words.
- * @type {(query: Matches[], name: string[]) => number}
- */
-const asName = (query, name) =>
-  name.length === query.length ? Math.min(...query.map((matches) => quality(matches, name))) : 0;
-
-/**
- * Returns whether the query is a longer name with one wrong word, as in "two face commit".
- * @type {(query: Matches[], name: string[]) => boolean}
- */
-const isOneWordApart = (query, name) =>
-  name.length > 2 && name.length === query.length && name.filter((stem, at) => !query[at].has(stem)).length === 1;
-
-/** @type {(matches: Matches) => Matches} */
-function withAlike(matches) {
-  const groups = ALIKE.filter((group) => quality(matches, group) >= QUALITY.ending);
-  return new Map([...groups.flat().map((stem) => [stem, QUALITY.alike]), ...matches]);
-}
-
-/**
- * Returns the index in `words` at which `cue` starts, or -1. A long word may have a typo.
- * @type {(cue: string[], words: string[]) => number}
- */
-const startOf = (cue, words) => words.findIndex((_, start) => cue.every((word, at) =>
-  isWithinEdits(word, words[start + at] ?? '', word.length < TWO_TYPOS_LENGTH_MIN ? 0 : 1)));
-
-/**
- * Scores one entry. Returns null unless every word of the query matches.
- * @type {(document: Index['documents'][number], query: Matches[]) => Result | null}
- */
-function rate({ entry, title, names, keywords, place, passages }, query) {
-  if (query.length === 0) return null;
-  const bonus = KIND_BONUS[entry.kind];
-  if (entry.kind === 'missing') {
-    const isNamed = names.slice(1).some((name) => namesTopic(query, name));
-    // A part of the main name, such as "circuit", puts the topic after all other results.
-    const isBegun = query.every((matches) => quality(matches, names[1]) > 0);
-    return isNamed || isBegun ? { entry, score: isNamed ? bonus : 0, passage: entry.passages[0] } : null;
-  }
-  // A label is found by its own words. Its passage only says where it is drawn.
-  if (entry.kind === 'scene' && query.some((matches) => quality(matches, [...title, ...keywords]) === 0)) return null;
-  const inHeading = query.map((matches) => Math.max(
-    WEIGHT.title * quality(matches, title),
-    WEIGHT.keyword * quality(matches, keywords),
-    WEIGHT.place * quality(matches, place),
-  ));
-  let best = null;
-  passages.forEach((stems, at) => {
-    const inPassage = query.map((matches) => WEIGHT.passage * quality(matches, stems));
-    const scores = inPassage.map((score, word) => score + inHeading[word]);
-    if (scores.includes(0)) return;
-    const isPhrase = query.length > 1 && (hasPhrase(query, stems) || hasPhrase(query, title));
-    const score = scores.reduce((a, b) => a + b) / query.length + (isPhrase ? WEIGHT.phrase : 0);
-    if (!best || score > best.score) best = { entry, score, passage: entry.passages[at] };
-  });
-  if (!best) return null;
-  const named = Math.max(...names.map((name, at) => asName(query, name) * (at === 0 ? 1 : 0.8)));
-  const isHeading = names.some((name) => hasPhrase(query, name));
-  return { ...best, isHeading, score: best.score + bonus + WEIGHT.name * named };
-}
-
-/**
- * Returns whether the query contains all words of a topic's name. The first must be complete, so
- * that the first letters of another word do not announce a missing topic.
- * @type {(query: Matches[], name: string[]) => boolean}
- */
-const namesTopic = (query, name) => name.every((stem, at) =>
-  query.some((matches) => matches.has(stem) && (at > 0 || matches.get(stem) > QUALITY.prefix || matches.size === 1)));
-
-/**
- * Splits `text` into pieces, and says for each whether it matches the query.
- * @type {(text: string, query: Matches[]) => [string, boolean][]}
- */
-export function highlight(text, query) {
-  const pieces = [];
-  let end = 0;
-  for (const { 0: word, index } of text.matchAll(WORD)) {
-    if (!query.some((matches) => matches.has(singular(fold(word))))) continue;
-    const gap = text.slice(end, index);
-    end = index + word.length;
-    if (pieces.length > 0 && /^[ -]$/.test(gap)) pieces.at(-1)[0] += gap + word;
-    else pieces.push([gap, false], [word, true]);
-  }
-  return [...pieces, [text.slice(end), false]];
-}
-
-/**
- * Returns a short passage whole, and of a long one the sentence with the most matches.
- * @type {(passage: string, query: Matches[]) => string}
- */
-export function snippet(passage, query) {
-  if (passage.length <= SNIPPET_LENGTH) return passage;
-  const count = (sentence) => query.filter((matches) => quality(matches, stemsOf(sentence)) > 0).length;
-  const sentences = passage.split(/(?<=[.?!]”?) (?=[A-Z“φ])/);
-  return sentences.reduce((best, sentence) => (count(sentence) > count(best) ? sentence : best));
 }

@@ -12,21 +12,24 @@
 //!
 //! - `# synonym`: the field's terms for what the lab calls otherwise. A piece of the titles that
 //!   they find follows, and then the pattern of those titles.
-//! - `# topics NAME`: the industries, use cases, symptoms, products and abbreviations of a pattern
-//!   or a page. A product has only one pattern.
-//! - `# cues KIND`: the words that ask for a pattern's `summary` or its interview `questions`.
+//! - `# names NAME`: the abbreviations and products of a pattern. Beside other words, they stand
+//!   for the pattern, as its title does. A product has only one pattern.
+//! - `# topics NAME`: the industries, use cases and symptoms of a pattern or a page.
+//! - `# cues KIND`: the words that ask for a pattern's `story`, `summary`, interview `questions`
+//!   or `pseudocode`.
 
 mod labels;
+mod pseudocode;
 
 use super::header::FOR_TEACHERS;
 use super::home::entries;
-use super::interview::{Place, questions_of};
-use super::read::{Section, sections};
+use super::interview::{Place, Question, questions_of};
+use super::read::{Item, sections};
 use super::reasons::{self, Explanation};
 use super::recap::part_link;
 use super::text_lessons::{self, TextLesson};
 use super::write::strip_citations;
-use super::{Page, closing, designs};
+use super::{COMPARISONS, Page, closing, designs};
 use crate::exercise::declared;
 use crate::lesson::storyboard::{Chapter, Part};
 use crate::lesson::{AnyLesson, Catalog, CatalogEntry};
@@ -55,13 +58,14 @@ pub(crate) fn button(label: &str) -> Markup {
     }
 }
 
-/// A search result. The fields are described in `static/search-match.js`.
+/// A search result. The fields are described in `static/search-corpus.js`.
 #[derive(Default)]
 struct Entry {
     kind: &'static str,
     title: String,
     place: String,
     keywords: Vec<String>,
+    names: Vec<String>,
     topics: Vec<String>,
     cues: Vec<String>,
     passages: Vec<String>,
@@ -74,6 +78,13 @@ impl Entry {
         Entry { kind, title: title.to_string(), link, ..Entry::default() }
     }
 
+    /// Makes the link open a tab of the drawer. A [`Link`] has no such part.
+    fn in_tab(mut self, tab: &str) -> Entry {
+        let separator = if self.link.contains('?') { '&' } else { '?' };
+        self.link = format!("{}{separator}tab={tab}", self.link);
+        self
+    }
+
     /// Whether this is an entry or an interview question of `pattern` whose title contains `piece`.
     fn is_about(&self, piece: &str, pattern: &str) -> bool {
         if !self.title.to_lowercase().contains(&piece.to_lowercase()) {
@@ -84,13 +95,13 @@ impl Entry {
     }
 
     fn json(self) -> Value {
-        let Entry { kind, title, place, keywords, topics, cues, mut passages, link } = self;
+        let Entry { kind, title, place, keywords, names, topics, cues, mut passages, link } = self;
         passages.retain(|passage| !passage.is_empty());
         let mut json = json!({
             "kind": kind, "title": title, "place": place, "keywords": keywords,
             "passages": passages, "link": link,
         });
-        for (name, phrases) in [("topics", topics), ("cues", cues)] {
+        for (name, phrases) in [("names", names), ("topics", topics), ("cues", cues)] {
             if !phrases.is_empty() {
                 json[name] = phrases.into();
             }
@@ -107,7 +118,7 @@ pub fn index(catalog: &Catalog) -> String {
 fn all(catalog: &Catalog) -> Vec<Entry> {
     let mut all = not_covered(catalog);
     all.extend(reasons::terms().iter().map(term));
-    all.extend(designs::questions().iter().map(|it| question(designs::TOPIC, designs::TITLE, it)));
+    all.extend(questions(designs::TOPIC, designs::TITLE));
     for card in entries() {
         let Some(listed) = find(catalog, card.pattern) else { continue };
         let Some(lesson) = catalog.get(card.pattern) else { continue };
@@ -119,20 +130,21 @@ fn all(catalog: &Catalog) -> Vec<Entry> {
         all.extend(experiments(lesson));
         all.extend(labels::of(catalog, lesson).into_iter().map(|it| label(listed, it)));
         all.extend(exercises(listed));
-        let questions = closing(card.pattern);
-        let questions = questions.iter().filter(|it| matches!(it.kind, "ask" | "senior"));
-        all.extend(questions.map(|it| question(card.pattern, listed.about.title, it)));
+        all.extend(questions(card.pattern, listed.about.title));
+        all.extend(run_table(listed));
+        all.extend(code(lesson));
     }
     for lesson in text_lessons::all() {
         all.extend(lesson_parts(lesson));
         all.extend(practice(lesson.name, lesson.title));
-        all.extend(lesson.questions().iter().map(|it| question(lesson.name, lesson.title, it)));
+        all.extend(questions(lesson.name, lesson.title));
     }
     all.extend(CARDS.iter().map(challenge));
     all.extend(Page::all().into_iter().map(page));
     all.push(whole_systems());
     all.push(for_teachers());
     all.push(break_it());
+    all.push(clock_example());
     all.extend(reasons::problems().iter().map(problem));
     let synonyms = sections(SYNONYMS).into_iter().filter(|section| section.kind == "synonym");
     for line in synonyms.flat_map(|section| section.items) {
@@ -172,9 +184,9 @@ fn not_covered(catalog: &Catalog) -> Vec<Entry> {
     entries.collect()
 }
 
-/// Returns an entry that opens the first run of `explanation`, or else its place on its page.
+/// Returns an entry that opens the first example of `explanation`, or else its place on its page.
 fn explained(kind: &'static str, explanation: &Explanation) -> Entry {
-    let link = explanation.runs().next().unwrap_or_else(|| explanation.entry_link());
+    let link = explanation.example().unwrap_or_else(|| explanation.entry_link());
     Entry { passages: vec![explanation.text.clone()], ..Entry::new(kind, explanation.title, &link) }
 }
 
@@ -189,11 +201,25 @@ fn problem(problem: &Explanation) -> Entry {
 }
 
 fn page(page: Page) -> Entry {
-    let passages = vec![strip_citations(page.description())];
+    let compared = sections(COMPARISONS).into_iter().find(|section| section.id == page.name());
+    let kind = if compared.is_some() { "comparison" } else { "guide" };
+    let mut passages = vec![strip_citations(page.description())];
+    passages.extend(compared.iter().flat_map(|section| &section.items).skip(1).map(sentence));
     let keywords = text_lessons::named(page.name()).map(|lesson| lesson.name.to_string());
-    let entry = Entry::new("guide", page.title(), page.name());
+    let entry = Entry::new(kind, page.title(), page.name());
     let topics = phrases("topics", page.name());
     Entry { passages, keywords: keywords.into_iter().collect(), topics, ..entry }
+}
+
+fn sentence(item: &Item<'_>) -> String {
+    strip_citations(item.part(0))
+}
+
+fn clock_example() -> Entry {
+    let text = "Type a diagram of hosts and messages, and see the vector clock and the Lamport \
+                timestamp of each event, and which events are concurrent.";
+    let entry = Entry::new("guide", "The clocks of your own diagram", reasons::CLOCK_EXAMPLE);
+    Entry { passages: vec![text.to_string()], ..entry }
 }
 
 fn whole_systems() -> Entry {
@@ -201,6 +227,7 @@ fn whole_systems() -> Entry {
     let titles: Vec<&str> = designs::questions().iter().map(|it| it.title).collect();
     Entry {
         topics: phrases("topics", designs::TOPIC),
+        cues: phrases("cues", "questions"),
         passages: vec![titles.join(" ")],
         ..Entry::new("guide", "Design a whole system", &place.link().to_string())
     }
@@ -215,7 +242,7 @@ fn for_teachers() -> Entry {
 fn break_it() -> Entry {
     let text = "Let the lab find a short run that fails with your settings. Every pattern has this \
                 button under Guarantees.";
-    let entry = Entry::new("guide", "Break it", "quorum?tab=guarantees");
+    let entry = Entry::new("guide", "Break it", "quorum").in_tab("guarantees");
     Entry { passages: vec![text.to_string()], ..entry }
 }
 
@@ -235,25 +262,63 @@ fn text_of(part: &Part) -> String {
 
 fn pattern(listed: &CatalogEntry, card: &super::home::Entry) -> Entry {
     let passages = vec![card.hook.to_string(), listed.about.idea.to_string()];
-    let names = listed.also.iter().map(|(alias, _)| *alias).chain([card.pattern]);
+    let aliases = listed.also.iter().map(|(alias, _)| *alias).chain([card.pattern]);
     let entry = Entry::new("pattern", listed.about.title, &card.start().to_string());
     let mut topics = phrases("topics", card.pattern);
     topics.push(listed.about.scenario.to_string());
-    Entry { keywords: names.map(str::to_string).collect(), topics, passages, ..entry }
+    let names = phrases("names", card.pattern);
+    let keywords = aliases.map(str::to_string).collect();
+    Entry { keywords, names, topics, cues: phrases("cues", "story"), passages, ..entry }
 }
 
-/// Returns a pattern's summary, which is also found by its trade-offs and misconceptions.
+/// Returns a pattern's summary, which is found by each line but those of its questions.
 fn summary(listed: &CatalogEntry) -> Entry {
     let about = listed.about;
-    let mut passages =
-        vec!["The one-minute answer, when to use it, its advantages and its limits.".to_string()];
-    passages.extend(about.trade_offs.iter().map(|trade| trade.text.to_string()));
-    for section in closing(about.name).iter().filter(|section| section.kind == "wrong") {
-        passages.extend(section.items.iter().map(|item| strip_citations(item.part(0))));
+    let mut passages = Vec::new();
+    for section in closing(about.name) {
+        let whole = |item: &Item<'_>| strip_citations(&item.parts.join(": "));
+        let lines = section.items.iter().map(whole);
+        match section.kind {
+            "definition" | "advantages" | "limits" | "figures" => passages.extend(lines),
+            "use" => passages.extend(lines.map(|line| format!("Use it when {line}."))),
+            "wrong" => passages.extend(lines.map(|line| format!("“{}” {line}", section.title))),
+            _ => {}
+        }
     }
+    passages.push("The one-minute answer, when to use it, its advantages and its limits.".into());
     let title = format!("Summary: {}", about.title);
     let entry = Entry::new("summary", &title, &Session::summary_link(about.name).to_string());
     Entry { cues: phrases("cues", "summary"), passages, ..entry }
+}
+
+/// Returns the table of runs in a pattern's summary, which is found by its rows and columns.
+fn run_table(listed: &CatalogEntry) -> Option<Entry> {
+    let about = listed.about;
+    let table = closing(about.name).into_iter().find(|section| section.kind == "table")?;
+    let headings = table.items.iter().filter(|item| matches!(item.part(0), "column" | "row"));
+    let headings: Vec<&str> = headings.map(|item| item.part(1)).collect();
+    Some(Entry {
+        place: about.title.to_string(),
+        passages: vec![headings.join(" · ")],
+        ..Entry::new("guide", table.title, &Session::summary_link(about.name).to_string())
+    })
+}
+
+/// Returns a pattern's pseudocode, and each name in it.
+fn code(lesson: &dyn AnyLesson) -> Vec<Entry> {
+    let about = lesson.about();
+    let name = |name: pseudocode::Name| Entry {
+        place: about.title.to_string(),
+        passages: vec![name.lines.join(" · ")],
+        ..Entry::new("code", &name.text, &name.link.address()).in_tab("algorithm")
+    };
+    let title = format!("Pseudocode: {}", about.title);
+    let listing = Entry {
+        cues: phrases("cues", "pseudocode"),
+        passages: vec!["The listing, which marks the lines that each event runs.".to_string()],
+        ..Entry::new("code", &title, about.name).in_tab("algorithm")
+    };
+    [listing].into_iter().chain(pseudocode::names(lesson).into_iter().map(name)).collect()
 }
 
 /// Returns the entry that starts the interview questions of a lesson.
@@ -331,13 +396,17 @@ fn exercises(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
     })
 }
 
-fn question(topic: &str, place: &str, section: &Section<'_>) -> Entry {
-    let link = format!("{}?question={topic}.{}", Page::Interview.name(), section.id);
-    Entry {
-        place: place.to_string(),
-        passages: section.items.iter().map(|item| strip_citations(item.part(0))).collect(),
-        ..Entry::new("question", section.title, &link)
-    }
+/// Returns the interview questions of a topic. Each opens with its answer.
+fn questions(topic: &'static str, place: &str) -> Vec<Entry> {
+    let entry = |question: Question| {
+        let link = Place::default().asking(&question).comparing().link();
+        Entry {
+            place: place.to_string(),
+            passages: question.section.items.iter().map(sentence).collect(),
+            ..Entry::new("question", question.section.title, &link.to_string())
+        }
+    };
+    ["ask", "senior"].into_iter().flat_map(|kind| questions_of(topic, kind)).map(entry).collect()
 }
 
 #[cfg(test)]
@@ -364,7 +433,9 @@ mod tests {
         assert_eq!(count("summary"), catalog.listed().len());
         assert_eq!(count("challenge"), CARDS.len());
         assert_eq!(count("missing"), sections(NOT_COVERED)[0].items.len());
-        for kind in ["term", "part", "experiment", "scene", "exercise", "question", "guide"] {
+        assert_eq!(count("comparison"), session::page_names::COMPARISON_IDS.len());
+        for kind in ["term", "part", "experiment", "scene", "exercise", "question", "guide", "code"]
+        {
             assert!(count(kind) >= 20, "{} of {kind}", count(kind));
         }
         for Entry { link, passages, .. } in ALL.iter() {
@@ -399,10 +470,33 @@ mod tests {
     }
 
     #[test]
+    fn a_name_of_the_pseudocode_opens_a_listing_that_has_it() {
+        assert!(of_kind("code").any(|entry| entry.title == "nextIndex"));
+        for entry in of_kind("code").filter(|entry| entry.cues.is_empty()) {
+            let session = open(entry);
+            let declared = &session.declared;
+            let listing = session.trace.algorithm.text(&declared.params, &declared.values);
+            assert!(listing.contains(&entry.title), "{} at {}", entry.title, entry.link);
+            assert!(entry.link.ends_with("tab=algorithm"), "{}", entry.link);
+            assert_eq!(session.complaints().count(), 0, "{}", entry.link);
+        }
+    }
+
+    #[test]
+    fn a_question_opens_with_its_answer() {
+        for entry in of_kind("question").filter(|entry| entry.cues.is_empty()) {
+            let (place, unknown) = Place::read(&Link::parse(&entry.link));
+            assert!(place.shown.is_some() && unknown.is_empty(), "{}", entry.link);
+        }
+    }
+
+    #[test]
     fn every_topic_is_indexed_for_exactly_one_page() {
-        let indexed: Vec<&String> = ALL.iter().flat_map(|entry| &entry.topics).collect();
-        for section in sections(SYNONYMS).iter().filter(|section| section.kind == "topics") {
-            for topic in phrases("topics", section.id) {
+        let indexed: Vec<&String> =
+            ALL.iter().flat_map(|entry| entry.topics.iter().chain(&entry.names)).collect();
+        for section in sections(SYNONYMS).iter().filter(|it| matches!(it.kind, "names" | "topics"))
+        {
+            for topic in phrases(section.kind, section.id) {
                 let count = indexed.iter().filter(|it| it.eq_ignore_ascii_case(&topic)).count();
                 assert_eq!(count, 1, "{topic} of {}", section.id);
             }

@@ -4,6 +4,7 @@ pub(crate) mod facts;
 mod interview;
 mod isolation_table;
 mod previews;
+mod search;
 mod settings;
 mod text_lessons;
 mod ticks;

@@ -55,6 +55,16 @@ pub fn reuse_native_command(toolbox: &mut Toolbox) -> Result {
     Ok(())
 }
 
+pub fn search_obstacle(toolbox: &Toolbox) -> Option<String> {
+    toolbox.shell.which("node").is_none().then(|| "Node.js is missing.".to_owned())
+}
+
+/// Runs the `search` step, which is the one test that needs Node.js.
+pub fn search(toolbox: &mut Toolbox) -> Result {
+    let line = format!("test {MAIN} --test all -- --ignored guide::search::");
+    shell::run(&mut toolbox.shell.cargo(&line))
+}
+
 #[cfg(test)]
 mod tests {
     #[test]

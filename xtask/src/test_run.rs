@@ -20,7 +20,7 @@ const INCREMENTAL: &str = "CARGO_INCREMENTAL";
 
 /// The steps during which the page may compile in the background. That compilation takes minutes
 /// but occupies only one core, and these steps often leave a core idle.
-const CONCURRENT_WITH_PAGE: [&str; 3] = ["clippy", "doc", NATIVE];
+const CONCURRENT_WITH_PAGE: [&str; 4] = ["clippy", "doc", NATIVE, "search"];
 
 /// The name and the duration of each part of a run.
 type Times = Vec<(&'static str, Duration)>;
@@ -216,7 +216,8 @@ mod tests {
 
     #[test]
     fn the_core_is_a_fixed_list_and_names_every_other_step_as_left_out() {
-        let mut core = vec!["fmt", "eslint", "clippy", "doc", "native", "page", "e2e-core"];
+        let mut core =
+            vec!["fmt", "eslint", "clippy", "doc", "native", "search", "page", "e2e-core"];
         assert_eq!(chosen("--core").unwrap(), core);
         let left_out = options("--core --rest").left_out();
         for name in chosen("--full").unwrap() {
@@ -241,7 +242,7 @@ mod tests {
             let options = options(line);
             runnable(&mut toolbox, options.choose()?, &options).map(|steps| steps.len())
         };
-        let blocked = ["eslint", "api", "e2e-webkit"];
+        let blocked = ["eslint", "api", "search", "e2e-webkit"];
         for name in blocked {
             assert!(count(&format!("--full fmt {name}")).unwrap_err().contains(name));
         }

@@ -23,6 +23,7 @@ impl Step {
     pub fn obstacle(&self, toolbox: &Toolbox) -> Option<String> {
         match self.name {
             ESLINT => lints::eslint_obstacle(toolbox),
+            SEARCH => native_tests::search_obstacle(toolbox),
             API => api::obstacle(toolbox),
             WEBKIT => webkit::obstacle(&toolbox.shell),
             _ => None,
@@ -32,6 +33,7 @@ impl Step {
 
 const ESLINT: &str = "eslint";
 const API: &str = "api";
+const SEARCH: &str = "search";
 const WEBKIT: &str = "e2e-webkit";
 pub const NATIVE: &str = "native";
 pub const PAGE: &str = "page";
@@ -39,14 +41,14 @@ pub const PAGE: &str = "page";
 pub const WASMTIME: &str = "wasmtime";
 
 /// The steps of `--core`, which gates every change.
-pub const CORE: [&str; 7] = ["fmt", ESLINT, "clippy", "doc", NATIVE, PAGE, "e2e-core"];
+pub const CORE: [&str; 8] = ["fmt", ESLINT, "clippy", "doc", NATIVE, SEARCH, PAGE, "e2e-core"];
 
 /// The programs that xtask runs to build a page. They are tested in the profile that they run in,
 /// and one by one, because cargo would unify their features and compile dependencies again.
 const TOOLS: [&str; 4] = ["compress", "devserver", "meter", "split"];
 
 /// The steps, cheapest first, so that most errors show up within seconds.
-pub static STEPS: [Step; 15] = [
+pub static STEPS: [Step; 16] = [
     Step {
         name: "fmt",
         description: "check that rustfmt would change nothing",
@@ -83,6 +85,12 @@ pub static STEPS: [Step; 15] = [
         // `test_run.rs` provides the engine, which only some runs require.
         tools: &[],
         run: native_tests::run,
+    },
+    Step {
+        name: SEARCH,
+        description: "check the first result of each listed query, with Node.js",
+        tools: &[],
+        run: native_tests::search,
     },
     Step {
         name: "build-tools",

@@ -1,4 +1,5 @@
-//! Tests the search, and the runs that it and the glossary open with their reason.
+//! Tests the search's dialog, and the runs that it and the glossary open with their reason. The
+//! ranking is tested without a browser, in `tests/guide/search.rs`.
 
 use e2e::{Key, Page};
 
@@ -17,25 +18,10 @@ fn the_search_forgives_spelling_and_names_topics_that_are_not_taught() {
     page.wait_event(5);
     assert_eq!(page.count(".search-dialog"), 0, "it is loaded on first use");
     page.press_with(Key::Control, 'k');
-    for (text, first) in [
-        ("SPLIT BRAINS", "split brain"),
-        ("fencnig tokens", "fencing token"),
-        ("phi accrual", "φ accrual"),
-        ("heart beat", "heartbeat"),
-        ("2pc", "Two-phase commit"),
-        ("zookeeper", "The nearest lesson is State machine replication"),
-        ("cache invalidation", "cache invalidation"),
-        ("cache eviction", "Cache eviction and CDNs: not taught"),
-        ("bloom filter", "Bloom filters: not taught"),
-        ("rate limiting", "Rate limiting: not taught"),
-        ("circuit breakers", "Circuit breakers: not taught"),
-        ("circuit", "Circuit breakers: not taught"),
-        ("load balancer", "Load balancing: not taught"),
-        ("paxso", "Paxos"),
-    ] {
-        search(&page, text);
-        page.wait_text(SELECTED, first);
-    }
+    search(&page, "fencnig tokens");
+    page.wait_text(SELECTED, "fencing token");
+    search(&page, "zookeeper");
+    page.wait_text(SELECTED, "The nearest lesson is State machine replication");
     assert_eq!(page.axe(), Vec::<String>::new());
     search(&page, "<b>zzzz");
     page.wait_text(".search-message", "Nothing matches “<b>zzzz”");
@@ -48,19 +34,8 @@ fn the_search_leads_with_what_the_lab_shows_and_opens_it() {
     let page = Page::open("#/quorum?at=5");
     page.wait_event(5);
     page.press_with(Key::Control, 'k');
-    for (text, first) in [
-        ("hot partition", "hot key"),
-        ("hot cart", "hot cart"),
-        ("caching", "Caching"),
-        ("write ahead log", "write-ahead log"),
-        ("manual intervention", "A person"),
-        ("source selection", "catalog proves"),
-        ("event stream", "Event stream"),
-    ] {
-        search(&page, text);
-        page.wait_text(SELECTED, first);
-        assert_eq!(page.count("[data-kind=missing] [aria-selected=true]"), 0, "{text}");
-    }
+    search(&page, "event stream");
+    page.wait_text(SELECTED, "Event stream");
     page.press(Key::Enter);
     page.wait_text(".scene", "Event stream");
     page.press_with(Key::Control, 'k');
@@ -68,39 +43,28 @@ fn the_search_leads_with_what_the_lab_shows_and_opens_it() {
     page.wait_text(SELECTED, "What goes wrong?");
     page.press(Key::Enter);
     page.wait_text("[data-test=asked]", "loses its disk");
+    page.wait_text("[data-test=one-minute]", "It counts from 0 again");
+    page.press_with(Key::Control, 'k');
+    search(&page, "nextIndex");
+    page.wait_text(SELECTED, "nextIndex");
+    page.press(Key::Enter);
+    page.wait_text("[data-test=algorithm]", "nextIndex");
     page.assert_no_console_errors();
 }
 
 #[test]
-fn the_search_knows_use_cases_symptoms_products_and_words_for_revision() {
+fn the_search_says_when_it_guesses() {
     let page = Page::open("#/glossary");
     page.click(".top .search-button");
-    for (text, first) in [
-        ("social media", "Vector clocks"),
-        ("banking", "Two-phase commit"),
-        ("healthcare", "Quorum reads and writes"),
-        ("supply chain", "Version vectors"),
-        ("cloud monitoring", "Failure detectors"),
-        ("stock trading", "Leases"),
-        ("industrial IoT", "State machine replication"),
-        ("portfolio analysis", "Federated queries"),
-        ("bank transfer", "Two-phase commit"),
-        ("why was my customer charged twice", "Retries and idempotency"),
-        ("casandra", "Quorum reads and writes"),
-        ("zookeeper lock", "Leases"),
-        ("two face commit", "Two-phase commit"),
-        ("2pc pros and cons", "Summary: Two-phase commit"),
-        ("kafka cheat sheet", "Summary: Message queues"),
-        ("raft interview questions", "Interview questions: State machine replication"),
-        ("study plan", "Practice for an interview"),
-        ("saga vs 2pc", "Saga and two-phase commit"),
-    ] {
-        search(&page, text);
-        page.wait_text(&format!("{SELECTED} strong"), first);
-    }
     search(&page, "majority zzzz");
-    page.wait_text(".search-message", "These results leave out “zzzz”");
+    page.wait_text(".search-message", "The first result leaves out “zzzz”");
     page.wait_text(SELECTED, "majority");
+    search(&page, "design twitter");
+    page.wait_text(".search-message", "Nothing matches all of “design twitter”");
+    page.wait_text(SELECTED, "Vector clocks");
+    search(&page, "social media");
+    page.wait_for(".search-message[hidden]");
+    page.wait_text(SELECTED, "Vector clocks");
     page.assert_no_console_errors();
 }
 
@@ -151,6 +115,13 @@ fn a_run_from_the_glossary_plays_from_its_start_and_keeps_its_reason() {
     page.click("[data-test=reason-back]");
     page.wait_for("#partition:focus");
     page.assert_no_console_errors();
+}
+
+#[test]
+fn a_stored_run_of_a_term_without_one_claims_no_picture() {
+    let page = Page::open("#/quorum?do=6ms.write.B.latex&note=why.lamport-clock.4");
+    page.wait_text("[data-test=reason]", "See the clocks of a diagram");
+    assert_eq!(page.count("[data-test=moment]"), 0);
 }
 
 #[test]

@@ -300,14 +300,16 @@ fn files_have_a_header_and_fit_in_100_columns() {
     assert_no_problems(&problems);
 }
 
-/// `cargo xtask test` finds the ignored tests by this word, so any other would never run.
+/// `cargo xtask test` finds the ignored tests by this word, so any other would never run. The
+/// exception is the ranking of the search, which has a step of its own.
 #[test]
 fn every_ignored_test_has_a_reason_and_quickjs_in_its_path() {
     let mut problems = Vec::new();
     for Source { path, text } in product().into_iter().chain(sources("tests")) {
         let lines: Vec<&str> = text.lines().map(str::trim).collect();
         for pair in lines.windows(2).filter(|pair| pair[0].starts_with("#[ignore")) {
-            let is_found = path.contains("quickjs") || pair[1].contains("quickjs");
+            let has_own_step = path == "guide/search.rs";
+            let is_found = has_own_step || path.contains("quickjs") || pair[1].contains("quickjs");
             if !is_found || !pair[0].starts_with("#[ignore = ") {
                 problems.push(format!("{path}: {}", pair[1]));
             }

@@ -109,8 +109,8 @@ impl EventRange<'_> {
         with_joined_waits(timed.collect())
     }
 
-    /// Returns the moves of `groups` at their natural pace. Each has its words, and whether it is the
-    /// first of its group.
+    /// Returns the moves of `groups` at their natural pace. Each has its words, and whether it is
+    /// the first of its group.
     fn moves(&self, groups: &[StepGroup], pace: Pace) -> Vec<(Clip, bool)> {
         let start = self.before.clone().or_else(|| self.run.placed(self.start));
         let layout = start.as_ref().and_then(|it| self.run.layout_clip(self.start, it));

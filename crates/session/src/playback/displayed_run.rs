@@ -1,5 +1,5 @@
-//! `DisplayedRun`, a run as a player shows it: in one room, and under one direction. It draws the run's
-//! scenes, and classifies its events by what they change there. That takes several scenes per
+//! `DisplayedRun`, a run as a player shows it: in one room, and under one direction. It draws the
+//! run's scenes, and classifies its events by what they change there. That takes several scenes per
 //! event, so the results are cached, and the page computes them while it is idle.
 
 use crate::Span;

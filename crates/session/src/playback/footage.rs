@@ -1,5 +1,5 @@
-//! Chooses the clips of an exported film. A film leads from rest to rest, which `text_stops.rs` finds.
-//! Each range between two rests has the plan that the page would play.
+//! Chooses the clips of an exported film. A film leads from rest to rest, which `text_stops.rs`
+//! finds. Each range between two rests has the plan that the page would play.
 
 mod text_stops;
 
@@ -26,8 +26,8 @@ const STRETCH_MAX: f64 = 1.4;
 /// The stretch of a story or a run that a film covers.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Extent {
-    /// A short film that moves at once. It leads to the current part, or else through the key moment,
-    /// and ends on that part's text.
+    /// A short film that moves at once. It leads to the current part, or else through the key
+    /// moment, and ends on that part's text.
     Loop,
     /// The chapter with its further runs, or else the whole run, with time to read each text.
     Whole,
@@ -208,7 +208,8 @@ fn loop_to_last(rests: &[TextStop]) -> Option<Vec<Segment>> {
     (!kept.is_empty()).then(|| from_cause.unwrap_or(kept).to_vec())
 }
 
-/// Gives `range` a subtitle, and slows its moves down so that less of the reading is left for a rest.
+/// Gives `range` a subtitle, and slows its moves down so that less of the reading is left for a
+/// rest.
 fn add_subtitle(range: &mut [Segment], words: &str) {
     let stretch = (reading_ms(words) / total_ms(range)).clamp(1.0, STRETCH_MAX);
     for Segment { clip, .. } in range {

@@ -59,7 +59,8 @@ pub(crate) enum Priority {
     Plain,
     /// A key row that has spoken before.
     Repeat,
-    /// A plain row that the run beside this one lacks, or an example of what a fast-forward repeats.
+    /// A plain row that the run beside this one lacks, or an example of what a fast-forward
+    /// repeats.
     DistinctPlain,
     Key,
     /// A request or a fault.
@@ -228,7 +229,8 @@ impl EventRange<'_> {
         true
     }
 
-    /// Returns `moves` with the visible events up to `last`, unless that is too much for a subtitle.
+    /// Returns `moves` with the visible events up to `last`, unless that is too much for a
+    /// subtitle.
     fn extended(&self, moves: &[Vec<u32>], last: u32) -> Option<Vec<Vec<u32>>> {
         let added = moves.last()?.last()? + 1..=last;
         let wait_ms: f64 = added.clone().map(|event| self.run.wait_ms(event)).sum();

@@ -26,8 +26,9 @@ pub(super) enum Novelty {
 }
 
 impl DisplayedRun<'_> {
-    /// Returns the move that shows `events` after the picture `before`. With a `destination`, it ends in
-    /// that destination's picture. Without events, it leads to another part at the event `to`.
+    /// Returns the move that shows `events` after the picture `before`. With a `destination`, it
+    /// ends in that destination's picture. Without events, it leads to another part at the event
+    /// `to`.
     pub(super) fn move_clip(
         &self,
         (events, to): (&[u32], u32),

@@ -14,9 +14,10 @@
 //! | 10 | Key, and the last | Spoken: the write is confirmed | One move, to the part's picture |
 //!
 //! `groups.rs` makes the groups. `captions.rs` turns each into clips, and slows a move down until
-//! its subtitle can be read. If the result is too long, this file first shortens the waits, and then
-//! silences one group after another, the least important first. Here that would be events 8 and 9.
-//! Silent events that need more than 3 s become a fast-forward. No message ever flies faster.
+//! its subtitle can be read. If the result is too long, this file first shortens the waits, and
+//! then silences one group after another, the least important first. Here that would be events 8
+//! and 9. Silent events that need more than 3 s become a fast-forward. No message ever flies
+//! faster.
 
 use super::captions::{Pace, total_ms};
 use super::clip::Clip;

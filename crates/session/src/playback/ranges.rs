@@ -169,8 +169,13 @@ impl Session {
         if self.is_changed() || !self.place.is_in_chapter() {
             return Vec::new();
         }
-        let is_here =
-            |id: &str| self.trace.beats.iter().any(|it| it.name == id && it.at == Some(event));
+        let parts = self.chapter().into_iter().flat_map(|(_, chapter)| &chapter.parts);
+        // A part with a further run may have a place in the chapter's own run too.
+        let own = parts.filter(|it| it.further_run("").is_some() == self.is_further_run());
+        let is_here = |id: &str| {
+            let mut placed = self.trace.beats.iter().filter(|it| it.at == Some(event));
+            placed.any(|it| it.name == id) && own.clone().any(|it| it.id == id)
+        };
         story.repetitions().iter().filter(|(id, ..)| is_here(id)).collect()
     }
 
@@ -180,8 +185,8 @@ impl Session {
         session
     }
 
-    /// Prepares the coming range for as long as `has_time` allows. Returns whether nothing is left to
-    /// do.
+    /// Prepares the coming range for as long as `has_time` allows. Returns whether nothing is left
+    /// to do.
     #[doc(hidden)]
     pub fn prepare_playback(&self, viewing: Viewing, has_time: &dyn Fn() -> bool) -> bool {
         (motion().prepare)(self, viewing, has_time)

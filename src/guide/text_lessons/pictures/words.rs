@@ -1,5 +1,5 @@
-//! Rewords a pattern's subtitles and steps for the lesson's pictures, which have no coordinators and
-//! no version numbers, and name each doctor after their clinic.
+//! Rewords a pattern's subtitles and steps for the lesson's pictures, which have no coordinators
+//! and no version numbers, and name each doctor after their clinic.
 
 use super::Pictures;
 use crate::run::fault_kinds::FaultKind;

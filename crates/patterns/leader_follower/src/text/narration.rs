@@ -1,4 +1,5 @@
-//! The names that the subtitles of `narration.txt` give the nodes, whose roles change in a failover.
+//! The names that the subtitles of `narration.txt` give the nodes, whose roles change in a
+//! failover.
 
 use super::captions::title;
 use crate::LeaderFollower;

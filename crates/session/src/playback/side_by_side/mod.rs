@@ -1,6 +1,6 @@
-//! Plans one run, or two side by side, as a row of time slots. While two runs do the same, they move
-//! together. From where they differ, each plays alone, one after the other, so that the eye never
-//! has to follow two things. Events that only one of them has keep their subtitles longest.
+//! Plans one run, or two side by side, as a row of time slots. While two runs do the same, they
+//! move together. From where they differ, each plays alone, one after the other, so that the eye
+//! never has to follow two things. Events that only one of them has keep their subtitles longest.
 //!
 //! `fork.rs` finds where the runs differ, and `twin.rs` lets the second run move along with the
 //! first. `words.rs` chooses the last subtitles, and `step.rs` plans a single **Step**.

@@ -35,8 +35,8 @@
     const { key = '', altKey, shiftKey } = event;
     const isCommand = event.ctrlKey || event.metaKey;
     if (isCommand && key.toLowerCase() === 'k' && !altKey && !shiftKey) {
-      // An embedded run and a presentation have no search.
-      if (!document.querySelector('.search-button')) return;
+      // An embedded run, a presentation and an assessed worksheet have no search.
+      if (!document.querySelector('.search-button') || document.querySelector('.assessed')) return;
       open(document.activeElement);
     } else if (typed !== null && !isCommand && key.length === 1) {
       // Otherwise the lab would take these keys for its shortcuts.

@@ -215,8 +215,12 @@ fn focus_stage() {
     focus("[data-test=stage], .show-title");
 }
 
-/// The button that opens the search. `static/search-button.js` handles its clicks.
+/// The button that opens the search. `static/search-button.js` handles its clicks, and has no
+/// shortcut without it. An assessed worksheet has none, because the search finds explanations.
 pub fn search_button() -> Html {
+    if crate::owner::tab().is_assessed() {
+        return html! {};
+    }
     html! {
         <button class="button search-button" aria-haspopup="dialog" aria-label="Search"
             aria-keyshortcuts="Control+K Meta+K">

@@ -5,7 +5,6 @@ use crate::clipboard::copy;
 use crate::header::{PresentButton, brand, search_button, skip_button};
 use crate::help::Help;
 use crate::share::links::url;
-use crate::theme::ThemeButton;
 use yew::prelude::*;
 
 pub(super) fn header(reader: &Reader, present: Callback<()>) -> Html {
@@ -21,7 +20,6 @@ pub(super) fn header(reader: &Reader, present: Callback<()>) -> Html {
             { search_button() }
             <PresentButton {present} />
             <Share url={url(&reader.lesson.link(reader.number).address())} />
-            <ThemeButton />
             <Help />
         </header>
     }

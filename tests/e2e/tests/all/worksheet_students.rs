@@ -101,6 +101,7 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     page.press(Key::Escape);
     click(&page, "next-item");
     page.wait_text(&by_test_id("task"), "Read stale data");
+    assert_eq!(page.count(".search-button"), 0, "the search would lead to the Summary");
     save_run(&page, "40ms.read.B");
     page.wait_for(&by_test_id("recorded"));
     crate::panels::open(&page, "guarantees");

@@ -1,13 +1,10 @@
-//! Lists what happened in an attempt, in one form that rules can search.
+//! Lists what the learner did and missed in an attempt. It adds to the evidence of any run, which
+//! is in `crates/session/src/evidence/mod.rs`.
 //!
 //! | Kind | Meaning | Text |
 //! |---|---|---|
-//! | `leads` | A node reports the fact with this id | |
-//! | `sent`, `got`, `lost` | A message leaves, arrives or is lost | Its title |
-//! | `down` | A node crashes | |
 //! | `my.VERB`, `given.VERB` | The learner or the exercise intervenes | First argument, or title |
 //! | `unsent` | The learner chose a message that is never sent | |
-//! | `set.NAME` | A setting | Its value |
 //! | `over.METRIC`, `under.METRIC` | A bound of the task is missed | |
 //! | `broken.ID` | A guarantee that the task needs is broken | |
 //! | `unpromised` | The settings do not promise such a guarantee | The reason |
@@ -15,44 +12,12 @@
 
 use crate::exercise::Goal;
 use crate::exercise::goal::verdict;
-use crate::lesson::{Arg, Value, sort_by_key};
+use crate::lesson::{Arg, sort_by_key};
 use crate::live::Act;
 use crate::run::Trace;
-use crate::run::trace::{
-    Ending, Message, PlannedIntervention, PropertyStatus, Source, StretchKind,
-};
-use crate::session::{NodeId, Session};
-
-#[derive(Default)]
-pub(super) struct Evidence {
-    pub kind: String,
-    pub event: u32,
-    /// The node. For a message, its sender.
-    pub node: Option<NodeId>,
-    pub receiver: Option<NodeId>,
-    /// The text that rules search: a message's label in exports, or else `text`.
-    pub label: String,
-    pub text: String,
-}
-
-impl Evidence {
-    fn new(kind: impl Into<String>, text: String) -> Evidence {
-        Evidence { kind: kind.into(), label: text.clone(), text, ..Evidence::default() }
-    }
-
-    fn at(kind: &str, event: u32, node: NodeId) -> Evidence {
-        Evidence { kind: kind.to_string(), event, node: Some(node), ..Evidence::default() }
-    }
-
-    fn message(trace: &Trace, kind: &str, event: u32, message: &Message) -> Evidence {
-        Evidence {
-            receiver: Some(message.name.to),
-            label: message.label.clone(),
-            text: trace.message_title(message).to_string(),
-            ..Evidence::at(kind, event, message.name.from)
-        }
-    }
-}
+use crate::run::trace::{PlannedIntervention, PropertyStatus, Source};
+use crate::session::Session;
+use crate::session::evidence::{Evidence, of_run};
 
 /// Returns the evidence in the order of events. `missed` are the goals that the attempt misses.
 pub(super) fn collect(session: &Session, missed: &[&Goal]) -> Vec<Evidence> {
@@ -61,30 +26,7 @@ pub(super) fn collect(session: &Session, missed: &[&Goal]) -> Vec<Evidence> {
     if missed.is_empty() {
         all.push(Evidence::new("unintended", String::new()));
     }
-    for param in session.declared.params.iter() {
-        let text = match session.declared.values.get(param.name) {
-            Value::Span(span) => span.to_string(),
-            value => param.text(value),
-        };
-        all.push(Evidence::new(format!("set.{}", param.name), text));
-    }
-    for (event, record) in (0..).zip(&trace.records) {
-        all.extend(record.notes.iter().map(|note| Evidence::at(note.fact, event, note.node)));
-    }
-    for message in &trace.letters {
-        let mut add = |kind, event| all.push(Evidence::message(trace, kind, event, message));
-        add("sent", message.sent_by);
-        match message.ending {
-            Ending::Arrived(event) => add("got", event),
-            Ending::Lost(event, _) => add("lost", event),
-            Ending::Open(_) => {}
-        }
-    }
-    for stretch in &trace.stretches {
-        if let StretchKind::Down(node) = stretch.kind {
-            all.push(Evidence::at("down", stretch.from, node));
-        }
-    }
+    all.extend(of_run(trace, &session.declared.params, &session.declared.values));
     all.extend(trace.acts.iter().filter_map(|planned| of_intervention(session, planned)));
     sort_by_key(&mut all, |it| it.event);
     all

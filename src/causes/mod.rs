@@ -1,16 +1,16 @@
 //! Names the cause of a failed attempt at a built-in exercise, in the terms of its task.
 //!
 //! `causes.txt` has a section for each exercise, which also serves its variants. Each line is a
-//! rule (see `rule.rs`), and the first one that fits the run is told. The section `any` is tried
-//! last. These texts are not in the patterns' crates, so that a first visit does not download them.
+//! rule (see `crates/session/src/evidence/rule.rs`), and the first one that fits the run is told.
+//! The section `any` is tried last. These texts are not in the patterns' crates, so that a first
+//! visit does not download them.
 
 mod evidence;
-mod rule;
 
 use crate::exercise::Outcome;
 use crate::exercise::assignment::base_name;
 use crate::session::Session;
-use rule::Rule;
+use crate::session::evidence::Rule;
 
 const CAUSES: &str = include_str!("causes.txt");
 

@@ -22,7 +22,11 @@ pub(super) fn break_it(
         }
         writeln!(out, "The faults were {FAULTS_TRIED}.")?;
         writeln!(out, "{NOT_COUNTED}")?;
-        return writeln!(out, "This is a test, not a proof.");
+        writeln!(out, "This is a test, not a proof.")?;
+        if let Some(known) = &searched.known {
+            writeln!(out, "A prepared run does break a guarantee: {}", known.link)?;
+        }
+        return Ok(());
     };
     writeln!(out, "{}", found.link)
 }

@@ -1,6 +1,8 @@
 //! Tests **Break it**, the search for a short run that breaks a guarantee.
 
+mod causes;
 mod coverage;
+mod harm;
 mod settings;
 
 use effort::Effort;

@@ -34,6 +34,9 @@ const NO_DEADLINE: Time = Time(u64::MAX);
 pub(super) enum Rank {
     /// It has no excuse, and needs the rules that are off.
     Plain,
+    /// Like `Plain`, but those rules are declared to protect another guarantee. It is often only
+    /// a first step toward the harm, such as a vote that is not on disk.
+    Indirect,
     /// The pattern excuses it, but the default settings tolerate its faults.
     Excused,
     /// It also happens with every rule on, because other settings give up the guarantee.
@@ -92,13 +95,14 @@ impl<'l> Judge<'l> {
                 let Some(breach) = breaches.iter().find(|it| it.guarantee == target.name) else {
                     continue;
                 };
+                let least = if target.is_indirect { least.max(Rank::Indirect) } else { least };
                 let is_better =
                     |rank| rank <= weakest && best.as_ref().is_none_or(|it| rank < it.rank);
                 if !is_better(least) {
                     continue;
                 }
                 let tolerant = match least {
-                    Rank::Plain => None,
+                    Rank::Plain | Rank::Indirect => None,
                     _ => match self.tolerant_settings(trial, run, target) {
                         None => continue,
                         found => found,

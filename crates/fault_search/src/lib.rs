@@ -11,6 +11,7 @@ use ::lesson::{lesson, link, live, run, sim};
 mod finding;
 mod inapplicable;
 mod judge;
+mod known;
 mod nemesis;
 mod requests;
 mod scales;
@@ -21,11 +22,13 @@ mod targets;
 mod work;
 
 pub use finding::{FOUND, Finding};
+pub use known::KnownRun;
 pub use nemesis::Nemesis;
 pub use scenario::Scenario;
 pub use shortening::Shortening;
-pub use targets::{given_up, keeps_every_rule, link_to_search, promised_by};
+pub use targets::{given_up, keeps_every_rule, link_to_search, promised_by, rules_off};
 
+use crate::lesson::algorithm::Rule;
 use crate::lesson::{AnyLesson, with_thousands_separators};
 use crate::link::Link;
 use crate::link::intervention::OptionalCommand;
@@ -37,7 +40,7 @@ use inapplicable::inapplicable;
 use judge::{Judge, Rank};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
-use targets::used_option;
+use targets::{rules_to_expose, used_option};
 use work::WORK_PER_RUN;
 
 /// Number of runs that **Break it** tries, unless they take more work than it allows.
@@ -88,6 +91,8 @@ pub struct Searched {
     pub is_cut_short: bool,
     /// Whether a run has failed. It is `found` only once it has been shortened.
     pub has_failed: bool,
+    /// A prepared run that shows what the search has missed. It is set once the search is over.
+    pub known: Option<KnownRun>,
 }
 
 impl Searched {
@@ -149,6 +154,11 @@ pub struct Search<'l> {
     nemesis: Option<Nemesis>,
     /// The story and the link's own run, which are tried if no random run fails.
     prepared: Vec<Link>,
+    /// The switched-off rules whose harm the search should show.
+    rules: Vec<&'static Rule>,
+    /// Their examples under these settings. They are tried if random runs break only guarantees
+    /// that those rules do not protect.
+    examples: Vec<Link>,
     /// Number of random runs so far, and of the chases among them.
     tried: u32,
     chases: u32,
@@ -177,8 +187,13 @@ impl<'l> Search<'l> {
         let own = Some(own).filter(|own| !is_live(link) && *own != story);
         let is_wanted = |option: &OptionalCommand| guarantees == [option.guarantee];
         let option = used_option(lesson, link).or(lesson.optional_command().filter(is_wanted));
+        let mut rules = rules_to_expose(lesson, &base);
+        rules.retain(|rule| guarantees.is_empty() || guarantees.iter().any(|it| it == rule.breaks));
+        let example = |rule| Link { params: base.params.clone(), ..known::example(&base, rule) };
         Search {
             lesson,
+            examples: rules.iter().copied().map(example).collect(),
+            rules,
             judge: Judge::new(lesson, &base, option, guarantees),
             inapplicable: inapplicable(lesson, link).into_iter().map(|(name, _)| name).collect(),
             option,
@@ -218,11 +233,30 @@ impl<'l> Search<'l> {
         let all = self.judge.targets.all.iter().filter(|it| !self.inapplicable.contains(&it.name));
         let tested = all.filter(|target| !(target.is_final && self.progress.is_cut_short));
         self.progress.checked = tested.map(|target| target.name.to_string()).collect();
+        if self.progress.is_over && (self.progress.found.is_none() || self.misses_the_harm()) {
+            self.progress.known = self.known_run();
+        }
         self.progress.clone()
     }
 
+    fn known_run(&self) -> Option<KnownRun> {
+        if let Some(rule) = self.rules.first() {
+            return Some(KnownRun::without_rule(&self.base, rule));
+        }
+        let all = self.judge.targets.all.iter();
+        let mut missed = all.filter(|it| !it.is_promised && !self.inapplicable.contains(&it.name));
+        missed.find_map(|target| KnownRun::experiment(self.lesson, &self.base, target.name))
+    }
+
     fn is_over(&self) -> bool {
-        self.shrinker.is_none() && !self.has_runs_left() && self.prepared.is_empty()
+        let has_example = self.misses_the_harm() && !self.examples.is_empty();
+        self.shrinker.is_none() && !self.has_runs_left() && self.prepared.is_empty() && !has_example
+    }
+
+    /// Whether the finding so far is about another guarantee than the switched-off rules protect.
+    fn misses_the_harm(&self) -> bool {
+        let Some(found) = &self.progress.found else { return false };
+        self.judge.targets.all.iter().any(|it| it.is_indirect && it.name == found.guarantee)
     }
 
     fn has_runs_left(&self) -> bool {
@@ -256,7 +290,8 @@ impl<'l> Search<'l> {
         if finding.is_simple() || shrinks == SHRINKS_MAX {
             match rank {
                 Rank::Plain => self.end = self.tried,
-                Rank::Excused => self.weakest = Rank::Plain,
+                Rank::Indirect => self.weakest = Rank::Plain,
+                Rank::Excused => self.weakest = Rank::Indirect,
                 Rank::Blameless => self.weakest = Rank::Excused,
             }
         }
@@ -272,7 +307,8 @@ impl<'l> Search<'l> {
             self.random_run(trial)
         } else {
             let parse = |link| Scenario::parse(self.lesson, &link, trial.cast());
-            let next = self.judge.close().or_else(|| self.prepared.pop().map(parse));
+            let mut prepared = || self.prepared.pop().or_else(|| self.examples.pop());
+            let next = self.judge.close().or_else(|| prepared().map(parse));
             let Some(run) = next else { return };
             run.start(trial);
             while trial.step(&mut Observation::default()) {}

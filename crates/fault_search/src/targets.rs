@@ -52,11 +52,24 @@ pub fn link_to_search(lesson: &dyn AnyLesson, link: &Link) -> Link {
 }
 
 /// Returns the rules that `link` switches off. An optional rule that is off by default is not one.
-fn rules_off(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'static Rule> {
+pub fn rules_off(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'static Rule> {
     let algorithm = lesson.algorithm(&lesson.params().resolve(&link.params).0);
     let off = algorithm.lines().filter(|line| algorithm.is_off(line)).filter_map(|it| it.rule);
     let is_default = |rule: &&Rule| rule.on.is_some_and(|(name, _)| link.param(name).is_none());
     off.filter(|rule| !is_default(rule)).collect()
+}
+
+/// Returns the rules whose harm a search should show: those that `link` names in `off=`, or else
+/// those that its other settings switch off.
+pub(super) fn rules_to_expose(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'static Rule> {
+    let mut rules = rules_off(lesson, link);
+    let is_named = |rule: &&Rule| {
+        link.param("off").is_some_and(|ids| ids.split('~').any(|id| id == rule.line))
+    };
+    if rules.iter().any(is_named) {
+        rules.retain(is_named);
+    }
+    rules
 }
 
 /// Whether `link` switches no rule off, and chooses no broken variant.
@@ -77,6 +90,8 @@ pub(super) struct Target {
     pub(super) is_promised: bool,
     /// Whether the defaults promise it, and the settings would not even with every rule on.
     pub(super) is_given_up: bool,
+    /// Whether a switched-off rule protects another of the targets, and none protects this one.
+    pub(super) is_indirect: bool,
     /// The settings closer to the defaults that promise it.
     pub(super) references: Vec<Link>,
     /// Number of runs so far that broke it with an excuse, and of those that a reference tolerates.
@@ -100,6 +115,7 @@ impl Targets {
         wanted: &[String],
     ) -> Self {
         let off = rules_off(lesson, base);
+        let to_expose = rules_to_expose(lesson, base);
         let by_default = promised_by(lesson, &Link::of(&base.pattern));
         let with_rules = promised_by(lesson, &with_rules_on(base, &off));
         let references = references(lesson, base);
@@ -128,11 +144,15 @@ impl Targets {
                 is_final: verdict.when == "finally",
                 is_promised: verdict.promised.is_ok(),
                 is_given_up: by_default.contains(&name) && !with_rules.contains(&name),
+                is_indirect: !to_expose.iter().any(|rule| rule.breaks == name),
                 references: promising.map(|(link, _)| link.clone()).collect(),
                 evidence: Cell::default(),
             })
         };
-        let all = verdicts.iter().filter_map(target).collect();
+        let mut all: Vec<Target> = verdicts.iter().filter_map(target).collect();
+        if all.iter().all(|target| target.is_indirect) {
+            all.iter_mut().for_each(|target| target.is_indirect = false);
+        }
         Targets { all, with_rules_on: (!off.is_empty()).then(|| with_rules_on(base, &off)) }
     }
 

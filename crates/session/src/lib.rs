@@ -11,6 +11,8 @@
 
 mod acting;
 mod compat;
+#[doc(hidden)]
+pub mod evidence;
 mod inspection;
 mod measure;
 mod opening;

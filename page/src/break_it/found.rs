@@ -66,10 +66,13 @@ pub fn Found(panel: &Panel) -> Html {
     }
 }
 
-/// Explains the first rule that is off in a run that fails.
+/// Explains a rule that is off in a run that fails: the one that protects its guarantee, if any.
 fn missing_rule(session: &Session) -> Html {
     let story = catalog().get(&session.link.pattern).and_then(|lesson| lesson.story());
-    let rule = rules_off(session).into_iter().find_map(|line| story?.rule_off(line.id));
+    let broken = session.found_verdict().map(|verdict| verdict.name);
+    let lines = rules_off(session);
+    let protecting = lines.iter().filter(|line| line.rule.map(|rule| rule.breaks) == broken);
+    let rule = protecting.chain(&lines).find_map(|line| story?.rule_off(line.id));
     html! {
         if let Some(rule) = rule.filter(|_| session.found_time().is_some()) {
             <p data-test="found-rule">

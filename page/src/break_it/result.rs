@@ -1,18 +1,36 @@
-//! The result of a search, below its button: the run that failed, or what was tried in vain.
+//! The result of a search, below its button: the run that failed, or what was tried in vain and
+//! any prepared run that does fail.
 
 use super::search::Props;
 use crate::browser::href;
-use patternscope::fault_search::{FAULTS_TRIED, FEWER_RUNS, Finding, NOT_COUNTED, RUNS, Searched};
+use patternscope::fault_search::{
+    FAULTS_TRIED, FEWER_RUNS, Finding, KnownRun, NOT_COUNTED, RUNS, Searched,
+};
 use patternscope::patterns::catalog;
 use yew::prelude::*;
 
+const FAILS: &str = "the guarantee is broken";
+
 pub(super) fn result(props: &Props, searched: &Searched) -> Html {
-    match &searched.found {
+    let outcome = match &searched.found {
         Some(finding) => found(props, finding),
         None if searched.runs == 0 && !searched.is_over => html! {
             <p data-test="none-found">{ "The time was up before the first run had ended." }</p>
         },
         None => none_found(props, searched),
+    };
+    html! { <>{ for searched.known.iter().map(|run| known(props, run)) }{ outcome }</> }
+}
+
+/// Offers a prepared run that shows what the search has missed.
+fn known(props: &Props, run: &KnownRun) -> Html {
+    let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
+    let broken = statements.and_then(|it| it.happened(&run.guarantee));
+    let settings = if run.link.params == props.link.params { "" } else { " with other settings" };
+    let text = format!("In a prepared run{settings}, {}. ", broken.unwrap_or(FAILS));
+    html! {
+        <p data-test="known-run"><b>{ "It can fail. " }</b>{ text }
+            <a data-test="show-known" href={href(&run.link)}>{ "Show the prepared run" }</a></p>
     }
 }
 
@@ -49,10 +67,19 @@ fn none_found(props: &Props, searched: &Searched) -> Html {
     let is_excused = !props.guarantees.is_empty() && checked.iter().any(|it| it.promised.is_ok());
     let start = if searched.is_over { "The search" } else { "Until its time was up, the search" };
     let runs = searched.runs_text();
+    let is_allowed = !props.guarantees.is_empty() && !is_excused && !checked.is_empty();
+    let verdict = if searched.known.is_some() {
+        "and came across no such run".to_string()
+    } else {
+        format!("and none broke {what}")
+    };
     html! {
         <>
             <p data-test="none-found">
-                { format!("{start} tried {runs} with faults, and none broke {what}.") }</p>
+                { format!("{start} tried {runs} with faults, {verdict}.") }</p>
+            if is_allowed && searched.known.is_none() {
+                <p>{ "Your settings still do not promise it." }</p>
+            }
             if skips_allowed {
                 <p data-test="untested">
                     { "Guarantees that are allowed to fail have a search of their own." }</p>

@@ -19,9 +19,14 @@ pub struct Risk {
 }
 
 impl Risk {
-    /// Compares the settings with the defaults, and with those `before` the latest change.
+    /// Compares the settings with the defaults, and with those `before` the latest change. A rule
+    /// that the link names comes first, unless that change has given up a guarantee.
     pub fn of(session: &Session, before: Option<&Link>) -> Option<Risk> {
+        let lesson = catalog().get(&session.link.pattern)?;
+        let is_new = before.is_some_and(|link| !given_up(lesson, link, &session.link).is_empty());
+        let names_rule = rules_off(session).iter().any(|line| is_explicitly_off(session, line));
         lost_guarantees(session, before)
+            .filter(|_| is_new || !names_rule)
             .or_else(|| missing_rules(session))
             .or_else(|| tuned(session))
     }

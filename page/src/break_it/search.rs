@@ -9,7 +9,7 @@ use crate::app::navigate;
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use gloo_timers::callback::Timeout;
-use patternscope::fault_search::{Finding, RUNS, Searched, link_to_search};
+use patternscope::fault_search::{RUNS, Searched, link_to_search};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
@@ -49,8 +49,8 @@ pub struct BreakIt {
     jobs: Vec<Job>,
     timers: Vec<Timeout>,
     searched: Option<Searched>,
-    /// The failure of the story's run.
-    fallback: Option<Finding>,
+    /// The result of trying only the prepared runs, for a search whose time is up.
+    fallback: Option<Searched>,
     is_time_up: bool,
 }
 
@@ -69,7 +69,7 @@ impl Component for BreakIt {
             Msg::Progress(Report::Searched(searched)) => self.searched = Some(*searched),
             Msg::Stop | Msg::Progress(_) => *self = BreakIt::default(),
             Msg::TryStory => self.jobs.push(job(ctx, 0, Msg::StoryTried)),
-            Msg::StoryTried(Report::Searched(searched)) => self.fallback = searched.found,
+            Msg::StoryTried(Report::Searched(searched)) => self.fallback = Some(*searched),
             Msg::StoryTried(_) => {}
             Msg::TimeUp => self.is_time_up = true,
         }
@@ -124,12 +124,17 @@ impl BreakIt {
         self.jobs.clear();
         self.timers.clear();
         let searched = self.searched.get_or_insert_default();
-        searched.found = searched.found.take().or(self.fallback.take());
+        if let Some(fallback) = self.fallback.take().filter(|_| searched.found.is_none()) {
+            (searched.found, searched.known) = (fallback.found, fallback.known);
+        }
         if let Some(found) = &mut searched.found {
             let story =
                 catalog().get(&found.link.pattern).and_then(|it| story_link(it, &found.link));
             found.link = story.unwrap_or(found.link.clone());
-            navigate(&found.link);
+            // If a prepared run shows more of a rule's harm, the reader chooses between the two.
+            if searched.known.is_none() {
+                navigate(&found.link);
+            }
         }
     }
 

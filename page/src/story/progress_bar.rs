@@ -30,11 +30,12 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
     };
     let segments = (1..).zip(&stops).map(bar);
     let has_chapter = session.chapter().is_some();
+    let has_own_story = session.original_experiment().is_some() || session.tells_finding();
     // Hidden from screen readers, because Back and Next lead to the same parts.
     let bars = html! { <div class="bars" aria-hidden="true">{ for segments }</div> };
     html! {
         <div class="progress">
-            if session.storyboard().is_some() && session.original_experiment().is_none() {
+            if session.storyboard().is_some() && !has_own_story {
                 { chapters::chapters(session, &bars) }
             }
             if !has_chapter {

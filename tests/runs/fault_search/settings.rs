@@ -153,6 +153,6 @@ fn a_failure_is_called_allowed_only_with_every_rule_on() {
         let found = session.found_run(lesson).unwrap();
         let title = found.title;
         assert_eq!(title == "A known limit, not a bug", is_allowed, "{text}: {title}");
-        assert!(is_allowed || found.text.contains("ordinary use is enough"), "{}", found.text);
+        assert!(is_allowed || found.text.contains("requests alone are enough"), "{}", found.text);
     }
 }

@@ -1,23 +1,47 @@
-//! Tells a run that **Break it** has found as a short story: its faults, its requests and the
-//! failure. It has no questions.
+//! Tells a run that **Break it** has found as a short story: its faults, its requests, the causes
+//! that the caller has found, the failure, and any greater harm that follows. It has no questions.
 
 use super::ending::ending;
+use super::faults::LOSS;
 use super::outcomes::{outcome_of, report};
 use super::unrepaired::UNREPAIRED;
 use super::{faults, part};
 use crate::kit::words::capitalize;
 use crate::lesson::narration::ENDING;
+use crate::lesson::telling::label;
 use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace, Verdict};
 use crate::sim::sorted::sort_by_key;
 
-/// The most parts before the last one. Playback's subtitles tell any further requests and faults.
-const CAUSES_MAX: usize = 5;
+/// The most parts about faults and requests. Playback's subtitles tell any further ones.
+const STEPS_MAX: usize = 7;
+/// Number of requests that are told however many faults there are.
+const REQUESTS_MIN: usize = 3;
+/// Number of lost messages in a row from which they share one part.
+const LOSSES_TO_JOIN: usize = 3;
+
+const CAUSE: &str = "found-cause";
+
+/// A sentence that says how one event leads to the failure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cause {
+    /// The event, which is not after the failure.
+    pub event: u32,
+    /// The title of its part, unless the event is a request, the failure or an earlier cause.
+    pub title: &'static str,
+    /// The sentence.
+    pub text: String,
+}
 
 /// Returns the story of `trace` about the guarantee of `verdict`. If the run keeps that guarantee,
-/// the story leads to the run's ending. `faulty` has the events of the commands that are faults.
-pub fn counterexample(trace: &Trace, verdict: &Verdict, faulty: &[u32]) -> Vec<NarratedPart> {
+/// the story leads to the run's ending. `harm` is a guarantee that the failure breaks later.
+pub fn counterexample(
+    trace: &Trace,
+    verdict: &Verdict,
+    causes: &[Cause],
+    harm: Option<&Verdict>,
+) -> Vec<NarratedPart> {
     let last = match &verdict.standing {
-        PropertyStatus::Broken(event, why) => failure(trace, *event, why),
+        PropertyStatus::Broken(event, why) => failure(trace, *event, why, causes),
         _ => {
             let own = trace.beats.iter().find(|it| it.name == ENDING && it.at.is_some());
             own.cloned().unwrap_or_else(|| ending(trace))
@@ -25,54 +49,98 @@ pub fn counterexample(trace: &Trace, verdict: &Verdict, faulty: &[u32]) -> Vec<N
     };
     let end = last.at.unwrap_or(trace.last());
     let mut parts = fault_parts(trace, end);
-    let mut requests: Vec<u32> =
-        (1..end).filter(|at| trace.record(*at).kind == RecordKind::Command).collect();
+    let mut requests: Vec<u32> = (1..end).filter(|at| is_request(trace, *at)).collect();
     // The first request usually starts the trouble, and the last ones reveal it.
-    while parts.len() + requests.len() > CAUSES_MAX && !requests.is_empty() {
-        requests.remove(1.min(requests.len() - 1));
+    while parts.len() + requests.len() > STEPS_MAX && requests.len() > REQUESTS_MIN {
+        requests.remove(1);
+    }
+    for cause in causes.iter().filter(|cause| cause.event < end) {
+        add_cause(trace, &mut parts, cause);
     }
     for request in requests.into_iter().rev() {
-        let later = parts.iter().filter_map(|it| it.at).filter(|at| *at > request);
-        let told = tell_request(trace, request, later.fold(end, u32::min));
-        let title = if faulty.contains(&request) { "A fault" } else { told.title };
-        parts.push(NarratedPart { title, ..told });
+        let is_told = |part: &NarratedPart| part.at == Some(request) && part.name == CAUSE;
+        if !parts.iter().any(is_told) {
+            let later = parts.iter().filter_map(|it| it.at).filter(|at| *at >= request);
+            let told = tell_request(trace, request, later.fold(end, u32::min));
+            parts.insert(0, told);
+        }
     }
     parts.push(last);
+    parts.extend(harm.and_then(|harm| tell_harm(trace, harm)));
     sort_by_key(&mut parts, |part| part.at);
     (0..).zip(parts).map(|(place, part)| NarratedPart { place, predict: None, ..part }).collect()
 }
 
-/// Returns the parts that the pattern's own story has at `event`, without its ending.
-fn own_parts(trace: &Trace, event: Option<u32>) -> impl Iterator<Item = &NarratedPart> {
-    trace.beats.iter().filter(move |part| part.at == event && part.name != ENDING)
+fn is_request(trace: &Trace, event: u32) -> bool {
+    trace.record(event).kind == RecordKind::Command
 }
 
-/// Tells the last faults and repairs up to the event `end`, in the pattern's words if it has any.
+/// Tells the last faults and repairs up to the event `end`. It uses the general words, because a
+/// pattern's own often say why a fault does no harm.
 fn fault_parts(trace: &Trace, end: u32) -> Vec<NarratedPart> {
-    let general = faults(trace, &[]);
-    let before_end = general.iter().filter(|fault| fault.at < Some(end));
-    let mut parts: Vec<NarratedPart> =
-        before_end.filter_map(|fault| own_parts(trace, fault.at).next()).cloned().collect();
-    parts.extend(faults(trace, &parts));
+    let mut parts = faults(trace, &[]);
     parts.retain(|fault| fault.at <= Some(end) && fault.name != UNREPAIRED);
-    sort_by_key(&mut parts, |part| part.at);
-    parts.split_off(parts.len().saturating_sub(CAUSES_MAX))
+    let is_loss = |part: &NarratedPart| part.name == LOSS;
+    let rows = parts.chunk_by(|one, next| is_loss(one) && is_loss(next));
+    let mut parts: Vec<NarratedPart> = rows.flat_map(join_losses).collect();
+    parts.split_off(parts.len().saturating_sub(STEPS_MAX))
+}
+
+fn join_losses(row: &[NarratedPart]) -> Vec<NarratedPart> {
+    if row.len() < LOSSES_TO_JOIN {
+        return row.to_vec();
+    }
+    let text = format!("{} Several more are lost after it.", row[0].text);
+    vec![NarratedPart { text, ..row[0].clone() }]
+}
+
+/// Gives `cause` a part, or adds it to that of an earlier cause at its event. If that event is a
+/// fault, the cause tells the fault too, and replaces its general part.
+fn add_cause(trace: &Trace, parts: &mut Vec<NarratedPart>, cause: &Cause) {
+    let Cause { event, title, text } = cause.clone();
+    if let Some(told) = parts.iter_mut().find(|it| it.at == Some(event) && it.name == CAUSE) {
+        told.text += &format!(" {text}");
+        return;
+    }
+    if matches!(trace.record(event).kind, RecordKind::Fault | RecordKind::Lost) {
+        parts.retain(|fault| fault.at != Some(event));
+    }
+    let title = if is_request(trace, event) { request_title(trace, event).0 } else { title };
+    parts.insert(0, part(CAUSE, title, text, event));
+}
+
+/// Splits the caption of a request into its first sentence, as a title without any reason, and
+/// the other sentences.
+fn request_title(trace: &Trace, request: u32) -> (&'static str, &str) {
+    let caption = &trace.record(request).text;
+    let (first, rest) = caption.split_once(". ").unwrap_or((caption, ""));
+    let title = first.split_once(", because ").map_or(first, |(action, _)| action);
+    (label(title.trim_end_matches('.')), rest)
 }
 
 /// Tells a request, together with its outcome if that comes before the event of the `next` part.
 fn tell_request(trace: &Trace, request: u32, next: u32) -> NarratedPart {
-    let event = outcome_of(trace, request).filter(|outcome| *outcome < next).unwrap_or(request);
-    let text = report(&trace.record(request).text, trace.record(event));
-    part("found-request", "A request", text, event)
+    let outcome = outcome_of(trace, request).filter(|outcome| *outcome < next);
+    let (title, rest) = request_title(trace, request);
+    let events = [request].into_iter().chain(outcome);
+    let text = events.fold(rest.to_string(), |text, event| report(&text, trace.record(event)));
+    let text = if text.is_empty() { &trace.record(request).text } else { text.trim_start() };
+    part("found-request", title, text.to_string(), outcome.unwrap_or(request))
 }
 
-/// Tells `why` the guarantee breaks, after the pattern's fullest account of that event.
-fn failure(trace: &Trace, event: u32, why: &str) -> NarratedPart {
-    let verdict = format!("{}.", capitalize(why));
-    let accounts = own_parts(trace, Some(event)).filter(|part| !part.text.contains(&verdict));
-    let text = match accounts.max_by_key(|part| part.text.len()) {
-        Some(account) => format!("{} {verdict}", account.text),
-        None => verdict,
-    };
-    part("found-failure", "The failure", text, event)
+/// Tells `why` the guarantee breaks, after the request and the causes at that event.
+fn failure(trace: &Trace, event: u32, why: &str, causes: &[Cause]) -> NarratedPart {
+    let mut sentences = Vec::new();
+    if is_request(trace, event) {
+        sentences.push(trace.record(event).text.clone());
+    }
+    sentences.extend(causes.iter().filter(|it| it.event == event).map(|it| it.text.clone()));
+    sentences.push(format!("{}.", capitalize(why)));
+    part("found-failure", "The failure", sentences.join(" "), event)
+}
+
+fn tell_harm(trace: &Trace, harm: &Verdict) -> Option<NarratedPart> {
+    let PropertyStatus::Broken(event, why) = &harm.standing else { return None };
+    let text = format!("{}. {}.", trace.statements().headline(harm), capitalize(why));
+    Some(part("found-harm", "The harm that follows", text, *event))
 }

@@ -12,6 +12,8 @@ use crate::sim::sorted::sort_by_key;
 
 /// The id of the narrator's own part about a crash.
 const CRASH: &str = "fault-crash";
+/// The id of a part about lost messages.
+pub(super) const LOSS: &str = "fault-drop";
 
 /// A fault or a repair, at the event at which it took effect.
 #[derive(Copy, Clone)]
@@ -115,7 +117,7 @@ fn heading(trace: &Trace, kind: FaultKind, event: u32) -> (&'static str, &'stati
         }
         FaultKind::Repair | FaultKind::Disk => ("fault-disk", "A disk changes speed"),
         FaultKind::Clock => ("fault-clock", "A clock is changed"),
-        FaultKind::Loss => ("fault-drop", "A message is lost"),
+        FaultKind::Loss => (LOSS, "A message is lost"),
         FaultKind::Duplicate => ("fault-duplicate", "A message is duplicated"),
         FaultKind::Delay => ("fault-delay", "A message is delayed"),
         FaultKind::Delivery => ("fault-deliver", "A message is delivered at once"),

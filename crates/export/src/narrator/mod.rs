@@ -13,7 +13,7 @@ use crate::sim::sorted::sort_by_key;
 use unrepaired::UNREPAIRED;
 
 #[doc(hidden)]
-pub use counterexample::counterexample;
+pub use counterexample::{Cause, counterexample};
 pub use ending::failures;
 pub use faults::faults;
 pub use outcomes::outcomes;

@@ -1,6 +1,6 @@
 //! The explanation of a run that **Break it** found, and the settings under which that run is safe.
 //! Such a link names the broken guarantee in a note, as in `note=breaks.fresh`. Outside free play,
-//! the run is told as a short story, by `crates/export/src/narrator/counterexample.rs`.
+//! the run is told as a short story, by `crates/session/src/story/found/mod.rs`.
 
 use crate::Session;
 use crate::kit::words::listed;
@@ -56,7 +56,8 @@ pub fn story_link(lesson: &dyn AnyLesson, link: &Link) -> Option<Link> {
     })
 }
 
-fn violation_time(trace: &Trace, name: &str) -> Option<Time> {
+/// Returns the time at which `trace` first breaks the guarantee `name`.
+pub(crate) fn violation_time(trace: &Trace, name: &str) -> Option<Time> {
     match trace.verdicts.iter().find(|verdict| verdict.name == name)?.standing {
         PropertyStatus::Broken(event, _) => Some(trace.record(event).time),
         _ => None,
@@ -125,7 +126,7 @@ impl Session {
             0 => {
                 // A missing rule may fail however the messages are timed.
                 let has_rules = keeps_every_rule(lesson, &self.link);
-                let cause = if has_rules { "bad timing is" } else { "ordinary use is" };
+                let cause = if has_rules { "bad timing is" } else { "requests alone are" };
                 ("It breaks without a fault".to_string(), cause.to_string())
             }
             1 => ("One fault breaks it".to_string(), format!("{} is", counted(&faults))),

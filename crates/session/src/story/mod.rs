@@ -10,6 +10,7 @@ pub(crate) mod coming_part;
 mod detour;
 pub(crate) mod experiments;
 mod exported;
+mod found;
 pub(crate) mod further_run;
 pub(crate) mod narration;
 pub(crate) mod origin;

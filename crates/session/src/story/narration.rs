@@ -7,10 +7,8 @@ use super::origin::Origin;
 use super::place::StoryPlace;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
-use crate::link::intervention::split_time;
 use crate::measure::found_run::told_finding;
 use crate::run::Trace;
-use crate::run::trace::{PlannedIntervention, Source};
 use crate::split::Chunk;
 use crate::{Session, chunk};
 use course::catalog::Catalog;
@@ -56,20 +54,10 @@ fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace
         add_narrator(trace);
         return StoryPlace::Outside;
     };
-    trace.beats = narrator::counterexample(trace, verdict, &faulty_commands(lesson, link, trace));
+    trace.beats = super::found::parts(lesson, link, trace, verdict);
     let first = trace.beats.iter().find_map(|part| part.at).unwrap_or_default();
     trace.opening = trace.opening.min(first.saturating_sub(1));
     StoryPlace::Found
-}
-
-/// Returns the events of the commands in `link` that are faults, such as a damaged disk.
-fn faulty_commands(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Vec<u32> {
-    let event = |act: &PlannedIntervention| {
-        let Source::Link(index) = act.source else { return None };
-        let verb = split_time(link.acts.get(index as usize)?)?.1.split('.').next()?;
-        act.event.filter(|_| lesson.fault_commands().iter().any(|(own, _)| *own == verb))
-    };
-    trace.acts.iter().filter_map(event).collect()
 }
 
 /// Tells `trace`, the run of `link`, as the experiment `preset`, and returns its place.

@@ -157,6 +157,24 @@ fn a_found_run_of_free_play_opens_at_its_failure_and_leads_to_its_story() {
 }
 
 #[test]
+fn a_search_that_finds_nothing_offers_the_experiment_that_fails() {
+    let page = Page::open("#/quorum?chapter=2&tab=guarantees");
+    page.click("[aria-label*=lineariz] [data-test=break-it]");
+    page.click("[data-test=show-known]");
+    page.wait_text("[data-test=story]", "One read sees a new allergy, and the next one does not");
+}
+
+#[test]
+fn a_rule_that_is_off_in_a_saga_is_searched_for_its_own_harm() {
+    let page = Page::open("#/two-phase-commit?protocol=saga&off=undo-once");
+    page.wait_text("[data-test=risk]", "A rule is off");
+    page.click("[data-test=risk] [data-test=break-it]");
+    page.wait_text("[data-test=story]", "reverses the step again");
+    assert!(page.link().contains("note=breaks.money"));
+    assert_eq!(page.count(".chapters"), 0);
+}
+
+#[test]
 fn a_run_that_already_breaks_offers_no_search() {
     let page = Page::open(
         "#/leader-follower?replication=semi&latency=constant&off=fence&skip=all&at=28\

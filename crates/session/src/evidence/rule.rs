@@ -1,10 +1,10 @@
-//! One line of `causes.txt`: clauses that must all hold in a run, and the sentence to tell then.
+//! One line of a `causes.txt`: clauses that must all hold in a run, and the sentence to tell then.
 //!
 //! ```text
 //! down, no leads before 1 | {1.node} crashed at {1.time}, before any node led.
 //! ```
 //!
-//! A clause names a kind of evidence (see `evidence.rs`). Any match will do, unless it starts with
+//! A clause names a kind of evidence (see `mod.rs`). Any match will do, unless it starts with
 //! `first`, `last` or `no`. Filters follow, in which a number stands for an earlier clause:
 //!
 //! - `at`, `not-at` and `to` take a node: its code, `1`, or `1.to` for a message's receiver.
@@ -15,15 +15,16 @@
 //! `since` clause 1. `count` and `nodes` cover all matches of the clause. `detail` is the part of a
 //! label in parentheses.
 
-use super::evidence::Evidence;
+use super::Evidence;
+use crate::kit::words::listed;
 use crate::lesson::SortedSet;
 use crate::lesson::text::capitalize;
-use crate::patterns::kit::words::listed;
 use crate::run::Trace;
-use crate::session::{NodeId, Span};
+use crate::sim::time::{NodeId, Span};
 use std::cmp::Ordering;
 
-pub(super) struct Rule {
+/// Clauses and a sentence.
+pub struct Rule {
     clauses: Vec<Clause>,
     sentence: &'static str,
 }
@@ -58,6 +59,7 @@ struct Search<'r> {
 }
 
 impl Rule {
+    /// Reads a line, or returns `None` if it is malformed.
     pub fn parse(line: &'static str) -> Option<Rule> {
         let (clauses, sentence) = line.split_once(" | ")?;
         let clauses = clauses.split(", ").map(Clause::parse).collect::<Option<_>>()?;
@@ -66,6 +68,11 @@ impl Rule {
 
     /// Returns the sentence, if the rule fits the run.
     pub fn tell(&self, trace: &Trace, evidence: &[Evidence]) -> Option<String> {
+        self.tell_at(trace, evidence).map(|(_, sentence)| sentence)
+    }
+
+    /// Like [`Rule::tell`], but also returns the event of the last clause that has a match.
+    pub(crate) fn tell_at(&self, trace: &Trace, evidence: &[Evidence]) -> Option<(u32, String)> {
         let mut search = Search { trace, evidence, chosen: Vec::new() };
         if !search.satisfy(&self.clauses) {
             return None;
@@ -74,10 +81,13 @@ impl Rule {
         let mut text = pieces.next()?.to_string();
         for piece in pieces {
             let (placeholder, rest) = piece.split_once('}')?;
-            text.push_str(&search.value(&self.clauses, placeholder)?);
+            let value = search.value(&self.clauses, placeholder)?;
+            let starts_sentence = text.ends_with(". ") || text.ends_with("| ");
+            text.push_str(&if starts_sentence { capitalize(&value) } else { value });
             text.push_str(rest);
         }
-        Some(capitalize(&text))
+        let event = search.chosen.iter().flatten().last().map_or(0, |it| it.event);
+        Some((event, capitalize(&text)))
     }
 }
 

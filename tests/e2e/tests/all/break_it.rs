@@ -166,7 +166,7 @@ fn a_search_that_finds_nothing_offers_the_experiment_that_fails() {
 
 #[test]
 fn a_rule_that_is_off_in_a_saga_is_searched_for_its_own_harm() {
-    let page = Page::open("#/two-phase-commit?protocol=saga&off=undo-once");
+    let page = Page::open("#/two-phase-commit?protocol=saga&off=undo-once&skip=all&live=on");
     page.wait_text("[data-test=risk]", "A rule is off");
     page.click("[data-test=risk] [data-test=break-it]");
     page.wait_text("[data-test=story]", "reverses the step again");

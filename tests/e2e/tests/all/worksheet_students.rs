@@ -101,7 +101,6 @@ fn two_students_use_one_browser_in_turn_and_see_nothing_of_each_other_or_of_prac
     page.press(Key::Escape);
     click(&page, "next-item");
     page.wait_text(&by_test_id("task"), "Read stale data");
-    assert_eq!(page.count(".search-button"), 0, "the search would lead to the Summary");
     save_run(&page, "40ms.read.B");
     page.wait_for(&by_test_id("recorded"));
     crate::panels::open(&page, "guarantees");
@@ -243,4 +242,22 @@ fn a_link_saves_no_code_and_a_cleared_storage_loses_none() {
     page.reload();
     page.wait_text(&by_test_id("practice"), "link again");
     page.assert_no_console_errors();
+}
+
+#[test]
+fn an_assessed_worksheet_has_no_search_that_could_lead_to_the_summary() {
+    let page = open_builder();
+    let file = format!("worksheet 1\rtitle Lab\rassessed\rexercise {CUSTOM_EXERCISE}\rtitle Read");
+    choose_file(&page, "sheet-file", &file);
+    page.wait_text("#items", "1 item");
+    let link = copy_link(&page)["#/".len()..].to_string();
+    go(&page, &link);
+    page.wait_for(&by_test_id("assessed"));
+    let is_visible = "return [...document.querySelectorAll('.search-button')]\
+                      .some((button) => button.checkVisibility())";
+    assert_eq!(page.exec(is_visible), false);
+    submit_id(&page, "adda");
+    page.click(".item a.button");
+    page.wait_text(&by_test_id("task"), "Read stale data");
+    assert_eq!(page.count(".search-button"), 0);
 }

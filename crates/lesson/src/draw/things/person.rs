@@ -45,8 +45,8 @@ pub fn person(key: &str, feet: Point, name: &str, appearance: (Color, Outfit), m
             Shape::path(feet, "M-21 0c0-17 8-24 21-24s21 7 21 24z").fill(clothes),
             Shape::circle(feet.offset(0.0, -38.0), 14.0).fill(Color::SKIN),
             Shape::path(feet, "M-14-39c-2-19 30-19 28 0-6-2-10-5-12-8-3 4-9 7-16 8z").fill(color),
-            Shape::path(feet, "M-5-37v.5M5-37v.5").stroke(Color::Ink, 2.4),
-            Shape::path(feet, mouth),
+            Shape::path(feet, "M-5-37v.5M5-37v.5").stroke(Color::ON_SKIN, 2.4),
+            Shape::path(feet, mouth).stroke(Color::ON_SKIN, 1.5),
             name.fill(Color::Soft),
         ])
         .shapes((outfit == Outfit::Doctor).then_some(badge))

@@ -43,11 +43,13 @@ fn head_with_hair(center: Point, scale: f64, row: Row, mood: Mood, hair: Color) 
         Mood::Glad => "M-4 7q4 4 8 0",
         Mood::Sad => "M-4 10q4-5 8 0",
     };
+    // Fur is dark in the dark theme.
+    let features = if skin == Color::SKIN { Color::ON_SKIN } else { Color::Ink };
     let mut shapes = vec![
         Shape::circle(center, 14.0 * scale).fill(skin).stroke(Color::Ink, 1.5 * scale),
         top,
-        line("M-5 1v.5M5 1v.5").stroke(Color::Ink, 2.4 * scale),
-        line(mouth),
+        line("M-5 1v.5M5 1v.5").stroke(features, 2.4 * scale),
+        line(mouth).stroke(features, 1.5 * scale),
     ];
     shapes.extend(snout.map(line));
     shapes

@@ -173,7 +173,7 @@ fn operator(ctx: &SceneContext<'_>) -> Item {
         return Item::new("operator", frame).shapes([
             Shape::circle(center, 11.0).fill(Color::SKIN),
             Shape::path(center.offset(0.0, 28.0), HELMET).scaled(0.78).fill(Color::GOLD),
-            Shape::path(center.offset(0.0, 1.0), mouth).scaled(0.8),
+            Shape::path(center.offset(0.0, 1.0), mouth).scaled(0.8).stroke(Color::ON_SKIN, 1.5),
             Shape::text(baseline, label, MIN_SIZE).anchor(Anchor::Middle).fill(color),
         ]);
     }

@@ -22,7 +22,7 @@ const TRADE_OFFS: &[TradeOff] = &[
     good(1, "Reads and writes succeed while some clinics are down or slow"),
     good(3, "If R + W > N, a read returns the latest confirmed write"),
     good(4, "R, W and N trade speed against up-to-date reads"),
-    good(5, "A read brings the old copies that it finds up to date"),
+    good(5, "Read repair updates the stale copies that a read finds"),
     bad(2, "With too few clinics a request fails, and a failed write may still show up"),
     bad(7, "A larger quorum waits for slower clinics"),
     bad(8, "A sloppy quorum gives up the overlap"),

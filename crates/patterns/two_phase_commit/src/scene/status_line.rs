@@ -27,7 +27,7 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     }
     match (ctx.missing_money(), blocked.count() as u64, outage) {
         (missing @ 1.., ..) => (format!("{} is gone", money(missing)), Color::Bad),
-        (extra @ ..=-1, ..) => (format!("{} too much", money(-extra)), Color::Bad),
+        (extra @ ..=-1, ..) => (format!("The bank has {} too much", money(-extra)), Color::Bad),
         (_, blocked @ 1.., _) => {
             (format!("Blocked: {} in doubt", pluralize(blocked, "bank")), Color::Warn)
         }

@@ -1,6 +1,5 @@
-//! The status line above the scene (`Scene::verdict`), such as "Likes given 2 · shown 1, 1". Its
-//! color says whether the running servers' counts are right. A long list of counts is shortened to
-//! a range.
+//! The status line above the scene (`Scene::verdict`), such as "Servers show 1 of 2 likes". Its
+//! color says whether the running servers' counts are right.
 
 use super::{Accuracy, SceneContext, cells};
 use crate::draw::Color;
@@ -13,23 +12,16 @@ impl SceneContext<'_> {
     pub(super) fn verdict(&self) -> (String, Color) {
         let up = || self.lesson.ids().filter(|id| !self.is_down(*id));
         let counts = || up().map(|id| self.shown_count(id));
-        let short = |count: i128| cells::fit_number(count, 40.0);
-        let given = if self.is_about_comments {
+        let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
+            return ("No server is running".to_string(), Color::Soft);
+        };
+        let text = if self.is_about_comments {
             let notes = self.shot.notes().iter();
             let written = notes.filter(|(.., note)| matches!(note, Note::Commented { .. }));
-            format!("Comments {}", short(written.count() as i128))
+            sentence([least, most], written.count() as i128, "comment")
         } else {
-            format!("{} {}", self.expected_label(), short(self.expected_count()))
+            sentence([least, most], self.expected_count(), "like")
         };
-        let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
-            return (format!("{given} · no server up"), Color::Soft);
-        };
-        let each: Vec<String> = counts().map(short).collect();
-        let mut text = format!("{given} · shown {}", each.join(", "));
-        if text.chars().count() > VERDICT_MAX {
-            let upto = if least < most { format!(" to {}", short(most)) } else { String::new() };
-            text = format!("{given} · shown {}{upto}", short(least));
-        }
         let color = if up().any(|id| self.accuracy(id) == Accuracy::Wrong) {
             Color::Bad
         } else if !self.clicks.is_empty() && up().all(|id| self.accuracy(id) == Accuracy::Right) {
@@ -39,4 +31,23 @@ impl SceneContext<'_> {
         };
         (text, color)
     }
+}
+
+/// Compares the range of the servers' counts with the `right` count of `noun`.
+fn sentence([least, most]: [i128; 2], right: i128, noun: &str) -> String {
+    let short = |count: i128| cells::fit_number(count, 40.0);
+    let shown =
+        if least == most { short(most) } else { format!("{} to {}", short(least), short(most)) };
+    let plural = |count: i128| if count == 1 { noun.to_string() } else { format!("{noun}s") };
+    let text = if least == right && most == right {
+        format!("Servers show {shown} {}", plural(right))
+    } else if least >= 0 && most <= right {
+        format!("Servers show {shown} of {} {}", short(right), plural(right))
+    } else {
+        format!("Servers show {shown} {}, not {}", plural(most), short(right))
+    };
+    if text.chars().count() <= VERDICT_MAX {
+        return text;
+    }
+    format!("{shown} of {} shown", short(right))
 }

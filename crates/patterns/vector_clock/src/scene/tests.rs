@@ -244,9 +244,9 @@ fn a_reply_that_was_held_back_says_so_once_it_is_shown() {
 fn a_double_click_and_an_unlike_without_a_like_are_judged_by_users() {
     use crate::draw::Color;
     for (clicks, line, color) in [
-        ("1ms.double.S1.B", "Right count 1 · shown 2, 2", Color::Bad),
-        ("1ms.like.S1.C~2ms.unlike.S1.B", "Likes given 1 · shown 0, 0", Color::Bad),
-        ("1ms.like.S1.C~2ms.unlike.S1.C", "Right count 0 · shown 0, 0", Color::Answer),
+        ("1ms.double.S1.B", "Servers show 2 likes, not 1", Color::Bad),
+        ("1ms.like.S1.C~2ms.unlike.S1.B", "Servers show 0 of 1 like", Color::Bad),
+        ("1ms.like.S1.C~2ms.unlike.S1.C", "Servers show 0 likes", Color::Answer),
     ] {
         let scene = last(&format!("gossip=off&skip=all&do={clicks}~30ms.sync.S1"));
         assert_eq!(scene.verdict, Some((line.to_string(), color)));

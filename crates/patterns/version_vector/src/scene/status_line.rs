@@ -3,17 +3,18 @@
 
 use super::{Accuracy, SceneContext, labels};
 use crate::draw::Color;
+use crate::kit::words::listed;
 
 /// Length of the line, in characters, above which the records are summarized instead of listed.
-pub(super) const VERDICT_MAX: usize = 32;
+pub(super) const VERDICT_MAX: usize = 34;
 
 impl SceneContext<'_> {
     pub(super) fn verdict(&self) -> (String, Color) {
         let short = |stock: i64| labels::amount(stock, 40.0);
         let known = || self.stocks.iter().filter_map(|it| it.shown);
         let each = self.stocks.iter().map(|it| it.shown.map_or("?".to_string(), short));
-        let mut records = each.collect::<Vec<_>>().join(", ");
-        let start = format!("Stock {} · records", short(self.true_stock));
+        let mut records = listed(&each.collect::<Vec<_>>());
+        let start = format!("Stock: {} · Records:", short(self.true_stock));
         if start.chars().count() + 1 + records.chars().count() > VERDICT_MAX {
             records = match (known().min(), known().max()) {
                 _ if known().count() < self.stocks.len() => "in conflict".to_string(),

@@ -85,6 +85,7 @@ pub fn with_labels(
     shapes.extend(local_clock::ticks(&plot));
     let visible = Visible::new(&plot);
     let (mut placer, mut events) = (Placer::default(), Vec::new());
+    divergence_flag::reserve(&plot, &mut placer);
     match visible.detail {
         Detail::Full => draw_full(&plot, &visible, &mut placer, &mut events),
         Detail::Plain => draw_plain(&plot, &visible, &mut placer, &mut events),

@@ -15,17 +15,17 @@ const NEAR: f64 = 26.0;
 /// Distance between the positions that are tried for a lost message.
 const STEP: f64 = 4.0;
 
-/// Removes each message that a cut has lost and a later one repeats. Retries would pile up.
-pub(super) fn remove_repeated_losses(scene: &mut Scene, trace: &Trace) {
+/// Removes each lost message that a later one repeats, because retries would pile up. The loss at
+/// `event` stays, unless a cut's cross tells it.
+pub(super) fn remove_repeated_losses(scene: &mut Scene, trace: &Trace, event: u32) {
     for index in (0..scene.capsules.len()).rev() {
         let old = &scene.capsules[index];
         let repeats = |new: &Capsule| {
             new.flight.id > old.flight.id && new.content == old.content && new.track == old.track
         };
-        if old.flight.progress == Progress::Lost
-            && scene.capsules.iter().any(repeats)
-            && stopping_cross(old, &scene.items, trace).is_some()
-        {
+        let is_news = trace.record(event).message == Some(old.flight.id)
+            && stopping_cross(old, &scene.items, trace).is_none();
+        if old.flight.progress == Progress::Lost && !is_news && scene.capsules.iter().any(repeats) {
             scene.capsules.remove(index);
         }
     }

@@ -106,7 +106,7 @@ fn with_placed_messages(
     // Only a story leaves things out. Elsewhere, the reader may want to click any message.
     let is_story = direction.losses_after.is_some();
     if is_story {
-        cuts::remove_repeated_losses(&mut scene, trace);
+        cuts::remove_repeated_losses(&mut scene, trace, event);
     }
     cuts::hold_back(&mut scene, trace);
     scene.place_capsules();

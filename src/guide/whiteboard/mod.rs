@@ -201,7 +201,26 @@ impl Whiteboard {
             figure.whiteboard.upright[grid.is_upright] aria-label="Whiteboard"
                 data-test="whiteboard" {
                 (pictures::canvas(grid.area, "", &shapes))
+                @if grid.is_upright { (self.arrow_labels()) }
                 div.hidden { (description::markup(self)) }
+            }
+        }
+    }
+
+    /// Lists the labels for which an upright picture has no room. At a sentence, it lists only
+    /// that sentence's arrows. Screen readers have the description instead.
+    fn arrow_labels(&self) -> Markup {
+        let is_at_sentence = self.arrows.iter().any(|arrow| arrow.is_marked)
+            || self.nodes.iter().any(|node| node.is_marked);
+        let is_listed =
+            |arrow: &&Arrow| !arrow.label.is_empty() && (arrow.is_marked || !is_at_sentence);
+        html! {
+            ul.arrow-labels aria-hidden="true" {
+                @for arrow in self.arrows.iter().filter(is_listed) {
+                    @let [from, to] = self.ends(arrow);
+                    @let sign = if arrow.flow == Flow::BothWays { " ↔ " } else { " → " };
+                    li { b { (from.name) (sign) (to.name) ":" } " " (arrow.label.join(" ")) }
+                }
             }
         }
     }

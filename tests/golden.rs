@@ -224,3 +224,21 @@ fn a_difference_is_shown_by_its_first_lines() {
         assert_eq!(difference(golden, now).as_deref(), expected);
     }
 }
+
+/// The home page numbers a bookmark with this table.
+#[test]
+fn the_home_page_has_the_length_of_every_chapter() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/guide/texts/chapter_lengths.txt");
+    let mut lines = Vec::new();
+    for lesson in patternscope::patterns::catalog().iter() {
+        let chapters = lesson.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
+        let lengths: String = chapters.iter().map(|it| format!(" {}", it.parts.len())).collect();
+        lines.push(format!("{}{lengths}\n", lesson.about().name));
+    }
+    lines.sort();
+    if std::env::var_os("UPDATE").is_some_and(|update| update == "1") {
+        fs::write(path, lines.concat()).expect("a writable table");
+    }
+    let table = fs::read_to_string(path).expect("the table").replace("\r\n", "\n");
+    assert_eq!(table, lines.concat(), "{UPDATE_HINT}");
+}

@@ -123,8 +123,11 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
         });
     }
     let picture = |name: &str| cached_picture(name).unwrap_or_else(|| placeholder(name));
-    let (listed, standings) = (catalog_with_exercises(), Standings::of(&tab().progress()));
-    let shown = home_with_challenges(&listed, story_progress, bookmark, picture, &standings);
+    let progress = tab().progress();
+    let (listed, standings) = (catalog_with_exercises(), Standings::of(&progress));
+    let recent = progress.recent_lessons();
+    let shown =
+        home_with_challenges(&listed, story_progress, bookmark, picture, &standings, &recent);
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
     html! { <main class="home">{ raw(markup) }</main> }

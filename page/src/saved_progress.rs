@@ -77,7 +77,10 @@ pub fn SaveProgress(Props { session }: &Props) -> Html {
         }
     });
     use_effect_with((position, session.follows(), session.playing), move |_| {
-        tab().change_progress(|it| session.record_position(it))
+        tab().change_progress(|progress| {
+            session.record_position(progress);
+            progress.visit(session.declared.about.name);
+        });
     });
     Html::default()
 }

@@ -6,6 +6,7 @@ mod cards;
 mod flipbook;
 mod live;
 mod footer_links;
+mod numbering;
 mod rows;
 
 pub use cards::{Entry, entries, hook};
@@ -19,6 +20,7 @@ use crate::link::Link;
 use crate::run::Trace;
 use cards::Card;
 use maud::{Markup, PreEscaped, html};
+use numbering::part_number;
 use rows::Section;
 
 #[doc(hidden)]
@@ -70,10 +72,11 @@ pub fn home_with_bookmarks(
     bookmark: impl Fn(&str) -> Option<Link>,
     picture: impl Fn(&str) -> String,
 ) -> Markup {
-    home_with_challenges(catalog, progress, bookmark, picture, &Standings::default())
+    home_with_challenges(catalog, progress, bookmark, picture, &Standings::default(), &[])
 }
 
-/// Like [`home_with_bookmarks`], with the reader's progress in the challenges.
+/// Like [`home_with_bookmarks`], with the reader's progress in the challenges. `recent` names the
+/// lessons that they have had open, the latest first.
 #[doc(hidden)]
 pub fn home_with_challenges(
     catalog: &Catalog,
@@ -81,6 +84,7 @@ pub fn home_with_challenges(
     bookmark: impl Fn(&str) -> Option<Link>,
     picture: impl Fn(&str) -> String,
     standings: &Standings,
+    recent: &[&str],
 ) -> Markup {
     let card = |entry: Entry| {
         let listed = catalog.listed().iter().find(|listed| listed.about.name == entry.pattern);
@@ -104,7 +108,9 @@ pub fn home_with_challenges(
     html! {
         div.hero {
             h1 { (HEADLINE) }
-            div.way-in { p { (TAGLINE) } (search::button(SEARCH_LABEL)) (start_button(&cards)) }
+            div.way-in {
+                p { (TAGLINE) } (search::button(SEARCH_LABEL)) (start_button(&cards, recent))
+            }
             div.live data-picture=(LIVE) data-test="live" { (PreEscaped(picture(LIVE))) }
         }
         div.catalog data-test="catalog" {
@@ -137,11 +143,14 @@ fn lesson_section(card: &Card, lesson: &TextLesson) -> Section<Markup> {
     Section { width, content }
 }
 
-/// Renders the main button. It continues the first story that is in progress, or else starts the
-/// first one that is new. Renders nothing if all stories are finished.
-fn start_button(cards: &[Card]) -> Markup {
+/// Renders the main button. It continues the most `recent` story that is in progress, or else
+/// starts the first one that is new. Renders nothing if all stories are finished.
+fn start_button(cards: &[Card], recent: &[&str]) -> Markup {
     let is_new = |card: &&Card| card.progress == StoryProgress::New;
-    let begun = cards.iter().find(|card| matches!(card.progress, StoryProgress::Begun(..)));
+    let by_recency =
+        recent.iter().flat_map(|name| cards.iter().find(|it| it.entry.pattern == *name));
+    let begun =
+        by_recency.chain(cards).find(|card| matches!(card.progress, StoryProgress::Begun(..)));
     let is_first_visit = cards.iter().all(|card| is_new(&card));
     html! {
         @if let Some(card) = begun.or_else(|| cards.iter().find(is_new)) {
@@ -149,7 +158,7 @@ fn start_button(cards: &[Card]) -> Markup {
             a.button.go.primary[!is_first_visit] href=(href) data-test="start" {
                 @if let StoryProgress::Begun(part, total) = card.progress {
                     strong { "Continue with " (card.title) }
-                    span { "Part " (part) " of " (total) }
+                    span { (part_number(card.entry.pattern, part, total)) }
                 } @else {
                     strong {
                         @if is_first_visit { "Start with " } @else { "Go on with " }

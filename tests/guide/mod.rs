@@ -1,5 +1,6 @@
 //! Checks that every run linked from the guide shows what the accompanying sentence claims.
 
+mod chapter_lengths;
 pub(crate) mod facts;
 mod interview;
 mod isolation_table;

@@ -25,6 +25,9 @@ impl Progress {
         other.bookmarks.iter().for_each(|it| self.advance(it.clone()));
         other.chapters.iter().for_each(|(pattern, index)| self.record_chapter(pattern, *index));
         other.tasks.iter().for_each(|(pattern, id)| self.record_task(pattern, id));
+        if self.latest.is_none() {
+            self.latest.clone_from(&other.latest);
+        }
         self.unknown.merge(&other.unknown);
         self.merge_replies(&other);
         for attempt in other.challenges {

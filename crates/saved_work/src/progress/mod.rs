@@ -24,6 +24,7 @@
 //! and `tasks`, which lists the completed tasks of free play, as in `[["quorum","stale"]]`.
 //! `replies` is likewise optional. It has the learner's text for an interview question, and the
 //! ticked points: `[{"question":"quorum.choose","text":"…","ticks":[{"words":7,"run":9}]}]`.
+//! So is `latest`, the name of the lesson that was open last.
 //!
 //! Fields are only ever added, so later versions can read this format. Unknown fields are kept.
 
@@ -80,6 +81,9 @@ pub struct Progress {
     /// Replies to interview questions: their text and ticked points.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     replies: Vec<Reply>,
+    /// The name of the begun lesson that was open last.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    latest: Option<String>,
     #[serde(skip)]
     unknown: UnknownFields,
 }
@@ -140,6 +144,7 @@ impl Default for Progress {
             challenges: Vec::new(),
             tasks: Vec::new(),
             replies: Vec::new(),
+            latest: None,
             unknown: UnknownFields::default(),
         }
     }
@@ -217,6 +222,23 @@ impl Progress {
     /// Returns the furthest part reached in the chapters of `pattern`.
     pub fn bookmark(&self, pattern: &str) -> Option<&Bookmark> {
         self.bookmarks.iter().find(|bookmark| bookmark.pattern == pattern)
+    }
+
+    /// Records that the lesson `name` is open, if it has been begun.
+    #[doc(hidden)]
+    pub fn visit(&mut self, name: &str) {
+        if self.bookmark(name).is_some() || self.story(name).is_some() {
+            self.latest = Some(name.to_string());
+        }
+    }
+
+    /// Returns the names of the begun lessons: first the one that was open last, and then the
+    /// others by their latest progress. A name may occur twice.
+    #[doc(hidden)]
+    pub fn recent_lessons(&self) -> Vec<&str> {
+        let bookmarked = self.bookmarks.iter().rev().map(|bookmark| &bookmark.pattern);
+        let others = self.stories.iter().map(|story| &story.pattern);
+        self.latest.iter().chain(bookmarked).chain(others).map(String::as_str).collect()
     }
 
     /// Whether the saved progress `text` lists this chapter of `pattern` as read to its end. Uses a
@@ -364,6 +386,19 @@ mod tests {
         let again = Progress::read(&progress.text()).expect("what was written");
         assert_eq!(again.exercise("quorum.lost-write"), Some(2));
         assert_eq!(again.exercise("quorum.stale-read"), None);
+    }
+
+    #[test]
+    fn the_lesson_that_was_open_last_is_the_most_recent() {
+        let mut progress = Progress::default();
+        progress.reach_all("lease 1 9 first - /lease\nquorum 1 20 first - /quorum\n");
+        assert_eq!(progress.recent_lessons(), ["quorum", "lease"]);
+        progress.visit("lease");
+        progress.visit("paxos");
+        let mut saved = Progress::read(&progress.text()).expect("what was written");
+        assert_eq!(saved.recent_lessons()[0], "lease", "Paxos was not begun");
+        saved.reach_all("quorum 2 20 inside - /quorum?at=2\n");
+        assert_eq!(saved.recent_lessons()[0], "quorum");
     }
 
     #[test]

@@ -120,5 +120,9 @@ impl Progress {
         let mut sorted: Vec<_> = listed.iter().collect();
         sort_by_key(&mut sorted, |it| (recency(it.pattern), it.part));
         sorted.into_iter().for_each(|position| self.reach(position));
+        // Until a visit is recorded, the order of the bookmarks says the same.
+        if let Some(last) = listed.last().filter(|_| self.latest.is_some()) {
+            self.visit(last.pattern);
+        }
     }
 }

@@ -88,9 +88,28 @@ fn the_home_page_continues_at_the_furthest_part() {
     page.wait_text(".telling h2", "A doctor records an allergy");
     page.click("[data-test=brand]");
     page.wait_text("[data-test=entry-quorum]", "Continue chapter 1");
-    page.wait_text("[data-test=start]", "Part 2 of 20");
+    page.wait_text("[data-test=start]", "Chapter 1, part 2 of 4");
     page.click("[data-test=start]");
     page.wait_text(".telling h2", "A doctor records an allergy");
+}
+
+#[test]
+fn continue_offers_the_lesson_that_was_left_last() {
+    let page = Page::open("#/");
+    for (pattern, title) in [("vector-clock", "Vector clocks"), ("two-phase-commit", "Two-phase")] {
+        page.click(&format!("[data-test=entry-{pattern}]"));
+        page.wait_for("[data-test=share]");
+        page.press_with(Key::Shift, Key::Right);
+        page.wait_text("[data-test=beat-count]", "Part 2 of");
+        page.click("[data-test=brand]");
+        page.wait_text("[data-test=start]", title);
+    }
+    // A look without any progress counts too.
+    page.click("[data-test=entry-vector-clock]");
+    page.wait_for("[data-test=share]");
+    page.click("[data-test=brand]");
+    page.reload();
+    page.wait_text("[data-test=start]", "Vector clocks");
 }
 
 #[test]

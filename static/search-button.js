@@ -37,7 +37,7 @@
     if (isCommand && key.toLowerCase() === 'k' && !altKey && !shiftKey) {
       // An embedded run, a presentation and an assessed worksheet have no search.
       if (!document.querySelector('.search-button') || document.querySelector('.assessed')) return;
-      open(document.activeElement);
+      if (!document.querySelector('dialog[open]:not(.search-dialog)')) open(document.activeElement);
     } else if (typed !== null && !isCommand && key.length === 1) {
       // Otherwise the lab would take these keys for its shortcuts.
       typed += key;

@@ -239,6 +239,7 @@ dialog.addEventListener('close', () => {
   // Safari does not focus a button on a click, and the engine may have replaced the opener.
   const buttons = [...document.querySelectorAll('.search-button')];
   const target = opener?.isConnected ? opener : buttons.find((button) => button.offsetParent);
-  if (!dialog.open) target?.focus({ preventScroll: true });
+  // A page that a result has opened may have the focus already.
+  if (!dialog.open && !document.querySelector('main :focus')) target?.focus({ preventScroll: true });
 });
 addEventListener('hashchange', () => dialog.close());

@@ -164,6 +164,11 @@ pub fn is_present(css: &str) -> bool {
     find(css).is_some()
 }
 
+/// Whether a dialog covers the page. Playback waits meanwhile, and shortcuts rest.
+pub fn is_dialog_open() -> bool {
+    is_present("dialog[open]")
+}
+
 /// Returns the first HTML element that matches the selector.
 pub fn find(css: &str) -> Option<HtmlElement> {
     window().document()?.query_selector(css).ok()??.dyn_into().ok()

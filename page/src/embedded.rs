@@ -78,7 +78,7 @@ fn story_bar(panel: &Panel) -> Html {
         if session.follows() && page.of > 0 {
             <div class="story-bar">
                 <p class="part-count">
-                    <span data-test="beat-count">{ story::part_number(panel, &page) }</span>
+                    <span data-test="beat-count">{ story::part_number(session, &page) }</span>
                     if session.starts_over() {
                         <span class="new-run" data-test="new-run">{ "A new run starts here" }</span>
                     }

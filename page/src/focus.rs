@@ -5,7 +5,7 @@
 //! A button that is pressed repeatedly, such as + or Back, must keep the focus at its limit, or the
 //! next press would do the opposite. It gets `aria-disabled` and no listener instead of `disabled`.
 
-use crate::browser::{is_present, window};
+use crate::browser::{find, is_present, window};
 use js_sys::JSON;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::*;
@@ -48,12 +48,17 @@ struct Focused {
 thread_local! {
     static FOCUSED: RefCell<Option<Focused>> = const { RefCell::new(None) };
     static IS_MENU_EXPECTED: Cell<bool> = const { Cell::new(false) };
+    static IS_HEADING_EXPECTED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Restores a dropped focus, for the lifetime of the page.
 pub fn watch() {
     let Some(body) = window().document().and_then(|document| document.body()) else { return };
     let on_focus = Closure::<dyn FnMut(Event)>::new(|event: Event| {
+        // The search returns the focus to its button, although a result has opened a page.
+        if !is_present(".search-button:focus") {
+            IS_HEADING_EXPECTED.set(false);
+        }
         let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         FOCUSED.set(element.map(|element| {
             let is_on_stage = element.closest(".stage, .picked").is_ok_and(|it| it.is_some());
@@ -91,6 +96,29 @@ pub fn use_task_focus(task: Option<(String, String)>) {
     use_effect_with(task, |task| _ = task.is_some() && focus_first(".exercise > h2"));
 }
 
+/// Moves the focus to the heading of a page that has just opened, once it has loaded. That lapses
+/// if the page or the user puts the focus somewhere first.
+pub fn expect_heading() {
+    IS_HEADING_EXPECTED.set(!is_present("main :focus"));
+    focus_expected_heading();
+}
+
+/// Returns whether the focus has moved.
+fn focus_expected_heading() -> bool {
+    if !IS_HEADING_EXPECTED.get() {
+        return false;
+    }
+    let has_moved = focus_heading("main :is(h1, h2)");
+    IS_HEADING_EXPECTED.set(!has_moved && !is_present("main :is(h1, h2)"));
+    has_moved
+}
+
+fn focus_heading(selector: &str) -> bool {
+    let Some(heading) = find(selector) else { return false };
+    heading.set_tab_index(-1);
+    focus(&heading)
+}
+
 /// Asks for the focus to move to the next menu of a selection, which may still be loading.
 pub fn expect_menu() {
     IS_MENU_EXPECTED.set(true);
@@ -107,6 +135,9 @@ pub fn should_focus_menu() -> bool {
 }
 
 fn restore() {
+    if focus_expected_heading() {
+        return;
+    }
     let Some(last) = FOCUSED.take() else { return };
     let has_focus = active().as_ref() == Some(&last.element);
     // An item of a scene loses its `tabindex` when it no longer acts.
@@ -121,6 +152,8 @@ fn restore() {
     // An exercise that is still loading will take the focus with its task.
     let awaits_task = || is_present(".column[data-task]:not(:has(.exercise))");
     let is_restored = neighbor().is_some_and(|button| focus(&button))
+        // The home page is drawn anew when its pictures arrive.
+        || last.element.tag_name() == "H1" && focus_heading("main.home h1")
         || last.is_on_stage && focus_first(".stage")
         || !awaits_task() && advance();
     if !is_restored {

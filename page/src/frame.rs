@@ -18,7 +18,7 @@
 //! itself out with container queries.
 
 use crate::drawer::{self, Drawer, shown_place};
-use crate::lazy::{LazyView, lazy, trade_off};
+use crate::lazy::trade_off;
 use crate::panel::{Memo, Panel};
 use crate::stage::{Props as Run, lanes_style};
 use crate::trade_offs::Part;
@@ -58,7 +58,6 @@ pub fn frame(run: &Run, drawer: &Drawer, regions: Regions) -> Html {
             } else {
                 <main class="middle">{ scene }{ drawer::drawer(run, drawer) }{ playback }</main>
             }
-            { lazy(LazyView::Print, &panel) }
             <Memo panel={panel.clone()} view={node_lists as fn(&Panel) -> Html} />
         </div>
     }

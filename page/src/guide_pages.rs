@@ -1,6 +1,7 @@
 //! Routes an address that names no pattern to the home page or a guide page. These pages get their
 //! browser tab title here, and a top bar with links such as "Which pattern when?" and "Interview".
 
+use crate::arrival::HeadingFocus;
 use crate::browser::{set_title, window};
 use crate::context::AppContext;
 use crate::exercise::list::AllExercises;
@@ -10,7 +11,7 @@ use crate::ladder::Ladder;
 use crate::lazy::{Lazy, LazyView};
 use crate::owner::tab;
 use crate::practice::Practice;
-use crate::text::raw;
+use crate::text::{raw, with_period};
 use crate::theme::ThemeButton;
 use crate::worksheet::View;
 use patternscope::guide::write::UrlContext;
@@ -36,6 +37,7 @@ fn with_header(name: &str, inner: Html) -> Html {
                 { search_button() }
                 <ThemeButton />
             </header>
+            <HeadingFocus page={name.to_string()} />
             { inner }
         </>
     }
@@ -69,7 +71,8 @@ pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) ->
         <>
             if let Some(complaint) = complaint {
                 <p class="notice warn" role="status" data-test="complaints">
-                    <span><code>{ &complaint.part }</code>{ ": " }{ &complaint.why }{ "." }</span>
+                    <span><code>{ &complaint.part }</code>{ ": " }
+                        { with_period(&complaint.why) }</span>
                 </p>
             }
             { content }

@@ -91,8 +91,6 @@ pub enum LazyView {
     /// Saves the reader's progress, and starts the warm-up. While the reader works on a worksheet,
     /// also shows the worksheet's bar.
     Progress(Rc<Session>),
-    /// Content that is only printed.
-    Print(Panel),
     /// The share dialog, with the callback that opens the editor.
     Share(Panel, Callback<()>),
     /// The form “Save as a file” of the share dialog.
@@ -122,10 +120,7 @@ pub enum LazyView {
 impl LazyView {
     /// Whether every story has this view, though the reader has not asked for it.
     fn can_wait(&self) -> bool {
-        matches!(
-            self,
-            LazyView::Print(_) | LazyView::Progress(_) | LazyView::Share(..) | LazyView::Shortcuts
-        )
+        matches!(self, LazyView::Progress(_) | LazyView::Share(..) | LazyView::Shortcuts)
     }
 
     /// Returns the place of the view's placeholder, which floats if the view has no room for it.
@@ -135,7 +130,6 @@ impl LazyView {
             | LazyView::CutMenu(_)
             | LazyView::Ring(_)
             | LazyView::Progress(_)
-            | LazyView::Print(_)
             | LazyView::Twin(_)
             | LazyView::Blame(_)
             | LazyView::ExerciseBar(_)
@@ -161,9 +155,6 @@ pub fn Lazy(Props { view }: &Props) -> Html {
     }
     let floats = view.place() == Place::Floating;
     anchored(match (state, view) {
-        (_, LazyView::Print(_)) => html! {
-            <p class="on-paper">{ "The story and the diagram have not loaded yet." }</p>
-        },
         (_, LazyView::Share(..)) => html! {
             <button class="button share-button" disabled=true>{ "Share" }</button>
         },

@@ -19,6 +19,7 @@
 mod after_paint;
 mod algorithm;
 mod app;
+mod arrival;
 mod break_it;
 mod breakdown;
 mod browser;

@@ -187,6 +187,7 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
         (session.part().is_some() && aside.is_none()).then_some("chaptered"),
         is_preparing.then_some("preparing"),
         (session.exercise.is_some() && !is_preparing).then_some("solving"),
+        (session.exercise.is_none() && drawer.is_wide()).then_some("wide-story"),
         mechanism_class(session),
         narrator_class(session),
     );

@@ -103,17 +103,22 @@ pub fn speed_list(current: u16, test: &'static str, set: Callback<u16>) -> Html 
         select.value().parse().unwrap_or(100)
     });
     let option = |speed: u16| {
-        let text = match speed {
-            25 => "¼× speed".to_string(),
-            50 => "½× speed".to_string(),
-            _ => format!("{}× speed", speed / 100),
-        };
+        let text = format!("{} speed", speed_factor(speed));
         html! { <option value={speed.to_string()} selected={speed == current}>{ text }</option> }
     };
     html! {
         <select class="speed" aria-label="Speed" data-test={test} {onchange}>
             { for SPEEDS.into_iter().map(option) }
         </select>
+    }
+}
+
+/// Formats a speed in percent as a factor, such as "½×".
+pub fn speed_factor(speed: u16) -> String {
+    match speed {
+        25 => "¼×".to_string(),
+        50 => "½×".to_string(),
+        _ => format!("{}×", speed / 100),
     }
 }
 

@@ -88,8 +88,7 @@ impl RemoteProps {
     fn handle(&self, event: &KeyboardEvent, is_blank: &UseStateHandle<bool>) -> bool {
         let key = event.key();
         let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
-        let is_in_dialog = is_inside(event, "dialog[open]");
-        if !is_plain || is_in_dialog || event.default_prevented() {
+        if !is_plain || event.default_prevented() {
             return false;
         }
         // No field needs these keys.

@@ -16,7 +16,9 @@
 //! - `static/inline-buttons.js`: Enter and Space on a button within a sentence
 //! - `static/search-button.js`: Ctrl+K
 
-use crate::browser::{focus, is_present, read_preference, window, write_preference};
+use crate::browser::{
+    focus, is_dialog_open, is_present, read_preference, window, write_preference,
+};
 use gloo_timers::callback::Timeout;
 use patternscope::session::{Action, Kind};
 use std::cell::Cell;
@@ -98,7 +100,8 @@ enum Phase {
     Bubble,
 }
 
-/// A `keydown` listener on the window. Dropping it removes the listener.
+/// A `keydown` listener on the window, which rests while a dialog is open. Dropping it removes the
+/// listener.
 pub struct Listener {
     closure: Closure<dyn FnMut(KeyboardEvent)>,
     /// Whether it listens in the capture phase.
@@ -110,9 +113,15 @@ impl Listener {
         Listener::in_phase(handler, Phase::Bubble)
     }
 
-    fn in_phase(handler: impl FnMut(KeyboardEvent) + 'static, phase: Phase) -> Listener {
+    fn in_phase(mut handler: impl FnMut(KeyboardEvent) + 'static, phase: Phase) -> Listener {
         let capture = phase == Phase::Capture;
-        let closure = Closure::new(handler);
+        // The event's target does not tell: a screen reader moves the focus to the body while it
+        // reads a dialog's text.
+        let closure = Closure::new(move |event: KeyboardEvent| {
+            if !is_dialog_open() {
+                handler(event);
+            }
+        });
         let function = closure.as_ref().unchecked_ref();
         let _ = window().add_event_listener_with_callback_and_bool("keydown", function, capture);
         Listener { closure, capture }
@@ -203,7 +212,7 @@ fn focus_selected() {
 }
 
 /// Calls `handler` with each key press, unless the key belongs to the browser, a form field or a
-/// dialog. `handler` returns whether it handled the key.
+/// menu. `handler` returns whether it handled the key.
 #[hook]
 pub fn use_keys(handler: Callback<String, bool>) {
     use_effect_with(handler, |handler| {
@@ -221,7 +230,7 @@ pub fn use_keys(handler: Callback<String, bool>) {
 fn history_step(event: &KeyboardEvent) -> Option<i32> {
     let command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
     let taken = event.default_prevented()
-        || is_inside(event, "input:not([type=range], [type=checkbox]), textarea, dialog[open]");
+        || is_inside(event, "input:not([type=range], [type=checkbox]), textarea");
     match event.key().as_str() {
         _ if !command || taken => None,
         "z" | "Z" => Some(if event.shift_key() { 1 } else { -1 }),
@@ -229,7 +238,7 @@ fn history_step(event: &KeyboardEvent) -> Option<i32> {
     }
 }
 
-/// Returns the key, unless it is switched off or belongs to the browser, a form field or a dialog.
+/// Returns the key, unless it is switched off or belongs to the browser, a form field or a menu.
 pub fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
@@ -242,13 +251,12 @@ pub fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
     let is_pointer_focus = || is_inside(event, &format!("[{POINTER_FOCUS}]"));
     let is_on_button = is_inside(event, "button, a, summary, [role=button]") && !is_pointer_focus();
     // A presenter who has clicked a control goes on with the clicker.
-    const CLICKED: &str = ":is(.lecture, .presenting) :is(select, input:not(.text)):not(dialog *)";
+    const CLICKED: &str = ":is(.lecture, .presenting) :is(select, input:not(.text))";
     if is_pointer_focus() && is_inside(event, CLICKED) {
         return Some(key);
     }
     let activates_control = key == " " && (is_on_button || is_inside(event, "[type=checkbox]"));
-    const TAKEN: &str = "input:not([type=checkbox]), select, textarea, dialog[open], \
-                         [role=dialog], [role=menu]";
+    const TAKEN: &str = "input:not([type=checkbox]), select, textarea, [role=dialog], [role=menu]";
     let taken = is_inside(event, TAKEN);
     (!activates_control && !taken).then_some(key)
 }

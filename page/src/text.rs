@@ -18,6 +18,11 @@ pub fn prose(text: &str) -> Html {
     split_vectors(text).into_iter().map(piece).collect()
 }
 
+/// Ends `text` with a period, unless it has a closing mark.
+pub fn with_period(text: &str) -> String {
+    if text.ends_with(['.', '?', '!']) { text.to_string() } else { format!("{text}.") }
+}
+
 /// Formats a time with a space before its unit: `20.6 ms`.
 pub fn time(time: Time) -> String {
     if time.0 == 0 { "0\u{a0}ms".to_string() } else { time.to_string() }

@@ -216,7 +216,7 @@ fn count_like_lines(text: &str, id: &str) -> usize {
     section.lines().filter(|line| line.starts_with("like ")).count()
 }
 
-/// The page says "It can be done with N", so no accepted hand-in may use fewer.
+/// The page names the shortest known solution, so no accepted hand-in may use fewer.
 #[test]
 fn the_declared_par_is_that_of_the_best_hand_in() {
     let catalog = catalog();

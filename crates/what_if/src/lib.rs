@@ -30,4 +30,4 @@ pub use explain::fault_texts::FaultTexts;
 pub use explain::impact::sent_just_before;
 pub use explain::no_change::NoChange;
 pub use explain::script_clashes::Clashes;
-pub use tell::{PartWriters, first_use, numbered, tell};
+pub use tell::{PartWriters, first_use, is_result, numbered, tell};

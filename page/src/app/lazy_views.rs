@@ -22,7 +22,6 @@ use crate::lazy::{LazyView, Renderer};
 use crate::logs;
 use crate::logs::save::SaveLog;
 use crate::panel::{Memo, Panel};
-use crate::panels::print::Print;
 use crate::panels::state::state;
 use crate::present::Present;
 use crate::reason::Reason;
@@ -66,11 +65,9 @@ pub fn chunk_of(view: &LazyView) -> Chunk<Renderer> {
         LazyView::FreePlay(_) | LazyView::ExerciseBar(_) => {
             chunk!("free_play__view", Renderer, free_play)
         }
-        LazyView::Tab(..)
-        | LazyView::State(_)
-        | LazyView::Diagram(_)
-        | LazyView::Listing(_)
-        | LazyView::Print(_) => chunk!("drawer", Renderer, drawer),
+        LazyView::Tab(..) | LazyView::State(_) | LazyView::Diagram(_) | LazyView::Listing(_) => {
+            chunk!("drawer", Renderer, drawer)
+        }
         LazyView::Exercises(_)
         | LazyView::Solve(_)
         | LazyView::Assignment(_)
@@ -131,7 +128,6 @@ fn drawer(view: &LazyView) -> Html {
         LazyView::State(panel) => state(panel),
         LazyView::Diagram(run) => html! { <Diagram ..run.clone() /> },
         LazyView::Listing(panel) => html! { <Listing ..panel.clone() /> },
-        LazyView::Print(panel) => html! { <Print ..panel.clone() /> },
         _ => Html::default(),
     }
 }

@@ -9,6 +9,7 @@ mod lazy_views;
 mod moments;
 mod navigation;
 
+use crate::arrival::Arrival;
 use crate::browser::set_title;
 use crate::chunks::{self, Wait};
 use crate::context::{AppContext, PlayContext};
@@ -207,6 +208,7 @@ impl Component for App {
                 <ContextProvider<History> context={self.history()}>
                 <ContextProvider<PlayContext> context={self.play}>
                 <ContextProvider<LinkedPlace> context={self.linked.clone()}>
+                    <Arrival session={session.clone()} />
                     { self.progress_bar() }
                     if !session.embedded() {
                         <Lazy view={LazyView::Progress(session.clone())} />

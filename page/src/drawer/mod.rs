@@ -1,5 +1,6 @@
-//! The drawer below or beside the scene: its button, its row of tabs, and the frame around the open
-//! tab. A closed tab renders nothing, and the tabs' code loads on demand (`tabs.rs`).
+//! The drawer below or beside the scene: its button, its title bar, its row of tabs, and the frame
+//! around the open tab. A closed tab renders nothing, and the tabs' code loads on demand
+//! (`tabs.rs`).
 
 mod linked;
 mod needs;
@@ -11,6 +12,7 @@ use crate::browser::focus;
 use crate::lazy::{Lazy, LazyView};
 use crate::stage::Props as Run;
 use crate::widgets::icon::icon;
+use gloo_timers::callback::Timeout;
 use patternscope::session::Session;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -71,6 +73,13 @@ pub fn drawer(run: &Run, drawer: &Drawer) -> Html {
         <section class="drawer" aria-label="Diagram, code, charts">
             // Without a key, the row would be rebuilt with each new body, and lose the focus.
             <TabRow key="tabs" {tabs} drawer={drawer.clone()} />
+            <div key="title" class="drawer-head">
+                <h2 data-test="drawer-title">{ label(place.tab) }</h2>
+                if matches!(drawer.layout(), Layout::Divided | Layout::Enlarged) {
+                    { size_button(drawer) }
+                }
+                { close_button(drawer) }
+            </div>
             <div class={classes!("drawer-body", format!("tab-{id}"))} key={id} role="tabpanel"
                 aria-labelledby={format!("tab-{id}")} data-test={format!("{id}-panel")}
                 tabindex="0" onfocusin={keep}>
@@ -103,11 +112,6 @@ fn TabRow(TabRowProps { tabs, drawer }: &TabRowProps) -> Html {
     html! {
         <div class="drawer-tabs">
             <div role="tablist" aria-label="Views" ref={list}>{ for tabs.iter().map(button) }</div>
-            if matches!(drawer.layout(), Layout::Beside | Layout::AboveCard) {
-                { close_button(drawer) }
-            } else {
-                { size_button(drawer) }
-            }
         </div>
     }
 }
@@ -128,11 +132,12 @@ fn reveal_selected(list: &NodeRef) -> Option<()> {
 fn close_button(drawer: &Drawer) -> Html {
     let drawer = drawer.dispatcher();
     let onclick = move |_: MouseEvent| {
-        focus(".drawer-button");
         drawer.dispatch(Change::Close);
+        // Measure hides this button until the drawer has closed.
+        Timeout::new(0, || _ = focus(".drawer-button")).forget();
     };
     html! {
-        <button class="drawer-size" data-test="drawer-close" aria-label="Close the panel" {onclick}>
+        <button data-test="drawer-close" aria-label="Close the panel" {onclick}>
             { icon("cross") }</button>
     }
 }

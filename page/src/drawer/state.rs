@@ -200,6 +200,11 @@ impl State {
         }
     }
 
+    /// Whether the window has room for a panel beside the scene.
+    pub fn is_wide(&self) -> bool {
+        self.window == Window::Wide
+    }
+
     fn is_strip_on_phone(&self) -> bool {
         self.window == Window::UprightPhone && self.layout() == Layout::Divided
     }

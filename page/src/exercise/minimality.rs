@@ -79,7 +79,7 @@ impl Component for MinimalityCheck {
                     format!("Not known: there are more {cases} than the engine looks at.")
                 }
                 Some(CheckResult::Broken(_)) if self.method == Some(Method::Settings) => {
-                    format!("It can be done with {count}: the engine has found such settings.")
+                    format!("The engine has found settings that solve it with only {count}.")
                 }
                 Some(CheckResult::Broken(_)) => {
                     "Not known: some order of events breaks it with fewer, \

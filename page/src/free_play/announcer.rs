@@ -29,7 +29,7 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
     });
     let (count, text) = (*announced).clone();
     html! {
-        <p class="hidden" role="status" data-test="live-news">
+        <p class="hidden" aria-live="polite" aria-atomic="true" data-test="live-news">
             // A new element is announced even if it has the text of the last one.
             <span key={count}>{ text }</span>
         </p>

@@ -6,7 +6,7 @@
 
 use super::clock::Clock;
 use super::stage::Framing;
-use crate::browser::{is_present, window};
+use crate::browser::{is_dialog_open, is_present, window};
 use crate::deferred_redraw;
 use crate::stage::scene_patch::{Handle, Layers};
 use crate::widgets::player::reduced_motion;
@@ -173,5 +173,5 @@ fn waits_for_user(Props { session, scene, .. }: &Props) -> bool {
     let may_have_menu = session.selected.is_some() || scene.is_none();
     document.active_element().is_some_and(is_typed_in)
         || may_have_menu && is_present(".free .picked")
-        || is_present("dialog[open]")
+        || is_dialog_open()
 }

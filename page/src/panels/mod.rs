@@ -1,4 +1,4 @@
-//! The sections of the drawer's tabs Settings, State and Guarantees, and what is only printed.
+//! The sections of the drawer's tabs Settings, State and Guarantees.
 
 mod add_form;
 mod fold;
@@ -7,7 +7,6 @@ mod inspector;
 mod interventions;
 mod message_card;
 mod model_checks;
-pub mod print;
 pub mod settings;
 pub mod state;
 

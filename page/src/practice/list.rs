@@ -5,6 +5,7 @@ use crate::browser::{focus, href};
 use crate::context::AppContext;
 use crate::widgets::icon::icon;
 use patternscope::guide::interview::{Place, Question, questions, title, topics};
+use patternscope::lesson::pluralize;
 use patternscope::session::progress::Progress;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -75,8 +76,10 @@ pub(super) fn TopLine(Props { context, place, current, progress }: &Props) -> Ht
                     onclick={set_open.reform(move |_| !was_open)}>
                     { format!("{} · {position}", title(&context.catalog, current.topic)) }
                     { icon(if was_open { "up" } else { "down" }) }</button>
-                <span data-test="went-well" title="Questions of which you made most points">
-                    { format!("{well} went well") }</span>
+                if well > 0 {
+                    <span data-test="went-well" title="Answers in which you made most points">
+                        { pluralize(well as u64, "good answer") }</span>
+                }
             </p>
             if was_open {
                 <nav class="question-list" aria-label="Questions" data-test="questions">

@@ -1,7 +1,8 @@
-//! The position in a playback, which moves with the browser's animation frames.
+//! The position in a playback, which moves with the browser's animation frames. It waits while a
+//! dialog is open.
 
 use super::Shared;
-use crate::browser::window;
+use crate::browser::{is_dialog_open, window};
 use crate::by_address::ByAddress;
 use crate::widgets::player::reduced_motion;
 use std::rc::Rc;
@@ -139,6 +140,10 @@ impl State {
         // Only a playback that starts by itself waits for its title to be read.
         let start = position.max(playback.opening());
         (self.position, self.target) = match (msg, playing) {
+            (Msg::Frame(now_ms, _), _) if is_dialog_open() => {
+                self.last_frame_ms = Some(now_ms);
+                (position, self.target)
+            }
             (Msg::Frame(now_ms, speed), _) => {
                 let target = self.target;
                 let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms - 16.0);

@@ -9,8 +9,12 @@ use crate::browser::href;
 use crate::by_address::ByAddress;
 use crate::text::prose;
 use crate::widgets::icon::icon;
+use crate::widgets::live_region::Announcement;
 use patternscope::session::trade_offs::{Playback, PlaybackKind, SIDES, Side};
 use yew::prelude::*;
+
+/// Time in ms that a text must rest before a screen reader is told, so that a drag is silent.
+const ANNOUNCE_AFTER_MS: u32 = 250;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -44,11 +48,6 @@ pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
             </button>
         }
     };
-    let told = |(index, side): (usize, &Side)| {
-        let name = name(playback, index).map_or_else(String::new, |name| format!("{name}, "));
-        format!("{name}{}: {} ", side.label, side.outcome.text)
-    };
-    let ended = sides().filter(|(_, side)| has_ended && !side.outcome.text.is_empty());
     let class = classes!("show-sides", (is_pair && staged.is_alone).then_some("switched"));
     html! {
         <>
@@ -59,10 +58,37 @@ pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
                     { for sides().map(option) }</div>
             }
             { subtitle(clock) }
-            <p class="hidden" role="status" data-test="show-status">
-                { ended.map(told).collect::<String>() }</p>
+            <Announcement text={spoken(clock)} test="show-status" delay_ms={ANNOUNCE_AFTER_MS} />
         </>
     }
+}
+
+/// Returns what a screen reader hears: the outcomes at the stop, and elsewhere the subtitle of a
+/// step. Subtitles that go by during playback are not announced.
+fn spoken(clock: &Clock) -> String {
+    let (playback, position) = (&*clock.playback.0, clock.position);
+    let has_ended = position == playback.stop || clock.is_playing && position > playback.stop;
+    let outcomes = if has_ended { outcomes(playback) } else { String::new() };
+    if clock.is_playing || !outcomes.is_empty() {
+        return outcomes;
+    }
+    match (speaker(clock), words(clock)) {
+        // Other playbacks open at their start.
+        (_, "") if position == 0.0 && playback.kind == PlaybackKind::Change => {
+            "At the start.".to_string()
+        }
+        (Some(speaker), words) => format!("{speaker}: {words}"),
+        (None, words) => words.to_string(),
+    }
+}
+
+fn outcomes(playback: &Playback) -> String {
+    let told = |(index, side): (usize, &Side)| {
+        let name = name(playback, index).map_or_else(String::new, |name| format!("{name}, "));
+        format!("{name}{}: {} ", side.label, side.outcome.text)
+    };
+    let sides = playback.shown.sides.iter().enumerate();
+    sides.filter(|(_, side)| !side.outcome.text.is_empty()).map(told).collect()
 }
 
 /// Returns the words before the label of a side.
@@ -124,18 +150,22 @@ pub fn words(clock: &Clock) -> String {
     clock.playback.0.subtitle(clock.position).unwrap_or_default()
 }
 
-/// The subtitle below the sides. It names the side that it is about, unless it is about both.
+/// Returns the name of the side that the subtitle is about, unless it is about both.
+fn speaker(clock: &Clock) -> Option<&str> {
+    let playback = &*clock.playback.0;
+    let actor = playback.actor(clock.position).filter(|_| !words(clock).is_empty())?;
+    Some(name(playback, actor).unwrap_or(&playback.shown.sides[actor].label))
+}
+
+/// The subtitle below the sides.
 fn subtitle(clock: &Clock) -> Html {
     let (playback, words) = (&*clock.playback.0, words(clock));
-    let actor = playback.actor(clock.position).filter(|_| !words.is_empty());
-    let speaker =
-        actor.map(|index| name(playback, index).unwrap_or(&playback.shown.sides[index].label));
     let is_resting = clock.position == 0.0 || clock.position >= playback.end;
     html! {
         <section class={classes!("show-words", is_resting.then_some("resting"))}
             aria-label="What happened">
             <p>
-                if let Some(speaker) = speaker {
+                if let Some(speaker) = speaker(clock) {
                     <b data-test="speaker">{ speaker }</b>{ " " }
                 }
                 <span data-test="caption">{ prose(&words) }</span>

@@ -69,8 +69,7 @@ impl Field {
 
     /// The field, which selects its text on focus, for copying by hand.
     pub fn view(self, value: String) -> Html {
-        let onfocus =
-            |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
+        let onfocus = |event: FocusEvent| select_all(&event.target_unchecked_into());
         html! {
             <input id={self.id()} data-test={self.id()} class="text mono" aria-label={self.name()}
                 readonly=true autofocus={self == Field::Link} {onfocus} {value} />
@@ -95,7 +94,13 @@ impl Field {
         let field: HtmlInputElement = field.unchecked_into();
         field.set_value(text);
         field.focus().ok()?;
-        field.select();
+        select_all(&field);
         Some(())
     }
+}
+
+/// Selects the text of `field` from its end, so that its start stays in view.
+fn select_all(field: &HtmlInputElement) {
+    let _ = field.set_selection_range_with_direction(0, u32::MAX, "backward");
+    field.set_scroll_left(0);
 }

@@ -1,5 +1,4 @@
-//! The "Share" button, which copies the link at once, and the layout of its dialog. The page's
-//! keyboard shortcuts are blocked while the dialog is open.
+//! The "Share" button, which copies the link at once, and the layout of its dialog.
 //!
 //! The dialog is a native modal dialog, so the browser keeps the focus inside it. Pressing Escape
 //! or clicking outside closes the dialog, and the browser then restores the focus. Links and
@@ -9,7 +8,7 @@ mod embed;
 pub mod files;
 pub mod links;
 
-use crate::browser::{adopt_styles, window};
+use crate::browser::adopt_styles;
 use crate::drawer::{Place, shown_place, use_drawer};
 use crate::exercise::editor::is_custom_exercise;
 use crate::lazy::{Lazy, LazyView};
@@ -18,8 +17,6 @@ use crate::widgets::icon::icon;
 use embed::EmbedCode;
 use links::{Copied, Field, Shared};
 use patternscope::session::SharedView;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 
@@ -39,7 +36,6 @@ pub struct Props {
 pub fn Share(Props { panel, open_editor }: &Props) -> Html {
     let (open, copied) = (use_state(|| None::<Shared>), use_state(|| None::<Copied>));
     let (dialog, drawer) = (use_node_ref(), use_drawer());
-    use_block_shortcuts(open.is_some());
     use_effect_with((open.is_some(), dialog.clone()), |(is_open, dialog)| {
         if let (true, Some(dialog)) = (is_open, dialog.cast::<HtmlDialogElement>()) {
             adopt_styles(include_str!("style.css"));
@@ -82,50 +78,18 @@ pub fn Share(Props { panel, open_editor }: &Props) -> Html {
             }
         }
     };
-    // Disable the page's shortcuts in the dialog, but keep the browser's default handling.
-    let onkeydown = |event: KeyboardEvent| event.stop_propagation();
     html! {
         <div class="share">
             <button class="button share-button" data-test="share" aria-haspopup="dialog"
                 aria-expanded={open.is_some().to_string()} {onclick}>{ "Share" }</button>
             <dialog ref={dialog} class="sharing" aria-label="Share" data-test="shared" {onclose}
-                onclick={on_backdrop} {onkeydown}>
+                onclick={on_backdrop}>
                 if let Some(shared) = (*open).clone() {
                     <Menu {shared} copied={*copied} {share} {on_copied} {close} {open_editor} />
                 }
             </dialog>
         </div>
     }
-}
-
-/// Blocks the page's shortcuts while the dialog is open.
-///
-/// The dialog stops its own key events. But if a render removes the button that has the focus, key
-/// events target an element outside the dialog. Without this hook, the page would then consume
-/// Escape, and the dialog would stay open.
-#[hook]
-fn use_block_shortcuts(is_open: bool) {
-    use_effect_with(is_open, |is_open| {
-        let blocker = |event: KeyboardEvent| {
-            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            let inside = target.and_then(|target| target.closest("dialog").ok().flatten());
-            if inside.is_none() {
-                event.stop_propagation();
-            }
-        };
-        let blocker = is_open.then(|| Closure::<dyn FnMut(KeyboardEvent)>::new(blocker));
-        if let Some(blocker) = &blocker {
-            let blocker = blocker.as_ref().unchecked_ref();
-            let _ = window().add_event_listener_with_callback_and_bool("keydown", blocker, true);
-        }
-        move || {
-            if let Some(blocker) = blocker {
-                let blocker = blocker.as_ref().unchecked_ref();
-                let _ =
-                    window().remove_event_listener_with_callback_and_bool("keydown", blocker, true);
-            }
-        }
-    });
 }
 
 #[derive(Properties, PartialEq)]

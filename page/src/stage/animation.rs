@@ -3,7 +3,7 @@
 //! the session's clip draws the frames. The easing is in `crates/view/src/stage/motion.rs`.
 
 use super::scene_patch::{Handle, Layers};
-use crate::browser::window;
+use crate::browser::{is_dialog_open, window};
 use crate::widgets::elapsed::Elapsed;
 use crate::widgets::player::reduced_motion;
 use patternscope::draw::Scene;
@@ -105,8 +105,14 @@ impl Component for Animation {
     fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.request = None;
         let Some(transition) = &mut self.transition else { return false };
-        let (time, target) = (transition.elapsed.advance(now_ms), &ctx.props().scene);
         let playback = ctx.props().playback.as_ref();
+        // A clip waits together with the player.
+        if playback.is_some() && is_dialog_open() {
+            transition.elapsed.wait(now_ms);
+            self.request_frame();
+            return false;
+        }
+        let (time, target) = (transition.elapsed.advance(now_ms), &ctx.props().scene);
         // A clip keeps its last frame until the player has ended it.
         if time >= 1.0 && playback.is_none() {
             self.finish(ctx);

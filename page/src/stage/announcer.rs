@@ -1,14 +1,24 @@
 //! Tells a screen reader what is new whenever a story or an exercise comes to rest. That is the
-//! reader's answer, the story's part, a note or a question, each of them once. If none of these is
-//! new, as after a single step, it is the event and the line of code that runs. Events that go by
-//! during playback are not announced.
+//! reader's answer, the chapter, the story's part, a note or a question, each of them once. If none
+//! of these is new, as after a single step, it is the event, and beside the algorithm also the line
+//! that runs. Events that go by during playback are not announced.
+//!
+//! `arrival.rs` announces a new page, and the card a changed setting.
 
-use super::subtitle::spoken_event;
+use crate::browser::is_present;
+use crate::drawer::{Tab, use_drawer};
 use crate::panel::Panel;
+use crate::text;
+use crate::widgets::live_region::LiveRegion;
 use patternscope::session::predictions::Question;
 use patternscope::session::tour::{GradedAnswer, Page};
-use patternscope::session::{Guess, Narrator, Session};
+use patternscope::session::{Embed, Guess, Narrator, Session};
 use yew::prelude::*;
+
+/// Confirms a press whose result takes seconds to come.
+const PLAYING: &str = "Playing.";
+/// The start of the passage with an open question.
+const QUESTION: &str = "Question: ";
 
 /// The pattern, and the task of the open exercise.
 type Subject = (&'static str, Option<String>);
@@ -18,60 +28,131 @@ struct Heard {
     passages: Vec<String>,
     event: String,
     subject: Subject,
+    settings: Vec<(String, String)>,
+    is_running: bool,
     /// The content of the live region.
     text: String,
 }
 
-/// The live region. It starts empty, because a screen reader reads a new page by itself.
+impl Heard {
+    /// Returns the state in which all of `session` counts as heard.
+    fn all_of(session: &Session) -> Heard {
+        Heard {
+            passages: passages(session, &session.page()),
+            event: spoken_event(session),
+            subject: subject(session),
+            settings: session.link.params.clone(),
+            is_running: session.is_running(),
+            text: String::new(),
+        }
+    }
+
+    fn follow_playback(&mut self, session: &Session) {
+        // An answer may start playback, and must be confirmed all the same.
+        let choice = session.page().question.as_ref().and_then(choice);
+        if let Some(choice) = choice.filter(|choice| !self.passages.contains(choice)) {
+            self.passages.push(choice.clone());
+            self.text = choice;
+        } else if session.is_running() && !self.is_running && session.exercise.is_none() {
+            self.text = PLAYING.to_string();
+        }
+    }
+
+    /// Takes in a session at rest. `code` is the sentence about the line that runs.
+    fn come_to_rest(&mut self, session: &Session, code: &str) {
+        let passages = passages(session, &session.page());
+        let event = spoken_event(session);
+        let mut new = passages.clone();
+        new.retain(|passage| !self.passages.contains(passage));
+        if !new.is_empty() {
+            self.text = spoken(&new);
+        } else if event != self.event {
+            self.text = format!("{event}{code}");
+        } else if self.text == PLAYING {
+            self.text.clear();
+        }
+        self.passages = passages;
+        self.event = event;
+    }
+}
+
+/// The live region of a recorded run.
 #[component]
 pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
-    let heard = use_mut_ref(|| Heard {
-        passages: passages(session, &session.page()),
-        event: spoken_event(session),
-        subject: subject(session),
-        text: String::new(),
-    });
+    let tab = use_drawer().and_then(|drawer| drawer.tab());
+    let shows_code = tab == Some(Tab::Algorithm) || session.embed() == Some(Embed::Code);
+    let heard = use_mut_ref(|| Heard::all_of(session));
     let mut heard = heard.borrow_mut();
-    let page = session.page();
-    if heard.subject != subject(session) {
-        // An exercise begins with its task, which has the focus, and not with an event.
-        (heard.subject, heard.event) = (subject(session), spoken_event(session));
-        heard.text.clear();
-    }
-    if session.playing || session.is_settling() {
-        // An answer may start playback, and must be confirmed all the same.
-        let choice = page.question.as_ref().and_then(choice);
-        if let Some(choice) = choice.filter(|choice| !heard.passages.contains(choice)) {
-            heard.passages.push(choice.clone());
-            heard.text = choice;
-        }
+    let is_at_rest = !session.playing && !session.is_settling();
+    let has_card = session.has_changed_setting() && !session.embedded();
+    let is_new_change = has_card && heard.settings != session.link.params;
+    if heard.subject != subject(session) || is_new_change && is_at_rest {
+        *heard = Heard::all_of(session);
+    } else if is_at_rest {
+        let code = if shows_code { spoken_line(session) } else { String::new() };
+        heard.come_to_rest(session, &code);
     } else {
-        let (passages, event) = (passages(session, &page), spoken_event(session));
-        let new = passages.iter().filter(|passage| !heard.passages.contains(passage));
-        let new: Vec<&str> = new.map(String::as_str).collect();
-        if !new.is_empty() {
-            heard.text = new.join(" ");
-        } else if event != heard.event {
-            heard.text.clone_from(&event);
-        }
-        (heard.passages, heard.event) = (passages, event);
+        heard.follow_playback(session);
     }
-    html! {
-        <p class="hidden" aria-live="polite" aria-atomic="true" data-test="announcement">
-            { &heard.text }</p>
-    }
+    heard.settings.clone_from(&session.link.params);
+    heard.is_running = session.is_running();
+    html! { <LiveRegion text={heard.text.clone()} test="announcement" /> }
 }
 
 fn subject(session: &Session) -> Subject {
     (session.trace.pattern, session.exercise.as_ref().map(|exercise| exercise.task.clone()))
 }
 
+/// Returns the current event's time and description.
+fn spoken_event(session: &Session) -> String {
+    let record = session.trace.record(session.cursor);
+    // Screen readers skip the bar between the sides of a partition.
+    let event = session.event_sentence().replace(" | ", ", apart from ");
+    format!("{}: {event}", text::time(record.time))
+}
+
+fn spoken_line(session: &Session) -> String {
+    let Some(line) = session.line_now() else { return String::new() };
+    let code = line.text(&session.declared.params, &session.declared.values);
+    format!(" Line {} runs: {code}.", line.number)
+}
+
+/// Joins `passages`. A question ends with the way to its answers, because a screen reader keeps
+/// the digit keys for itself.
+pub fn spoken(passages: &[String]) -> String {
+    let mut text = passages.join(" ");
+    if passages.last().is_some_and(|last| last.starts_with(QUESTION)) {
+        if is_present(".next:focus") {
+            text.push_str(" This button now skips the question.");
+        }
+        if is_present(".next:focus, .transport :focus") {
+            text.push_str(" Shift+Tab reaches the answers.");
+        }
+    }
+    text
+}
+
+/// Returns the name of the chapter or the experiment.
+fn place(session: &Session) -> Option<String> {
+    match session.chapter() {
+        Some((index, chapter)) => Some(format!("Chapter {}: {}.", index + 1, chapter.title)),
+        None => Some(format!("Experiment: {}", text::with_period(session.experiment()?.title))),
+    }
+}
+
 /// Returns the texts of the story column, in reading order.
-fn passages(session: &Session, page: &Page) -> Vec<String> {
+pub fn passages(session: &Session, page: &Page) -> Vec<String> {
     let mut all = Vec::new();
+    let has_story = session.exercise.is_none() && !session.hides_story();
     let is_on_the_way = session.follows() && session.narrator() != Narrator::Part;
-    if session.exercise.is_none() && !session.hides_story() && !is_on_the_way {
-        all.extend(page.parts.iter().map(|part| format!("{}. {}", part.title, part.text)));
+    if has_story {
+        all.extend(place(session));
+    }
+    if has_story && !is_on_the_way {
+        for part in &page.parts {
+            let (heading, body) = session.heading_and_text(part);
+            all.push(format!("{} {body}", text::with_period(heading)));
+        }
         all.extend(page.judged.iter().filter_map(verdict));
         all.extend(session.experiment_result().map(|result| format!("Result: {result}")));
     }
@@ -79,9 +160,9 @@ fn passages(session: &Session, page: &Page) -> Vec<String> {
     all.extend(notes.map(|note| format!("Note from the link: {}", note.text)));
     all.extend(page.question.as_ref().and_then(choice));
     if let Some((_, puzzle)) = session.question() {
-        let options = (1..).zip(session.option_order(puzzle));
-        let options = options.map(|(key, at)| format!(" {key}: {}.", puzzle.options[at]));
-        all.push(format!("Question: {}{}", puzzle.question, options.collect::<String>()));
+        let options = session.option_order(puzzle).into_iter();
+        let options: String = options.map(|at| format!(" {}.", puzzle.options[at])).collect();
+        all.push(format!("{QUESTION}{}{options}", puzzle.question));
     }
     all
 }

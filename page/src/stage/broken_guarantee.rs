@@ -9,6 +9,7 @@ use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use crate::widgets::icon::icon;
+use crate::widgets::live_region::LiveRegion;
 use patternscope::link::Link;
 use patternscope::run::trace::{PropertyStatus, Verdict};
 use patternscope::session::blame::Blame;
@@ -18,8 +19,8 @@ use yew::prelude::*;
 /// Windows whose column has room for the banner's details beside the story.
 const ROOMY: &str = "(min-width: 960px) and (min-height: 720px)";
 
-/// The banner's live region. It is empty until the cursor reaches a violation, because a screen
-/// reader announces only changes to a region that it knows.
+/// The banner, and a live region with its headline. Orca would skip the headline itself, which is
+/// the label of a button.
 pub struct VerdictBanner {
     /// The latest findings, with the link of their run.
     found: Option<(Link, Blame)>,
@@ -53,12 +54,23 @@ impl Component for VerdictBanner {
         });
         html! {
             <>
-                <div class="verdict-region" role="status" data-test="verdict-region">
+                <div class="verdict-region" data-test="verdict-region">
                     { banner(panel, blame) }</div>
+                <LiveRegion text={banner_headline(session).unwrap_or_default()}
+                    test="verdict-news" />
                 { search }
             </>
         }
     }
+}
+
+/// Returns the headline of the banner, if this mode has one. Other texts then leave it out.
+pub fn banner_headline(session: &Session) -> Option<String> {
+    let is_in_frame = session.live.is_none() && !session.embedded() && !session.is_presented();
+    if !is_in_frame || session.has_what_if() {
+        return None;
+    }
+    session.violation(&Blame::default()).map(|violation| violation.headline)
 }
 
 /// Whether the run breaks a guarantee while a rule is off, and the banner is to report it.

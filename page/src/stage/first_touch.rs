@@ -1,10 +1,11 @@
 //! Loads the effects of a recorded run's scene (`effects.rs`) when the user first points at the
-//! stage or moves the focus there, so that they are no part of the first visit.
+//! stage or moves the focus by keyboard, so that they are no part of the first visit.
 
 use super::choices::Effect;
 use super::clicks::Acting;
 use super::effects::{self, Effects};
 use super::scene::handles;
+use crate::browser::{Watcher, is_present};
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use patternscope::draw::{Scene, Subject};
@@ -29,6 +30,16 @@ pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>)
     let effects = use_state(|| None::<(Rc<Trace>, Effects)>);
     let early_tap = use_mut_ref(|| None::<(String, u32)>);
     let touch = use_callback(is_touched.setter(), |(), is_touched| is_touched.set(true));
+    // The people in the scene must be buttons by the time that Tab reaches them.
+    let on_focus = touch.clone();
+    use_state(move || {
+        let notify = move |()| {
+            if is_present(":focus-visible") {
+                on_focus.emit(());
+            }
+        };
+        Watcher::of("focusin", notify.into())
+    });
     let notify = use_callback(effects.setter(), |loaded, effects| effects.set(Some(loaded)));
     let (session, cursor) = (&panel.session, panel.session.cursor);
     let effects = effects.as_ref().filter(|(run, _)| Rc::ptr_eq(run, &session.trace));

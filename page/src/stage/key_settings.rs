@@ -2,6 +2,8 @@
 //! their effect, and **More settings**. A number gets − and + buttons, a slider or a text field,
 //! depending on its range. An exercise hides the settings, and a phone shortens the verdict. A
 //! chapter without settings links to the chapter that has them.
+//!
+//! The values are no live regions, because the card announces a change.
 
 use crate::break_it::{Warning, warning};
 use crate::browser::href;
@@ -154,7 +156,7 @@ fn setting(panel: &Panel, param: &Param, label: &'static str, changed: &[&str]) 
             html! {
                 <span class="stepper">
                     { step(-1, "Decrease", "−") }
-                    <output id={id.clone()}>{ param.text(value) }</output>
+                    <output id={id.clone()} aria-live="off">{ param.text(value) }</output>
                     { step(1, "Increase", "+") }
                 </span>
             }
@@ -195,7 +197,7 @@ fn amount(editor: Editor, value: Value, id: &str) -> Html {
             }
             if value != Value::Off && most.saturating_sub(least) <= STOPS_MAX {
                 { slider(editor.clone(), value) }
-                <output id={id.to_string()}>{ param.text(value) }</output>
+                <output id={id.to_string()} aria-live="off">{ param.text(value) }</output>
             } else if value != Value::Off {
                 <TypedSetting editor={editor.clone()} id={id.to_string()} class="text" />
             }

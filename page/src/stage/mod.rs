@@ -5,7 +5,7 @@
 //! `partition_gesture.rs` and `setting_lines.rs` handle drags.
 
 pub mod animation;
-mod announcer;
+pub mod announcer;
 pub mod arguments;
 pub mod blame;
 pub mod broken_guarantee;

@@ -1,10 +1,13 @@
-//! The subtitle below the scene: the words that the session chooses, a broken guarantee, and above
-//! them the cut connections. `announcer.rs` decides when screen readers hear it.
+//! The subtitle below the scene: the words that the session chooses, a broken guarantee that no
+//! banner names, and above them the cut connections. `announcer.rs` decides when screen readers
+//! hear it.
 
 use super::Props as Run;
 use super::announcer::Announcer;
+use super::broken_guarantee::banner_headline;
 use crate::story::paragraph::colored;
 use crate::text;
+use patternscope::session::what_if::is_result;
 use patternscope::session::{Passage, Session, Subtitle};
 use patternscope::view::stage::describe_cuts;
 use yew::prelude::*;
@@ -19,7 +22,8 @@ pub fn subtitle(run: &Run) -> Html {
     // List the cut connections as text, because a scene draws only some of the connections.
     let cuts = session.storyboard().map(|_| describe_cuts(&session.trace, session.cursor));
     let cuts = cuts.unwrap_or_default().join("; ");
-    let violation = session.violation_headline();
+    let banner = banner_headline(session).map(|headline| format!("{headline}."));
+    let violation = session.violation_headline().filter(|it| Some(it) != banner.as_ref());
     let has_news = !cuts.is_empty() || violation.is_some();
     let class = classes!(
         "subtitle",
@@ -38,6 +42,8 @@ pub fn subtitle(run: &Run) -> Html {
         Subtitle::FastForward(label) => html! {
             <span class="fast-forward" data-test="fast-forward">{ label }</span>
         },
+        // The column has the result in place of this title.
+        Subtitle::Title(_) if session.part().is_some_and(is_result) => html! {},
         Subtitle::Title(title) => html! { <span class="part-title" key={*title}>{ *title }</span> },
         Subtitle::Blank | Subtitle::Unused => html! {},
     };
@@ -50,10 +56,6 @@ pub fn subtitle(run: &Run) -> Html {
                 }
                 <p class="sentence" data-test="caption">
                     { words }
-                    if matches!(subtitle, Subtitle::Title(_) | Subtitle::Unused) {
-                        // Only a printed page shows it.
-                        <span class="untold">{ session.event_sentence() }</span>
-                    }
                     if let Some(headline) = violation {
                         <strong class="breaks">{ format!(" {headline}") }</strong>
                     }
@@ -71,18 +73,4 @@ pub fn subtitle(run: &Run) -> Html {
 pub fn time(session: &Session) -> Html {
     let time = text::time(session.trace.record(session.cursor).time);
     html! { <p class="time" aria-hidden="true">{ time }</p> }
-}
-
-/// Returns the current event for a screen reader: its time, its description and the pseudocode line
-/// that runs.
-pub(super) fn spoken_event(session: &Session) -> String {
-    let record = session.trace.record(session.cursor);
-    // Screen readers skip the bar between the sides of a partition.
-    let event = session.event_sentence().replace(" | ", ", apart from ");
-    let mut all = format!("{}: {event}", text::time(record.time));
-    if let Some(line) = session.line_now() {
-        let code = line.text(&session.declared.params, &session.declared.values);
-        all.push_str(&format!(" Line {} runs: {code}.", line.number));
-    }
-    all
 }

@@ -3,9 +3,10 @@
 
 use super::paragraph::Paragraph;
 use super::{announcement, notes, question};
-use crate::browser::href;
+use crate::browser::{href, is_narrow};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
+use crate::text::prose;
 use patternscope::lesson::narration::ENDING;
 use patternscope::lesson::telling::ToldPart;
 use patternscope::run::trace::NarratedPart;
@@ -40,14 +41,6 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
     if panel.session.follows() && panel.session.narrator() != Narrator::Part {
         return on_the_way(panel, page);
     }
-    let part = |part: &&NarratedPart| {
-        html! {
-            <>
-                <h2 key={part.title}>{ part.title }</h2>
-                <Paragraph text={part.text.clone()} panel={panel.clone()} />
-            </>
-        }
-    };
     // An experiment's result includes the story's ending.
     let result = panel.session.experiment_ending();
     let settings_note = panel.session.own_settings_note().filter(|_| !panel.session.has_what_if());
@@ -63,7 +56,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                     <p data-test="beat-text">{ about.idea }</p>
                 }
             }
-            { for parts.map(part) }
+            { for parts.map(|part| told_part(panel, part, "beat-text")) }
             { for page.judged.iter().map(|one| question::graded_answer(panel, one)) }
             { for panel.session.part().map(|part| extras(panel, part)) }
             if let Some(result) = result {
@@ -81,15 +74,36 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// The column between two parts: a title, and any note or question.
+/// The heading and the text of `part`. `test` is the text's test id.
+fn told_part(panel: &Panel, part: &NarratedPart, test: &'static str) -> Html {
+    let (heading, text) = panel.session.heading_and_text(part);
+    let is_result = heading != part.title;
+    html! {
+        <>
+            <h2 key={heading} class={is_result.then_some("result")}>{ prose(heading) }</h2>
+            if !text.is_empty() {
+                <Paragraph text={text.to_string()} panel={panel.clone()} {test} />
+            }
+        </>
+    }
+}
+
+/// The column between two parts, with any note or question. It keeps the last part while the
+/// reader steps, and otherwise has the title of the next.
 fn on_the_way(panel: &Panel, page: &Page) -> Html {
     let session = &panel.session;
     let title = page.parts.first().map_or(session.declared.about.scenario, |part| part.title);
-    let ahead = session.is_heading_for(page).then_some("ahead");
+    // In the other layouts, the subtitle takes the text's place.
+    let has_column = !is_narrow() && !session.is_presented() && !session.embedded();
+    let behind = if has_column { session.parts_behind() } else { Vec::new() };
+    let ahead = (behind.is_empty() && session.is_heading_for(page)).then_some("ahead");
     html! {
         <section class={classes!("telling", "on-the-way", ahead)} aria-label="The story so far">
             { announcement(panel) }
-            <h2 key={title}>{ title }</h2>
+            if behind.is_empty() {
+                <h2 key={title}>{ title }</h2>
+            }
+            { for behind.iter().map(|part| told_part(panel, part, "last-text")) }
             if !session.is_settling() {
                 { notes(panel) }
             }

@@ -62,9 +62,11 @@ fn Story(panel: &Panel) -> Html {
     let is_told = !session.is_settling();
     let is_over = is_told && session.has_told_run() && session.chapter().is_none();
     let with_card = session.has_what_if().then_some("with-card");
+    let with_change = session.has_changed_setting().then_some("with-change");
+    let with_fold = is_experiment.then_some("with-fold");
     html! {
         <>
-            <div class={classes!("column", is_experiment.then_some("with-fold"), with_card)}
+            <div class={classes!("column", with_fold, with_card, with_change)}
                 data-test="story" ref={column} {onscroll}
                 data-task={session.exercise.is_some().then_some("")}>
                 if is_experiment {

@@ -3,6 +3,7 @@
 //! previous one, and why a run ended early, such as at a limit.
 
 use crate::panel::{Panel, event_button};
+use crate::text::with_period;
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
 use patternscope::run::digest::DigestMatch;
@@ -17,14 +18,14 @@ pub fn notices(panel: &Panel) -> Html {
     let unless_exercise = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
     let notes = [shared(panel), unless_exercise(divergence(panel)), end_reason(panel)];
     html! {
-        <div class="notices" role="status">
+        <div class="notices" aria-live="polite" aria-atomic="true">
             if !complaints.is_empty() {
                 <section class="notice warn" aria-label="Your link" data-test="complaints">
                     <h2>{ "How your link was read" }</h2>
                     <ul>
                         { for complaints.iter().take(8).map(|complaint| html! {
-                            <li><code>{ &complaint.part }</code>{ ": " }{ &complaint.why }
-                                { "." }</li>
+                            <li><code>{ &complaint.part }</code>{ ": " }
+                                { with_period(&complaint.why) }</li>
                         }) }
                         if complaints.len() > 8 {
                             <li>{ format!("and {} more", complaints.len() - 8) }</li>

@@ -16,11 +16,14 @@ pub struct Props {
     /// The run whose scene gives the colors.
     #[prop_or_default]
     pub panel: Option<Panel>,
+    /// The test id.
+    #[prop_or("beat-text")]
+    pub test: &'static str,
 }
 
 /// The paragraph, followed by the definition of the term that was clicked last.
 #[component]
-pub fn Paragraph(Props { text, panel }: &Props) -> Html {
+pub fn Paragraph(Props { text, panel, test }: &Props) -> Html {
     let open = use_state(|| None::<&'static Term>);
     {
         let open = open.setter();
@@ -54,9 +57,9 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
     html! {
         <>
             // A new text gets a new element, without anything that a translator has left there.
-            <p key={text.as_str()} data-test="beat-text">{ body }</p>
+            <p key={text.as_str()} data-test={*test}>{ body }</p>
             // A live region is silent about the text that it is created with.
-            <div class="definition" role="status">
+            <div class="definition" aria-live="polite" aria-atomic="true">
                 if let Some(term) = *open {
                     <Lazy view={LazyView::Definition(term.name)} />
                 }

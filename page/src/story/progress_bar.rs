@@ -5,7 +5,7 @@ use crate::panel::{Highlight, Panel};
 use crate::widgets::icon::icon;
 use patternscope::lesson::pluralize;
 use patternscope::session::tour::{Page, Stop};
-use patternscope::session::{Action, Narrator};
+use patternscope::session::{Action, Narrator, Session};
 use patternscope::view::Target;
 use yew::prelude::*;
 
@@ -59,13 +59,13 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
 }
 
 /// Returns the place in the story: "Part 2 of 5".
-pub fn part_number(panel: &Panel, page: &Page) -> String {
+pub fn part_number(session: &Session, page: &Page) -> String {
     match (page.number, page.of) {
         (0, all) => pluralize(all as u64, "part"),
-        (number, all) if panel.session.is_heading_for(page) => {
+        (number, all) if session.is_heading_for(page) => {
             format!("On the way to part {number} of {all}")
         }
-        (number, all) if panel.session.follows() && panel.session.narrator() != Narrator::Part => {
+        (number, all) if session.follows() && session.narrator() != Narrator::Part => {
             format!("After part {number} of {all}")
         }
         (number, all) => format!("Part {number} of {all}"),
@@ -75,7 +75,7 @@ pub fn part_number(panel: &Panel, page: &Page) -> String {
 fn count(panel: &Panel, page: &Page) -> Html {
     html! {
         <>
-            <span class="number">{ part_number(panel, page) }</span>
+            <span class="number">{ part_number(&panel.session, page) }</span>
             if let Some(link) = chapters::problem_link(&panel.session) {
                 { link }
             } else if panel.session.starts_over() {

@@ -1,7 +1,7 @@
 //! Scrolls the story column to what the reader needs first. An explanation and its verdict come
 //! before the next question, which waits below them if the column is too short for all three.
 
-use crate::browser::find;
+use crate::browser::{find, is_present};
 use crate::widgets::scroll::scroll_into_view;
 use crate::widgets::size::use_size;
 use patternscope::session::Session;
@@ -15,6 +15,8 @@ const PROGRESS_HEIGHT: f64 = 64.0;
 const COLUMN_PADDING: f64 = 20.0;
 /// The part of the last option that may be cut off without hiding its text, in pixels.
 const OPTION_PADDING: f64 = 10.0;
+/// The blank space at the top of a heading's box, in pixels.
+const HEADING_LEADING: f64 = 3.0;
 const QUESTION: &str = ".column .predict";
 
 /// Scrolls to each new part, question and verdict. Returns whether a question waits out of view.
@@ -67,6 +69,20 @@ pub fn on_show_question(is_question_below: UseStateSetter<bool>) -> Callback<Mou
 
 fn show_question() {
     scroll_into_view(QUESTION, (0.0, 4.0));
+    if is_present(QUESTION) {
+        hide_cut_heading();
+    }
+}
+
+/// Scrolls on if the column's upper edge runs through the part's heading.
+fn hide_cut_heading() -> Option<()> {
+    let column = find(".column")?;
+    let edge = column.get_bounding_client_rect().top();
+    let heading = find(".column .telling > h2")?.get_bounding_client_rect();
+    if heading.top() + HEADING_LEADING < edge && edge < heading.bottom() {
+        column.set_scroll_top(column.scroll_top() + (heading.bottom() - edge).ceil() as i32);
+    }
+    Some(())
 }
 
 fn is_question_cut_off() -> bool {

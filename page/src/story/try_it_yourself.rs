@@ -19,7 +19,7 @@ pub fn ways_on(session: &Session) -> Html {
                 <AllExperiments />
             }
             if session.page().number == 1 && !session.has_what_if() {
-                <p class="tap-hint">{ "Tap a node to act on it." }</p>
+                <p class="tap-hint">{ "Tap or click a node to act on it." }</p>
             }
         }
     }

@@ -9,13 +9,16 @@ mod header;
 mod pictures;
 mod reader;
 
+use crate::arrival::ARRIVAL_MS;
 use crate::browser::{adopt_styles, href, set_title};
 use crate::context::AppContext;
+use crate::focus::expect_heading;
 use crate::owner::tab;
 use crate::present::{fit_text, leave_button};
 use crate::presenter::Remote;
 use crate::replay::{Replay, adopt_player_styles};
-use crate::text::raw;
+use crate::text::{raw, with_period};
+use crate::widgets::live_region::Announcement;
 use crate::widgets::scroll::{scroll_into_view, scroll_to_top};
 use crate::widgets::size::use_size;
 use crate::worksheet::{Subject, bar_above};
@@ -50,7 +53,13 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
     adopt_styles(include_str!("style.css"));
     let lesson = *lesson;
     let reader = use_reader(lesson, *number.as_ref().unwrap_or(&1));
-    use_effect_with(reader.part().is_some(), |_| scroll_to_top());
+    use_effect_with(reader.part().is_some(), |has_part| {
+        scroll_to_top();
+        if !has_part {
+            expect_heading();
+        }
+    });
+    let arrival = use_memo(reader.part().is_some(), |_| arrival_text(&reader));
     let presenting = use_state(|| false);
     let present = use_callback(presenting.setter(), |is_on, presenting| presenting.set(is_on));
     use_effect_with((), |()| set_title(&format!("{} · patternscope", lesson.title)));
@@ -61,6 +70,7 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
         if phase == Phase::Stopped {
             tab().change_progress(|progress| lesson.record(progress, number));
         }
+        tab().change_progress(|progress| progress.visit(lesson.name));
     });
     let player = |part: &'static Part| {
         let reader = reader.clone();
@@ -72,7 +82,14 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
         }
     };
     let bar = bar_above(context, Subject::TextLesson(reader.position()));
-    let below_bar = |page: Html| html! { <>{ bar }{ page }</> };
+    let below_bar = |page: Html| {
+        html! {
+            <>
+                <Announcement text={(*arrival).clone()} test="arrival" delay_ms={ARRIVAL_MS} />
+                { bar }{ page }
+            </>
+        }
+    };
     if *presenting {
         let (player, leave) = (reader.part().map(player), present.reform(|()| false));
         return below_bar(html! { <Slide {reader} {player} {leave} /> });
@@ -110,6 +127,16 @@ fn Lesson(Props { context, lesson, number }: &Props) -> Html {
             </main>
         </div>
     })
+}
+
+/// Names the lesson and its part for a screen reader.
+fn arrival_text(reader: &Reader) -> String {
+    let lesson = reader.lesson;
+    let Some(Part { number, title, setup, .. }) = reader.part() else {
+        return format!("{}.", lesson.title);
+    };
+    let count = lesson.parts.len();
+    format!("{}. Part {number} of {count}. {} {setup}", lesson.title, with_period(title))
 }
 
 fn closing(reader: &Reader) -> Html {

@@ -1,6 +1,7 @@
 //! The card about the latest change of settings: one gain, one price, and what became of the
-//! learner's run. Without a change, it is one line about a guarantee at risk, with **Break it**.
-//! `break_it/mod.rs` decides when it is shown. Until a change has rested, the card only names it.
+//! learner's run, unless the banner has a verdict on it. Without a change, it is one line about a
+//! guarantee at risk, with **Break it**. `break_it/mod.rs` decides when it is shown. Until a change
+//! has rested, the card only names it.
 
 use crate::app::address::cover;
 use crate::break_it::breaks_by;
@@ -10,8 +11,10 @@ use crate::browser::{adopt_styles, href, is_phone};
 use crate::example::Example;
 use crate::free_play::icons::outline;
 use crate::panel::Panel;
+use crate::stage::broken_guarantee::banner_headline;
 use crate::text::prose;
 use crate::widgets::icon::icon;
+use crate::widgets::live_region::Announcement;
 use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
 use patternscope::session::change::{Change, Changed};
@@ -23,7 +26,7 @@ use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Time in ms that a text must rest before a screen reader is told.
+/// Time in ms that a text must rest before a screen reader is told, so that a drag is silent.
 const ANNOUNCE_AFTER_MS: u32 = 600;
 /// Time in ms that a setting must rest before the card's runs start, so that they delay neither the
 /// scene nor a drag.
@@ -99,7 +102,9 @@ pub fn Card(panel: &Panel) -> Html {
     });
     let card = use_node_ref();
     let kept_height = use_kept_height(&card, is_resting).filter(|_| !session.is_change_older());
-    let own_run = content.own_run.as_ref().and_then(|run| run.sentence(session));
+    let has_verdict = banner_headline(session).is_some() && !is_showing(session, &Subject::OwnRun);
+    let own_run = content.own_run.as_ref().filter(|_| !has_verdict);
+    let own_run = own_run.and_then(|run| run.sentence(session));
     let is_folded = use_folding(same.clone(), session);
     // A link opens at its story, so its card comes into view only when the reader unfolds it.
     let may_scroll = use_memo(same.clone(), |_| Cell::new(!session.is_change_restored()));
@@ -107,8 +112,10 @@ pub fn Card(panel: &Panel) -> Html {
         may_scroll.set(true);
     }
     let is_news = is_resting && !*is_folded && may_scroll.get() && !session.has_open_question();
-    use_effect_with(is_news.then_some(same), |change| {
-        if change.is_some() && is_phone() {
+    // Free play's column and a slide give the card a place of its own.
+    let is_below_text = is_phone() || session.live.is_none() && !session.is_presented();
+    use_effect_with(is_news.then_some(same), move |change| {
+        if change.is_some() && is_below_text {
             show_gain_and_price();
         }
     });
@@ -175,15 +182,16 @@ pub fn Card(panel: &Panel) -> Html {
                     { last_row(panel, &content) }
                 }
             </section>
-            <Announcement text={spoken} />
-            <Announcement text={own_run.map(|it| format!("Your run: {it}")).unwrap_or_default()} />
+            <Announcement text={spoken} test="change-news" delay_ms={ANNOUNCE_AFTER_MS} />
+            <Announcement text={own_run.map(|it| format!("Your run: {it}")).unwrap_or_default()}
+                test="own-run-news" delay_ms={ANNOUNCE_AFTER_MS} />
         </>
     }
 }
 
 /// Scrolls to the card. If it is too high, the price outranks the heading.
 fn show_gain_and_price() {
-    for part in [".effect-head", ".effect .is-price"] {
+    for part in [".effect-head", ".effect-row:not(:has(~ .effect-row))"] {
         scroll_into_view(part, (0.0, 0.0));
     }
 }
@@ -320,22 +328,4 @@ fn sentence(text: &str) -> Html {
         html! { if at % 2 == 1 { <b>{ prose(text) }</b> } else { { prose(text) } } }
     };
     html! { <p>{ for text.split("**").enumerate().map(piece) }</p> }
-}
-
-#[derive(Properties, PartialEq)]
-struct AnnouncementProps {
-    text: String,
-}
-
-/// Tells a screen reader `text` once it has stopped changing, and so not at every step of a drag.
-#[component]
-fn Announcement(AnnouncementProps { text }: &AnnouncementProps) -> Html {
-    let told = use_state_eq(String::new);
-    let tell = told.setter();
-    use_effect_with(text.clone(), move |text| {
-        let text = text.clone();
-        let delay = Timeout::new(ANNOUNCE_AFTER_MS, move || tell.set(text));
-        move || drop(delay)
-    });
-    html! { <p class="hidden" role="status">{ &*told }</p> }
 }

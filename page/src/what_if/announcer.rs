@@ -1,6 +1,7 @@
 //! Tells a screen reader each row and remark of the card, when it is revealed or has changed.
 
 use super::table::FAILS;
+use crate::widgets::live_region::LiveRegion;
 use gloo_timers::callback::Timeout;
 use patternscope::session::Session;
 use patternscope::session::what_if::{Row, WhatIf};
@@ -50,5 +51,5 @@ pub fn Announcer(Props { sentences }: &Props) -> Html {
         });
         move || drop(delay)
     });
-    html! { <p class="hidden" role="status" data-test="what-if-news">{ &*news }</p> }
+    html! { <LiveRegion text={(*news).clone()} test="what-if-news" /> }
 }

@@ -24,6 +24,11 @@ impl Elapsed {
         self.share += (now_ms - previous_ms).max(0.0) / self.duration_ms.max(1.0);
         self.share
     }
+
+    /// Moves on to the animation frame at `now_ms` without playing anything.
+    pub fn wait(&mut self, now_ms: f64) {
+        self.frame_ms = Some(now_ms);
+    }
 }
 
 #[cfg(test)]

@@ -104,7 +104,7 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
         Kind::Number { .. } | Kind::Span => amount(editor, value, &id),
         // This is the set of rules that are switched off. It is read-only here, because the
         // algorithm listing has a switch for each rule.
-        Kind::Several(_) => html! { <output>{ param.text(value) }</output> },
+        Kind::Several(_) => html! { <output aria-live="off">{ param.text(value) }</output> },
     };
     let reset = panel.session.reset_of(param);
     let class = classes!("field", reset.is_some().then_some("changed"));

@@ -8,6 +8,7 @@ pub mod field;
 pub mod node_picker;
 pub mod gesture;
 pub mod icon;
+pub mod live_region;
 mod markup;
 pub mod patch;
 pub mod player;

@@ -1,12 +1,12 @@
-//! The clock of playback, which reports the end of each clip. It also animates the diagram, the
-//! chart and the ring of cards, unless the user prefers reduced motion. Scenes are animated
-//! separately, by `stage/animation.rs`.
+//! The clock of playback, which reports the end of each clip, and waits while a dialog is open. It
+//! also animates the diagram, the chart and the ring of cards, unless the user prefers reduced
+//! motion. Scenes are animated separately, by `stage/animation.rs`.
 //!
 //! Between two events, nothing changes except the simulated time, so no component needs to render
 //! again. A drawing renders once per event and registers its moving elements with the `Player`. One
 //! `requestAnimationFrame` loop then positions them by setting their attributes directly.
 
-use crate::browser::window;
+use crate::browser::{find, is_dialog_open, window};
 use crate::deferred_redraw;
 use crate::widgets::dom;
 use crate::widgets::elapsed::Elapsed;
@@ -104,6 +104,8 @@ struct Inner {
     frame: Closure<dyn FnMut(f64)>,
     /// Whether an animation frame is pending. A second request would start a second loop.
     is_requested: Cell<bool>,
+    /// Whether the latest frame has waited for a dialog.
+    is_waiting: Cell<bool>,
     tick: Callback<Action>,
     viewing: Cell<Viewing>,
 }
@@ -131,6 +133,7 @@ impl Player {
                     }
                 }),
                 is_requested: Cell::new(false),
+                is_waiting: Cell::new(false),
                 tick,
                 viewing: Cell::default(),
             }
@@ -217,6 +220,15 @@ impl Inner {
         }
     }
 
+    /// Sets `data-waiting` on the root element, which pauses the line in the Next button.
+    fn mark_waiting(&self, is_waiting: bool) {
+        if self.is_waiting.replace(is_waiting) != is_waiting
+            && let Some(root) = find("html")
+        {
+            let _ = root.toggle_attribute_with_force("data-waiting", is_waiting);
+        }
+    }
+
     fn frame(&self, now_ms: f64) {
         self.is_requested.set(false);
         let mut state = self.state.borrow_mut();
@@ -224,6 +236,14 @@ impl Inner {
             drop(state);
             return deferred_redraw::flush();
         };
+        let is_waiting = tween.advance.is_some() && is_dialog_open();
+        self.mark_waiting(is_waiting);
+        if is_waiting {
+            tween.elapsed.wait(now_ms);
+            drop(state);
+            self.request();
+            return deferred_redraw::flush();
+        }
         let fraction = tween.elapsed.advance(now_ms);
         if fraction < 1.0 {
             let now_us = tween.from_us + (tween.to_us - tween.from_us) * fraction;

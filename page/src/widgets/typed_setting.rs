@@ -51,7 +51,7 @@ pub fn TypedSetting(Props { editor, id, class }: &Props) -> Html {
         <>
             <input ref={input} type="text" class={*class} id={id.clone()} autocomplete="off"
                 aria-describedby={format!("{id}-hint")} {onchange} />
-            <span class="setting-note" role="status">
+            <span class="setting-note" aria-live="polite">
                 if let Some(note) = session.setting_note().filter(|_| is_noted) {
                     <span data-test="setting-note">{ note }</span>
                 }

@@ -3,6 +3,7 @@
 
 use super::changes::{at, ids, text};
 use super::open;
+use patternscope::draw::{Capsule, Form, Progress, Room};
 use patternscope::lesson::telling::ToldPart;
 use patternscope::session::{Action, Session};
 use test_catalog::{catalog, has_quotas};
@@ -137,4 +138,59 @@ fn a_stored_link_to_a_removed_part_keeps_its_event() {
 fn a_fault_at_the_time_of_a_part_follows_that_part() {
     let crashed = ids(&at("leader-follower?chapter=3&do=310ms.crash.Ben"));
     assert_eq!(crashed[1..3], ["fails-too-soon", "fault-added"]);
+}
+
+#[test]
+fn a_part_about_an_outcome_has_its_result_as_the_heading() {
+    let crashed = at("2pc?chapter=2&do=37919us.crash.C");
+    for part in &crashed.trace.beats {
+        let expected = match part.name {
+            "other-course" => ("The transfer never finishes", ""),
+            _ => (part.title, part.text.as_str()),
+        };
+        assert_eq!(crashed.heading_and_text(part), expected);
+    }
+    let unrepaired = at("quorum?read_repair=off&note=chapter.2");
+    let part = unrepaired.trace.beats.iter().find(|part| part.name == "other-settings").unwrap();
+    let (result, cause) = unrepaired.heading_and_text(part);
+    assert!(result.contains("up to date") && cause.contains("Read repair"), "{result} / {cause}");
+}
+
+#[test]
+fn after_any_crash_no_part_shows_a_lost_message_twice() {
+    let mut problems = Vec::new();
+    let mut losses = 0;
+    for lesson in catalog().iter().filter(|it| has_quotas(it.about().name)) {
+        for chapter in lesson.storyboard().unwrap().chapters {
+            let start = open(chapter.link(lesson.about().name));
+            let stops = start.stops();
+            let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].at));
+            for actor in &start.trace.cast {
+                let crash = Action::AddAct(format!("crash.{}", actor.code));
+                let crashed = send(&catalog(), &before, crash);
+                for stop in crashed.stops().iter().filter(|it| it.at > before.cursor) {
+                    let session = crashed.update(&catalog(), Action::Go(stop.at));
+                    let mut lost = lost_labels(&session);
+                    losses += lost.len();
+                    lost.sort();
+                    if lost.windows(2).any(|pair| pair[0] == pair[1]) {
+                        problems.push(format!("{}: {lost:?}", session.link));
+                    }
+                }
+            }
+        }
+    }
+    assert!(losses > 100, "only {losses} messages are lost");
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+/// Returns the sender, the receiver and the label of each message that the scene shows as lost.
+fn lost_labels(session: &Session) -> Vec<String> {
+    let Some(scene) = session.scene(Room::Wide) else { return Vec::new() };
+    let lost = scene.visible_capsules().filter(|it| it.flight.progress == Progress::Lost);
+    let describe = |capsule: &Capsule| {
+        let name = session.trace.letters[capsule.flight.id as usize].name;
+        format!("{} to {}: {}", name.from.0, name.to.0, capsule.content.label)
+    };
+    lost.filter(|it| it.form != Form::Dot).map(describe).collect()
 }

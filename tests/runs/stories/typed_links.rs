@@ -137,14 +137,18 @@ fn a_chapter_without_main_settings_leads_to_them() {
         let first = open(&format!("{}?chapter=1", lesson.about().name));
         match first.way_to_key_settings() {
             Some((_, link)) => {
-                assert_eq!(main_values(&first), []);
-                assert_ne!(main_values(&super::open(link)), []);
+                let next = main_values(&super::open(link));
+                assert_ne!(next, []);
+                let is_new = |name| main_values(&first).iter().all(|(own, _)| own != name);
+                assert!(next.iter().all(|(name, _)| is_new(name)), "{}", first.link);
             }
             None => assert_ne!(main_values(&first), [], "{}", first.link),
         }
     }
     let (label, _) = open("quorum?chapter=1&r=3&w=3").way_to_key_settings().expect("a link");
     assert_eq!(label, "Set N, R and W");
+    let (label, _) = open("failure-detector?chapter=1").way_to_key_settings().expect("a link");
+    assert_eq!(label, "Set φ");
 }
 
 #[test]

@@ -5,7 +5,8 @@
 use super::clip::Kind;
 use super::displayed_run::Viewing;
 use super::paced::Drive;
-use crate::tour::Page;
+use crate::run::trace::NarratedPart;
+use crate::tour::{Page, Stop};
 use crate::{Action, Session};
 use view::narration::described;
 
@@ -93,6 +94,21 @@ impl Session {
         let broken =
             trace.record(self.cursor).breaks.iter().map(|at| &trace.verdicts[*at as usize]);
         Some(format!("{}.", statements.headline(statements.most_important(broken)?)))
+    }
+
+    /// Returns the parts that were told last, while the reader steps or pauses after them.
+    #[doc(hidden)]
+    pub fn parts_behind(&self) -> Vec<&NarratedPart> {
+        // The step that reaches a part still belongs to the way there.
+        let is_arriving = self.is_settling() && !self.is_running();
+        if !self.follows() || self.narrator() != Narrator::Step && !is_arriving {
+            return Vec::new();
+        }
+        let is_behind = |at: u32| at < self.cursor || at == self.cursor && !is_arriving;
+        // A chapter also lists the parts of its other runs.
+        let is_told = |stop: &Stop| stop.parts[0].at.is_some_and(is_behind);
+        let last = self.listed_stops().into_iter().rfind(is_told);
+        last.map(|stop| stop.parts).unwrap_or_default()
     }
 
     /// Whether the part on `page` is still to be told.

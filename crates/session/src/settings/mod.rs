@@ -8,6 +8,7 @@ pub mod rehearsal;
 pub mod showing;
 
 use super::{Action, Declarations, Session};
+use crate::kit::words::listed;
 use crate::lesson::Param;
 use crate::lesson::setting_change::{self, Applied};
 use crate::link::Link;
@@ -31,6 +32,13 @@ pub(super) struct Choices {
     noted: &'static str,
 }
 
+/// Returns the symbol by which a setting's label names it: "R", or the φ of "Alert at φ".
+fn symbol(label: &str) -> Option<&str> {
+    let last = label.rsplit(' ').next()?;
+    let is_symbol = last.chars().count() == 1 && (last == label || !last.is_ascii());
+    is_symbol.then_some(last)
+}
+
 type Changes<'c> = [(&'static str, Option<&'c str>)];
 
 impl Session {
@@ -46,27 +54,31 @@ impl Session {
     }
 
     /// Returns a label such as "Set N, R and W", and the link to the next chapter, if that chapter
-    /// has the settings above the scene and this one has none.
+    /// has settings above the scene and this one has none of them.
     #[doc(hidden)]
     pub fn way_to_key_settings(&self) -> Option<(String, Link)> {
         let (index, _) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
+        let storyboard = self.storyboard?;
+        let next = storyboard.chapters.get(index + 1).filter(|_| index == 0)?;
+        let link = next.link(&self.link.pattern);
         let Declarations { params, values, .. } = &*self.declared;
-        let applies = |name: &str| params.get(name).is_some_and(|param| param.applies(values));
-        if self.key_settings().iter().any(|(name, _)| applies(name)) {
+        let applies = |name, values| params.get(name).is_some_and(|param| param.applies(values));
+        let next_values = params.resolve(&link.params).0;
+        let mut wanted = storyboard.settings.to_vec();
+        wanted.retain(|(name, _)| {
+            !next.hidden_settings.contains(name) && applies(name, &next_values)
+        });
+        let is_here = |setting: &_| self.key_settings().contains(setting);
+        if wanted.is_empty() || wanted.iter().any(|it| is_here(it) && applies(it.0, values)) {
             return None;
         }
-        let storyboard = self.storyboard?;
-        let next = storyboard.chapters.get(index + 1)?;
-        let shown = storyboard.settings.iter().filter(|it| !next.hidden_settings.contains(&it.0));
-        let labels: Vec<&str> = shown.map(|(_, label)| *label).collect();
-        let label = match labels.split_last()? {
-            // Only symbols read well as a list, and fit beside the verdict on a phone.
-            (last, others @ [_, ..]) if labels.iter().all(|label| label.len() == 1) => {
-                format!("Set {} and {last}", others.join(", "))
-            }
-            _ => "Change the main settings".to_string(),
-        };
-        Some((label, next.link(&self.link.pattern)))
+        let mut symbols: Vec<&str> = wanted.iter().filter_map(|(_, label)| symbol(label)).collect();
+        symbols.dedup();
+        // Only symbols read well as a list, and fit beside the verdict on a phone.
+        if symbols.is_empty() {
+            return Some(("Change the main settings".to_string(), link));
+        }
+        Some((format!("Set {}", listed(&symbols)), link))
     }
 
     /// Returns the reason why the value that the learner typed last was not used as it was typed.

@@ -18,6 +18,8 @@ use crate::lesson::storyboard::{Chapter, Part};
 use crate::lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
 use crate::run::Trace;
 
+pub use outcome_parts::is_result;
+
 /// The id of the first part, if the chapter has written none.
 const OWN_RUN: &str = "own-run";
 

@@ -5,7 +5,7 @@
 use super::length::shorten;
 use super::{Teller, numbered};
 use crate::compare::{Comparison, is_lasting, newly_broken};
-use crate::lesson::telling::{Outcome, Row, Telling, ToldPart, label};
+use crate::lesson::telling::{ADDED_FAULTS, Outcome, Row, Telling, ToldPart, label};
 use crate::sim::sorted::sort_by_key;
 
 pub(super) const OUTCOME: &str = "other-course";
@@ -18,6 +18,13 @@ const PARTS_MAX: usize = 4;
 /// Returns the title of the part about `outcome`.
 fn title_of(outcome: &Outcome) -> &'static str {
     outcome.row.as_ref().map_or("What happens next", |row| label(row.subject.as_str()))
+}
+
+/// Whether `part` is about nothing but an outcome, so that its text begins with the result.
+pub fn is_result(part: &ToldPart) -> bool {
+    // The part that stands in for a further run's own keeps that part's id.
+    let has_row = !part.rows.is_empty() && !part.id.starts_with(ADDED_FAULTS);
+    has_row || part.id.starts_with(OUTCOME) || part.id.starts_with(OTHER_SETTINGS)
 }
 
 impl Teller<'_> {

@@ -1,5 +1,5 @@
-//! The "You may use" section of an exercise: how many interventions of each kind are left, the
-//! instructions for using them, and the settings that the learner may change.
+//! The budget of an exercise: how many interventions of each kind are left, the instructions for
+//! using them, and the settings that the learner may change.
 //! `crates/course/src/exercise/budget.rs` counts the interventions.
 
 use crate::panel::Panel;
@@ -29,7 +29,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
                 (noun(&allowed.verb, limit, commands), Some(format!("{left} left")))
             }
             None if allowed.verb == "set" => {
-                ("the settings below".to_string(), Some(String::new()))
+                ("Changes to the settings below".to_string(), Some(String::new()))
             }
             None => (plural_noun(&allowed.verb, commands).to_string(), None),
         };
@@ -59,7 +59,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
     let all = exercise.may.iter().zip(&attempt.spent.each);
     html! {
         <>
-            <h3 class="budget-title">{ "You may use" }</h3>
+            <h3 class="budget-title">{ "Allowed interventions" }</h3>
             <ul class="budget" data-test="budget">{ for all.map(row) }</ul>
             // After a try, the feedback and the list of interventions need the room.
             if panel.session.link.acts.is_empty() { <p class="hint">{ instructions }</p> }

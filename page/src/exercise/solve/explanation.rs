@@ -36,7 +36,8 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
                         engine has tried every possibility.".to_string(),
                     (std::cmp::Ordering::Equal, false) => "No solution with fewer is known."
                         .to_string(),
-                    (std::cmp::Ordering::Greater, _) => format!("It can be done with {count}."),
+                    (std::cmp::Ordering::Greater, _) =>
+                        format!("A shorter solution uses only {count}."),
                 } }</p>
             }
             if used > 1 && !exercise.least.is_some_and(|least| least.proved) {

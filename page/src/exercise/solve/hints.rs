@@ -1,6 +1,5 @@
 //! Help with an unsolved exercise: the "Give me a hint" button, and the length of the shortest
-//! known solution, or par ("It can be done with 2 interventions"). The hints themselves are in the
-//! pattern's `exercises.txt`.
+//! known solution, or par. The hints themselves are in the pattern's `exercises.txt`.
 
 use super::interventions;
 use crate::exercise::another_variant;
@@ -19,15 +18,13 @@ pub(super) fn par(exercise: &Exercise) -> Option<Par> {
 pub(super) fn par_hint(exercise: &Exercise) -> Html {
     let shown = par(exercise).filter(|_| !exercise.asks_for_fewest());
     let Some(Par { count, proved }) = shown else { return html! {} };
-    html! {
-        <p class="hint" data-test="least">
-            { format!("It can be done with {}.", interventions(count)) }
-            if count > 1 && proved {
-                { format!(" It cannot be done with {}: the engine has tried every possibility.",
-                    count - 1) }
-            }
-        </p>
-    }
+    let count = interventions(count);
+    let text = if proved {
+        format!("The shortest solution uses {count}.")
+    } else {
+        format!("The shortest known solution uses {count}.")
+    };
+    html! { <p class="hint" data-test="least">{ text }</p> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -36,6 +36,7 @@ pub fn Summary(panel: &Panel) -> Html {
     use_effect_with((pattern, is_own_run, root.clone()), |(.., root)| {
         root.cast::<Element>().inspect(|root| root.set_scroll_top(0));
     });
+    use_effect_with(pattern, |_| crate::focus::expect_heading());
     let recap = html! { <Recap ..panel.clone() /> };
     if session.is_presented() {
         return html! {

@@ -32,8 +32,7 @@ pub fn ShowMe(panel: &Panel) -> Html {
         Some((verdict(session, &playback), ByAddress(Rc::new(playback))))
     });
     let subject = session.showing().map(|showing| showing.subject);
-    let root = use_node_ref();
-    surroundings::use_focus(&root, subject.clone().filter(|_| !session.embedded()));
+    surroundings::use_focus(subject.clone().filter(|_| !session.embedded()));
     surroundings::use_inert_column();
     let close = use_callback(panel.send.clone(), |(), send| send.emit(Action::Show(None)));
     let is_one = matches!(subject, Some(Subject::One(..)));
@@ -51,7 +50,7 @@ pub fn ShowMe(panel: &Panel) -> Html {
         _ => "With these settings, the change has no difference to play.",
     };
     html! {
-        <main class="show-me" data-test="demonstration" ref={root}>
+        <main class="show-me" data-test="demonstration">
             <h1 class="hidden show-pattern">{ session.declared.about.title }</h1>
             <div class="show-bar">
                 { key_settings(panel, verdict.flatten().as_ref()) }

@@ -1,14 +1,17 @@
 //! The page around a demonstration. The focus moves in and back out, and of the left column only
 //! the card stays usable.
 
-use crate::browser::window;
+use crate::browser::{focus, window};
 use gloo_timers::callback::Timeout;
 use patternscope::session::showing::Subject;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 const CARD: &str = "[data-test=change]";
+/// Time in ms until the title gets the focus. Orca follows each `<select>` that appears, such as a
+/// setting's, so the title must come after them.
+const TITLE_DELAY_MS: u32 = 250;
 
 fn all(css: &str) -> Vec<HtmlElement> {
     let found = window().document().and_then(|document| document.query_selector_all(css).ok());
@@ -18,12 +21,10 @@ fn all(css: &str) -> Vec<HtmlElement> {
 
 /// Moves the focus to the title for each new subject, and returns it afterwards.
 #[hook]
-pub(super) fn use_focus(root: &NodeRef, subject: Option<Subject>) {
-    let root = root.clone();
+pub(super) fn use_focus(subject: Option<Subject>) {
     use_effect_with(subject, move |subject| {
         let (opener, is_wanted) = (all(":focus").pop(), subject.is_some());
-        let title = root.cast::<Element>().and_then(|it| it.query_selector("h2").ok()?);
-        let _ = title.filter(|_| is_wanted).map(|it| it.unchecked_into::<HtmlElement>().focus());
+        let pending = is_wanted.then(|| Timeout::new(TITLE_DELAY_MS, || _ = focus(".show-title")));
         // All values is drawn anew, so its button is found by its column.
         let twin = match subject {
             Some(Subject::One(column, _)) => format!("[data-test=show-one-{column}]"),
@@ -34,7 +35,10 @@ pub(super) fn use_focus(root: &NodeRef, subject: Option<Subject>) {
             let opener = opener.or_else(|| all(&twin).into_iter().next());
             let _ = opener.filter(|_| is_wanted && all(".show-me").is_empty()).map(|it| it.focus());
         };
-        move || _ = Timeout::new(0, restore).forget()
+        move || {
+            drop(pending);
+            Timeout::new(0, restore).forget();
+        }
     });
 }
 
@@ -51,7 +55,8 @@ pub(super) fn use_inert_column() {
 
 fn mark_inert() {
     let column = ".showing > aside";
-    let others = format!(":not({CARD}, :has({CARD}))");
+    // The card's live regions stand beside it.
+    let others = format!(":not({CARD}, :has({CARD}), .hidden)");
     let wanted = all(&format!("{column} > {others}, {column} :has({CARD}) > {others}"));
     for element in all("aside [inert]").iter().chain(&wanted) {
         let _ = element.toggle_attribute_with_force("inert", wanted.contains(element));

@@ -1,6 +1,6 @@
 //! The controls of a demonstration: play, step, speed, the position with its marks, and the time.
 
-use crate::playback_controls::speed_list;
+use crate::playback_controls::speed_factor;
 use crate::replay::clock::{Clock, Msg};
 use crate::replay::transport::step_buttons;
 use crate::widgets::icon::icon;
@@ -12,6 +12,8 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// The speeds that the button goes through, in percent.
+const SPEEDS: [u16; 4] = [25, 50, 100, 200];
 const REPLAY: &str = "M2.6 2.6v3.6h3.6M2.9 6.2A5.5 5.5 0 1 1 2.6 9";
 const BOLT: &str = "M9.2 1.8L3.8 9h3.6l-.8 5.2L12.2 7H8.5z";
 /// Number of positions of the slider.
@@ -50,7 +52,7 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
             <button class="round big" aria-label={label} title={label} data-test="show-play"
                 onclick={send.reform(|_| Msg::Toggle)}>{ sign }</button>
             { step_buttons(clock) }
-            { speed_list(*speed, "show-speed", set_speed.clone()) }
+            { speed_button(*speed, set_speed.clone()) }
             <div class="show-track" ref={track}>
                 <input type="range" min="0" max={number(STEPS)} {oninput} aria-label="Time"
                     value={number((done * STEPS).round())} aria-valuetext={time.clone()}
@@ -59,6 +61,17 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
             </div>
             <b class="show-time" data-test="show-time">{ time }</b>
         </div>
+    }
+}
+
+/// The button that goes through the speeds. Orca would announce a new `<select>` before the title.
+fn speed_button(speed: u16, set_speed: Callback<u16>) -> Html {
+    let next = SPEEDS.into_iter().find(|it| *it > speed).unwrap_or(SPEEDS[0]);
+    let factor = speed_factor(speed);
+    html! {
+        <button class="button speed" aria-label={format!("Speed {factor}")} title="Change the speed"
+            data-test="show-speed" onclick={move |_: MouseEvent| set_speed.emit(next)}>
+            { factor }</button>
     }
 }
 

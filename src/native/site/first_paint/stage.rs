@@ -101,7 +101,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
             };
             html! {
                 span.stepper {
-                    (step(-1, "Decrease", "−")) output { (param.text(value)) }
+                    (step(-1, "Decrease", "−")) output aria-live="off" { (param.text(value)) }
                     (step(1, "Increase", "+"))
                 }
             }

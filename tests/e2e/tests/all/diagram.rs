@@ -285,14 +285,6 @@ fn a_link_opens_the_tab_that_it_needs() {
     assert_eq!(page.count(".drawer"), 0, "a phone keeps the task in view");
 }
 
-#[test]
-fn a_printout_has_the_diagram_although_its_tab_is_closed() {
-    let page = Page::open("#/quorum?at=14");
-    page.wait_for("[data-test=stage] .node");
-    page.emulate_print();
-    page.wait_for("[data-test=printed-diagram] .event");
-}
-
 /// Uses the sizes at which the browser draws the texts, which the layout only estimates.
 #[test]
 fn a_label_covers_no_event_and_no_other_label() {

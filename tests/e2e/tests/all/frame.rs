@@ -44,12 +44,9 @@ fn a_story_opens_with_few_controls_and_a_closed_drawer() {
 #[test]
 fn the_strip_scales_the_scene_but_keeps_its_drawing() {
     let page = Page::open("#/");
-    for (width, height, tab) in [
-        (1440, 790, "diagram"),
-        (1366, 650, "diagram"),
-        (1339, 790, "state"),
-        (1024, 768, "guarantees"),
-    ] {
+    for (width, height, tab) in
+        [(1440, 790, "diagram"), (1339, 790, "state"), (1024, 768, "guarantees")]
+    {
         page.set_viewport(width, height);
         page.visit("#/quorum?at=20");
         page.wait_for("[data-test=stage] .node");
@@ -60,6 +57,20 @@ fn the_strip_scales_the_scene_but_keeps_its_drawing() {
         assert_eq!(page.exec(DRAWING), drawing, "{width}×{height}");
         assert!(is_in_view(&page, ".telling h2"), "{width}×{height}");
         panels::close(&page);
+    }
+}
+
+#[test]
+fn on_a_small_laptop_the_scene_stays_legible_above_the_diagram() {
+    const SCALE: &str = "return document.querySelector('.stage .scene').getScreenCTM().a";
+    let page = Page::open_sized("#/", 1366, 650);
+    for pattern in ["quorum", "failure-detector", "version-vector"] {
+        page.visit(&format!("#/{pattern}?at=6&tab=diagram"));
+        page.wait_for(".divided .scene [data-key]");
+        // The smallest text of a scene is 13 units high.
+        let smallest = 13.0 * page.exec(SCALE).as_f64().expect("a factor");
+        assert!(smallest >= 10.5, "{pattern}: {smallest} px");
+        assert!(is_in_view(&page, "[data-test=more-settings]"), "{pattern}");
     }
 }
 
@@ -92,6 +103,22 @@ fn the_tabs_stay_in_place_when_the_layout_changes() {
             // Measure also takes the room of the playback bar.
             let allowed = if tab == "measure" { 90.0 } else { 2.0 };
             assert!((now_y - y).abs() < allowed, "{tab} at {width}: {now_y}, not {y}");
+        }
+    }
+}
+
+#[test]
+fn every_tab_has_a_title_and_closes_in_its_upper_right_corner() {
+    for (width, height) in [(1440, 790), (1366, 650), (390, 750)] {
+        let page = Page::open_sized("#/quorum?at=20", width, height);
+        for tab in panels::TABS {
+            panels::open(&page, tab);
+            assert_eq!(page.text("[data-test=drawer-title]").to_lowercase(), tab);
+            let (left, top, wide, _) = page.rect(".drawer");
+            let (x, y) = page.center("[data-test=drawer-close]");
+            assert!(left + wide - x < 30.0 && y - top < 30.0, "{tab} at {width}: {x}, {y}");
+            page.click("[data-test=drawer-close]");
+            page.wait_for("[data-test=drawer][aria-expanded=false]:focus");
         }
     }
 }

@@ -182,7 +182,7 @@ fn keys_open_a_definition_in_a_live_region_that_was_there_before() {
     let page = Page::open("#/lease?at=2");
     page.wait_for("[data-test=term]");
     page.exec(
-        "document.querySelector('.definition[role=status]:empty').id = 'earlier';
+        "document.querySelector('.definition[aria-live]:empty').id = 'earlier';
          document.querySelector('[data-test=term]').focus()",
     );
     page.press(' ');

@@ -38,7 +38,7 @@ fn a_question_is_answered_compared_and_comes_again() {
     answer_well(&page);
     answer_well(&page);
     page.wait_text("[data-test=asked]", &first);
-    page.wait_text("[data-test=went-well]", "2 went well");
+    page.wait_text("[data-test=went-well]", "2 good answers");
     page.assert_no_console_errors();
 }
 

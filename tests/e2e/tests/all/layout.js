@@ -44,7 +44,7 @@ for (const one of outer) {
   const wide = left >= -0.5 && right <= innerWidth + 0.5;
   if (!(wide && (high || one.closest(".home")))) wrong.push(`${name(one)} leaves the window`);
 }
-const controls = all(".top :is(a, button, h1), :is(.transport, .steps, .drawer-tabs) :is(button, select)");
+const controls = all(".top :is(a, button, h1), :is(.transport, .steps, .drawer-tabs, .drawer-head) :is(button, select)");
 apart(controls);
 uncut(controls);
 uncut(all(".entry, .entry *, .telling *, .steps *, .key-settings strong, .notice, .field label, .act span"));

@@ -103,27 +103,19 @@ fn the_layout_holds_at_200_percent_zoom() {
 }
 
 #[test]
-fn the_print_layout_has_the_story_and_both_drawings() {
-    let page = Page::open("#/quorum?at=14");
+fn the_print_layout_has_no_controls_and_clips_nothing() {
+    let page = Page::open("#/quorum?at=12");
     panels::unfold(&page, "display");
     page.click("[data-test=theme]");
     page.click("[data-test=theme]");
-    panels::close(&page);
     page.wait_for("[data-test=stage] .node");
     page.emulate_print();
-    page.wait_for("[data-test=printed-diagram] .lane");
-    let lanes = "return document.querySelector('.printed-diagram svg').getAttribute('viewBox')";
-    let at_first = page.exec(lanes);
     // The width of a desktop, and of an A4 sheet with margins.
     for width in [1440, 718] {
         page.set_viewport(width, 1000);
-        for part in ["stage", "caption", "printed-diagram", "printed", "card"] {
-            page.wait_until(
-                &format!("`{part}` on paper"),
-                &format!("document.querySelector('[data-test={part}]').offsetHeight > 10"),
-            );
-        }
-        let hidden = "[...document.querySelectorAll('.lab :is(.buttons, .scrub, .tools, .share)')]
+        let (_, top, _, height) = page.rect("[data-test=stage]");
+        assert!(height > 200.0 && top + height <= page.rect("[data-test=beat-text]").1);
+        let hidden = "[...document.querySelectorAll('.lab :is(.buttons, .scrub, .drawer, .share)')]
             .every((one) => !one.checkVisibility())";
         page.wait_until("no controls on paper", hidden);
         let clipped = "return [...document.querySelectorAll('.lab, .lab *:not(svg *, .hidden)')]
@@ -136,14 +128,6 @@ fn the_print_layout_has_the_story_and_both_drawings() {
             Height::Unlimited,
             &format!("paper {width} wide"),
         ));
-        let tops = "return ['stage', 'caption', 'printed-diagram', 'printed', 'guarantee']
-            .map((part) => document.querySelector(`[data-test=${part}]`))
-            .map((part) => part.getBoundingClientRect().y)";
-        let tops = page.exec(tops);
-        let tops: Vec<f64> =
-            tops.as_array().into_iter().flatten().filter_map(|y| y.as_f64()).collect();
-        assert!(tops.len() == 5 && tops.is_sorted(), "what is seen, told, measured: {tops:?}");
-        assert_eq!(page.exec(lanes), at_first, "the lanes do not shrink");
         let color_scheme = "return getComputedStyle(document.body).colorScheme";
         assert_ne!(page.exec(color_scheme), "dark", "paper is white");
     }

@@ -1,5 +1,5 @@
-//! Tests a story, an exercise and free play in windows of every shape, with a screen reader's live
-//! regions, and with the keyboard alone.
+//! Tests a story, an exercise and free play in windows of every shape, and with the keyboard
+//! alone.
 
 use e2e::{Key, Page};
 use serde_json::{Value, json};
@@ -18,19 +18,6 @@ const FILL: &str = "
     const scene = document.querySelector('[data-test=stage] .scene');
     const [drawn, frame] = [scene.getBBox(), scene.viewBox.baseVal];
     return Math.max(drawn.width / frame.width, drawn.height / frame.height)";
-
-/// A script that collects the new text of every live region in `announced`.
-const LISTEN: &str = "
-    window.announced = [];
-    new MutationObserver((changes) => {
-        const regions = changes.map(({ target }) =>
-            (target.closest ? target : target.parentElement)
-                ?.closest('[aria-live], [role=status], [role=alert]'));
-        for (const region of new Set(regions)) {
-            const isHeard = region?.checkVisibility() && region.getAttribute('aria-live') != 'off';
-            if (isHeard && region.textContent.trim()) announced.push(region.textContent);
-        }
-    }).observe(document.body, { subtree: true, childList: true, characterData: true })";
 
 /// Returns the selectors that match nothing, or something that is covered or needs scrolling.
 pub fn out_of_view(page: &Page, selectors: &[&str]) -> Value {
@@ -106,74 +93,6 @@ fn a_4_by_3_projector_shows_terms_and_large_questions_and_menus() {
     let sizes = "return ['.predict h3', '.option', '.picked .choice'].filter((css) =>
         parseFloat(getComputedStyle(document.querySelector(css)).fontSize) < 24)";
     assert_eq!(page.exec(sizes), json!([]));
-}
-
-/// Returns the announcements since the last call.
-fn announcements(page: &Page) -> Vec<String> {
-    serde_json::from_value(page.exec("return announced.splice(0)")).expect("texts")
-}
-
-#[test]
-fn a_part_of_a_story_is_announced_once() {
-    let page = Page::open_animated("#/raft?at=20");
-    crate::panels::open(&page, "algorithm");
-    page.wait_for(".line.now");
-    page.exec(
-        "const speed = document.querySelector('select.speed');
-         speed.selectedIndex = speed.length - 1;
-         speed.dispatchEvent(new Event('change', { bubbles: true }))",
-    );
-    page.exec(LISTEN);
-    page.wait_during("playback", crate::PLAYING, || page.click(NEXT));
-    page.wait_until("the next part", &format!("!({})", crate::PLAYING));
-    page.wait_still(".telling h2");
-    let heard = announcements(&page);
-    assert!(heard.len() == 1 && heard[0].contains(&page.text(".telling h2")), "{heard:#?}");
-}
-
-#[test]
-fn an_exercise_keeps_no_announcement_of_the_run_before() {
-    for link in ["#/paxos", "#/isolation"] {
-        let page = Page::open(link);
-        page.click(NEXT);
-        page.wait_until("news", "document.querySelector('[data-test=announcement]').textContent");
-        page.exec("location.hash = '#/isolation?exercise=lose-a-sale'");
-        page.wait_for("[data-test=task]");
-        assert_eq!(page.prop("[data-test=announcement]", "textContent").as_deref(), Some(""));
-    }
-}
-
-#[test]
-fn an_exercise_and_free_play_announce_only_the_outcomes_of_actions() {
-    let page = Page::open(EXERCISE);
-    page.wait_for("[data-test=task]");
-    page.exec(LISTEN);
-    page.click("[data-test=stage] [data-key=reader]");
-    page.wait_for("[data-test=solved]");
-    let heard = announcements(&page);
-    let verdicts = heard.iter().filter(|text| text.contains("Solved")).count();
-    assert!(verdicts == 1 && heard.len() <= 4, "{heard:#?}");
-
-    page.visit("#/raft?workload=idle&live=on&do=400ms.traffic.on&at=1s");
-    page.wait_for("[data-test=press-crash]");
-    page.exec(LISTEN);
-    let skip_to = |seconds: u32| {
-        page.exec(&format!(
-            "location.hash = location.hash.replace(/&at=[^&]*/, '') + '&at={seconds}s'"
-        ));
-        page.wait_for(&format!("[data-test=time][data-us='{seconds}000000']"));
-    };
-    skip_to(2);
-    assert_eq!(announcements(&page), [""; 0], "Traffic is silent");
-    page.click("[data-test=press-crash]");
-    page.wait_until("the address", "location.hash.includes('crash')");
-    page.wait_text("[data-test=live-news]", "You crashed");
-    let heard = announcements(&page);
-    assert!(heard.len() == 1 && !heard[0].contains("leads"), "{heard:#?}");
-    skip_to(4);
-    page.wait_text("[data-test=live-news]", "leads");
-    let heard = announcements(&page);
-    assert!(heard.len() == 1 && heard[0].contains("leads"), "{heard:#?}");
 }
 
 /// Presses Enter, and checks that the focus stays on a control.

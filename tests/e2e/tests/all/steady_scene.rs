@@ -40,7 +40,7 @@ fn lower_read_quorum(page: &Page) {
 #[test]
 fn an_unsafe_change_fills_the_live_region_and_leaves_the_scene_in_place() {
     at_every_size("#/quorum?at=20", |page| {
-        page.exec("window.region = document.querySelector('.verdict-region[role=status]')");
+        page.exec("window.region = document.querySelector('[data-test=verdict-news][aria-live]')");
         assert_eq!(page.exec("return region.textContent"), "");
         assert_scene_stays(page, |page| {
             lower_read_quorum(page);

@@ -36,6 +36,23 @@ fn a_subtitle_is_whole_and_large_and_leaves_the_scene_in_place() {
 }
 
 #[test]
+fn a_step_leaves_the_last_part_in_its_place_and_dims_it() {
+    const LAST: &str = "[data-test=last-text]";
+    let page = Page::open("#/quorum?at=2");
+    let color = |css: &str| {
+        page.exec(&format!("return getComputedStyle(document.querySelector('{css}')).color"))
+    };
+    let (title, text) = (page.text(".telling h2"), page.text(TEXT));
+    let (place, ink) = (page.rect(TEXT), color(TEXT));
+    for _ in 0..2 {
+        page.click(STEP);
+        assert_eq!((page.text(".telling h2"), page.text(LAST)), (title.clone(), text.clone()));
+        assert_eq!(page.rect(LAST), place);
+        assert_ne!(color(LAST), ink);
+    }
+}
+
+#[test]
 fn only_a_tab_with_single_events_makes_every_event_a_step() {
     let page = Page::open("#/");
     for (tab, event) in [("diagram", 3), ("algorithm", 3), ("state", 3), ("settings", 4)] {

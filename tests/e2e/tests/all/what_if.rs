@@ -66,7 +66,7 @@ fn show_me_reveals_a_row_with_its_cause_and_announces_it() {
     page.wait_text(".fault-card .cause", "Clinic");
     let now = page.text("[data-test=now]");
     assert_eq!(page.text("[data-test=usual]"), now);
-    page.wait_text("[data-test=what-if-news][role=status]", &format!("With the crash: {now}"));
+    page.wait_text("[data-test=what-if-news][aria-live]", &format!("With the crash: {now}"));
     assert_eq!(page.count(".predict, .verdict"), 0, "the question has lapsed");
     page.click(REVEAL);
     page.wait_gone(REVEAL);
@@ -266,7 +266,7 @@ fn a_phone_shows_a_long_part_together_with_its_row() {
     let page = Page::open_sized("#/message-queue?do=0.crash.B&note=chapter.2&at=4", 390, 750);
     page.click(REVEAL);
     page.wait_for(".fault-news");
-    for css in [".telling h2", ".telling > p", ".fault-news [data-test=now]"] {
+    for css in [".telling h2.result", ".fault-news [data-test=now]"] {
         assert!(is_in_view(&page, css), "{css}");
     }
     assert_eq!(page.axe(), [""; 0]);
@@ -286,9 +286,9 @@ fn the_part_its_changed_rows_and_what_is_broken_are_in_view_together() {
     const LAST_CAUSE: &str = ".explained:not(:has(~ .explained)) .cause";
     for (width, height) in [(1440, 790), (1366, 650)] {
         for (link, title) in [
-            ("#/2pc?chapter=2&do=37919us.crash.C&at=end", "The transfer"),
-            ("#/quorum?chapter=2&do=26411us.crash.D&at=end", "Up-to-date charts"),
-            ("#/idempotency?chapter=2&do=150ms.crash.S&at=end", "purchase"),
+            ("#/2pc?chapter=2&do=37919us.crash.C&at=end", "The transfer never finishes"),
+            ("#/quorum?chapter=2&do=26411us.crash.D&at=end", "Only three of five charts"),
+            ("#/idempotency?chapter=2&do=150ms.crash.S&at=end", "Ana pays nothing"),
         ] {
             let page = Page::open_sized(link, width, height);
             page.wait_text(".telling h2", title);

@@ -273,7 +273,7 @@ impl Session {
         match before.actions_sentence() {
             Some(sentence) => aside.push_str(&sentence),
             None if !before.is_older && self.has_other_script(&before.link) => {
-                aside.push_str(" The story's events changed too, so that you can see the effect.");
+                aside.push_str(" The story's events changed too.");
             }
             None => {}
         }

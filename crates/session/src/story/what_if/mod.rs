@@ -16,6 +16,8 @@ mod update;
 pub use headings::{Heading, Mark, Repaired};
 pub use remarks::Remark;
 pub use rows::{Row, Trend};
+#[doc(hidden)]
+pub use what_if::is_result;
 
 use crate::Session;
 use crate::lesson::algorithm::Rule;
@@ -108,6 +110,17 @@ impl Session {
             None | Some("") => part.text.clone(),
             Some(cause) => format!("{} {cause}", part.text),
         }
+    }
+
+    /// Returns the heading and the text of `part`, once the reader has reached it. A part about an
+    /// outcome has its result as the heading. Its title only names the subject, for the way there.
+    #[doc(hidden)]
+    pub fn heading_and_text<'p>(&self, part: &'p NarratedPart) -> (&'p str, &'p str) {
+        let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
+        if !told.is_some_and(is_result) {
+            return (part.title, &part.text);
+        }
+        part.text.split_once(". ").unwrap_or((part.text.trim_end_matches('.'), ""))
     }
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.

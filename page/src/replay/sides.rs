@@ -72,13 +72,14 @@ fn spoken(clock: &Clock) -> String {
     if clock.is_playing || !outcomes.is_empty() {
         return outcomes;
     }
-    match (speaker(clock), words(clock)) {
-        // Other playbacks open at their start.
-        (_, "") if position == 0.0 && playback.kind == PlaybackKind::Change => {
-            "At the start.".to_string()
-        }
-        (Some(speaker), words) => format!("{speaker}: {words}"),
-        (None, words) => words.to_string(),
+    let words = words(clock);
+    // Other playbacks open at their start.
+    if words.is_empty() && position == 0.0 && playback.kind == PlaybackKind::Change {
+        return "At the start.".to_string();
+    }
+    match speaker(clock) {
+        Some(speaker) => format!("{speaker}: {words}"),
+        None => words,
     }
 }
 

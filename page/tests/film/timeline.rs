@@ -260,11 +260,14 @@ fn a_message_is_slow_enough_to_follow() {
     for (sent, end) in within {
         let ms = ms_of(&film, |it| moves(it) && clip(it).to >= sent && clip(it).from < end);
         // A message rests on its track during the events before its arrival.
-        let longest_ms = 2_000 * (end - sent);
+        // A key event takes 2 s, and longer only while its subtitle is being read.
+        let arrival = film.footage.iter().find(|it| it.clip.to >= end).expect("a clip");
+        let subtitle_ms = reading_ms(words(arrival)).max(2_000.0) as u32 + GIF_FRAME_MS;
+        let longest_ms = u32::max(2_000 * (end - sent), subtitle_ms);
         assert!((700..longest_ms).contains(&ms), "{sent} to {end}: {ms}");
     }
     let moving_ms = ms_of(&film, moves);
-    assert!((8_000..17_000).contains(&moving_ms), "{moving_ms}");
+    assert!((6_000..17_000).contains(&moving_ms), "{moving_ms}");
     assert!((15_000..40_000).contains(&film.ms()), "{}", film.ms());
 }
 

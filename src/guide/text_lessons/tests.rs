@@ -20,15 +20,18 @@ fn the_last_part_of_consistency_leads_to_the_start_of_isolation() {
 
 #[test]
 fn every_line_of_a_lesson_is_understood() {
-    let keys =
-        ["setup", "predict", "option", "text", "detail", "further", "teaches", "show", "side"];
+    let keys = [
+        "setup", "predict", "option", "text", "detail", "further", "teaches", "show", "side",
+        "from",
+    ];
+    let shows = ["", "durations", "positions", "write-back"];
     for lesson in all() {
         assert!(lesson.card("minutes").parse::<u32>().is_ok(), "{}", lesson.name);
         assert!((0..lesson.chapters.len()).all(|it| lesson.chapter(it).count() > 0));
         for (part, section) in lesson.parts.iter().zip(lesson.of_kind("part")) {
             assert!(section.items.iter().all(|it| keys.contains(&it.part(0))), "{}", part.title);
             let is_scale = |it: &str| it.starts_with("scale ") && part.scale().is_some();
-            let is_known = |it: &str| ["", "durations", "positions"].contains(&it) || is_scale(it);
+            let is_known = |it: &str| shows.contains(&it) || is_scale(it);
             assert!(part.show.split(", ").all(is_known));
             assert_eq!(part.sides.len(), lines(section, "side").count(), "{}", part.title);
             assert!((1..=2).contains(&part.sides.len()) && !part.text.is_empty(), "{part:?}");

@@ -89,7 +89,8 @@ fn like_steps_are_one_step() {
         session = after(&session, Action::Step(1));
         subtitles.push(format!("{:?}", session.subtitle(LAPTOP)));
     }
-    assert!(subtitles.iter().any(|it| it.contains("similar steps")), "{subtitles:#?}");
+    let joined = "(The same goes for Clinics B, C and D.)";
+    assert!(subtitles.iter().any(|it| it.contains(joined)), "{subtitles:#?}");
 }
 
 #[test]

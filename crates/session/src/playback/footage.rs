@@ -18,8 +18,10 @@ use view::narration::{first_sentence, is_intervention, reading_ms};
 const LOOP_MIN_MS: f64 = 10_000.0;
 /// The limit for a loop. Rounding its clips up to whole frames keeps it below 25 s.
 const LOOP_MAX_MS: f64 = 24_000.0;
-/// The most time for which a loop rests at a part on its way.
+/// The most time for which a loop rests at a part before its last, or at the end of a short loop.
 const REST_MAX_MS: f64 = 5_000.0;
+/// A loop counts as short if it would rest for more than this share of its time.
+const RESTING_SHARE_MAX: f64 = 0.45;
 /// The largest factor by which a move slows down for a part's sentence.
 const STRETCH_MAX: f64 = 1.4;
 
@@ -180,14 +182,16 @@ fn loop_to_last(rests: &[TextStop]) -> Option<Vec<Segment>> {
             break;
         }
         let mut longer = rest.range_from(&rests[index - 1]);
-        // A short range has no subtitles, so the rest's first sentence begins with it.
+        // A short range has no subtitles, so the rest's words begin with it.
         let is_silent = longer.iter().all(|it| it.clip.subtitle.is_none());
-        let words = if is_silent { first_sentence(&rest.text) } else { "" };
+        let is_last = index + 1 == rests.len();
+        let text = if is_last { &rest.text } else { first_sentence(&rest.text) };
+        let words = if is_silent { text } else { "" };
         if is_silent {
             add_subtitle(&mut longer, words);
         }
         let unread_ms = reading_ms(words).max(reading_ms(rest.title)) - total_ms(&longer);
-        if index + 1 < rests.len() && unread_ms > 0.0 {
+        if !is_last && unread_ms > 0.0 {
             longer.push(rest.reading(words, unread_ms.min(REST_MAX_MS)));
         }
         longer.extend_from_slice(&all);
@@ -205,7 +209,20 @@ fn loop_to_last(rests: &[TextStop]) -> Option<Vec<Segment>> {
     // A thought begins with its cause, unless too little would be left.
     let cause = kept.iter().position(Segment::plays_intervention);
     let from_cause = cause.map(|index| &kept[index..]).filter(|it| total_ms(it) >= LOOP_MIN_MS);
-    (!kept.is_empty()).then(|| from_cause.unwrap_or(kept).to_vec())
+    with_balanced_end(from_cause.unwrap_or(kept).to_vec())
+}
+
+/// Shortens the last rest of a loop that would mostly stand still, or returns `None` if the loop is
+/// empty. The reader can finish the text when it comes round again.
+fn with_balanced_end(mut segments: Vec<Segment>) -> Option<Vec<Segment>> {
+    let rests = segments.iter().filter(|it| it.clip.kind == Kind::Reading);
+    let resting_ms: f64 = rests.map(|it| it.clip.ms()).sum();
+    let is_short = resting_ms > RESTING_SHARE_MAX * total_ms(&segments);
+    let last = &mut segments.last_mut()?.clip;
+    if is_short {
+        last.move_ms = last.move_ms.min(REST_MAX_MS);
+    }
+    Some(segments)
 }
 
 /// Gives `range` a subtitle, and slows its moves down so that less of the reading is left for a

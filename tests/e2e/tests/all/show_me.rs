@@ -66,3 +66,19 @@ fn a_shared_demonstration_is_accessible_and_a_phone_switches_its_sides() {
     assert_eq!(page.text("[data-test=show-time]"), time);
     assert_eq!(page.axe(), [""; 0]);
 }
+
+#[test]
+fn the_speed_of_a_story_is_remembered_and_a_phone_can_change_it_here() {
+    const SPEED: &str = "[data-test=show-speed]";
+    let page = Page::open("#/two-phase-commit");
+    page.type_keys("[data-test=speed]", "2");
+    page.set_viewport(390, 750);
+    page.visit(PRICE);
+    page.reload();
+    page.wait_text(SPEED, "2×");
+    page.click(SPEED);
+    page.wait_text(SPEED, "¼×");
+    page.set_viewport(1440, 790);
+    page.click("[data-test=show-back]");
+    page.wait_until("the same speed", "document.querySelector('[data-test=speed]')?.value == 25");
+}

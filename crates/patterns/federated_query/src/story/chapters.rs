@@ -72,6 +72,7 @@ const WORDS: &[Word] = &[
     Word::new("$181.79", Color::Bad),
     Word::new("$166.24", Color::Id(1)),
     Word::new("$165.36", Color::Id(1)),
+    Word::new("$164.88", Color::Id(1)),
     Word::new("34\u{a0}ms", Color::Answer),
     Word::new("missing", Color::Bad),
 ];

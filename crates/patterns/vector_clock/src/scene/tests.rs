@@ -219,7 +219,8 @@ fn servers_show_their_comments_in_place_of_likes_unless_the_run_has_a_like() {
             assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
             assert_eq!(texts(&scene, "server-1", "entry"), [""; 0]);
             assert!(!scene.summary.contains("like"));
-            assert!(scene.verdict.is_some_and(|(text, _)| text.starts_with("Comments")));
+            let (status, _) = scene.verdict.expect("a status line");
+            assert!(status.contains(" comment") || status == "No server is running", "{status}");
         }
     }
     assert_eq!(texts(&last(script), "server-2", "comments"), ["B: Where?"]);

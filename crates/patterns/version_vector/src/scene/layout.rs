@@ -85,7 +85,7 @@ impl Layout {
             return None;
         }
         let area = room.area().grown(-8.0);
-        let stage = Rect { width: 264.0, ..area };
+        let stage = Rect { width: 290.0, ..area };
         let inset =
             Rect::new(stage.right() + 4.0, area.y, area.width - stage.width - 4.0, area.height);
         let top = |share: f64| share * (stage.height - SMALL_HEIGHT);
@@ -122,10 +122,12 @@ impl Layout {
         let (a, b) = (self.frame(from), self.frame(to));
         if self.arrangement == Arrangement::Column {
             let [start, end] = [a, b].map(|it| it.at(it.width - 5.0, 0.6 * it.height));
-            let bulge = if to.0 - from.0 > 1 { 96.0 } else { 64.0 };
+            if to.0 - from.0 > 1 {
+                return around_neighbor(start, end);
+            }
             return Track::from(start).curve_to(
-                start.offset(bulge, 0.0),
-                end.offset(bulge, 0.0),
+                start.offset(48.0, 0.0),
+                end.offset(48.0, 0.0),
                 end,
             );
         }
@@ -182,4 +184,14 @@ fn row(stage: Rect, count: u16, top: f64, width: f64) -> impl Iterator<Item = Re
     (0..count).map(move |at| {
         stage.part(slot * (f64::from(at) + 0.5) - width / 2.0, top, width, SMALL_HEIGHT)
     })
+}
+
+/// Returns the track from the top of the column to its bottom. It keeps to the right of the
+/// messages between neighbors.
+fn around_neighbor(start: Point, end: Point) -> Track {
+    let (top, bottom) = (start.offset(102.0, 45.0), end.offset(102.0, -45.0));
+    Track::from(start)
+        .curve_to(start.offset(70.0, 0.0), top.offset(0.0, -35.0), top)
+        .line_to(bottom)
+        .curve_to(bottom.offset(0.0, 35.0), end.offset(70.0, 0.0), end)
 }

@@ -224,7 +224,7 @@ fn the_verdict_agrees_with_the_engine() {
         let [due, most] =
             ["stock_due", "stock_most"].map(|it| metric(&trace, it).expect("a stock"));
         let (verdict, ink) = at(query, u32::MAX).verdict.expect("a verdict");
-        assert!(verdict.starts_with(&format!("Stock {due} ")), "{verdict}");
+        assert!(verdict.starts_with(&format!("Stock: {due} ")), "{verdict}");
         assert!(verdict.ends_with(&format!(" {most}")) && ink == color, "{verdict}");
         assert!(verdict.chars().count() <= super::status_line::VERDICT_MAX, "{verdict}");
     }

@@ -124,9 +124,9 @@ impl Session {
                 ("This run breaks it".to_string(), cause.to_string())
             }
             0 => {
-                // A missing rule may fail however the messages are timed.
-                let has_rules = keeps_every_rule(lesson, &self.link);
-                let cause = if has_rules { "bad timing is" } else { "requests alone are" };
+                // A missing rule may fail however the messages are timed, and so may one request.
+                let may_race = keeps_every_rule(lesson, &self.link) && acts.len() > 1;
+                let cause = if may_race { "bad timing is" } else { "requests alone are" };
                 ("It breaks without a fault".to_string(), cause.to_string())
             }
             1 => ("One fault breaks it".to_string(), format!("{} is", counted(&faults))),

@@ -128,6 +128,9 @@ impl EventRange<'_> {
             }
         }
         keep_causes(&mut groups);
+        if self.other_rows.is_some() {
+            keep_first_difference(&mut groups);
+        }
         groups
     }
 
@@ -285,6 +288,19 @@ fn keep_causes(groups: &mut [StepGroup]) {
     });
     for speech in speeches.take(CAUSES) {
         speech.priority = speech.priority.max(Priority::Key);
+    }
+}
+
+/// Raises the priority of the first key event after two runs have parted. The other run may have
+/// such an event too, but only later.
+fn keep_first_difference(groups: &mut [StepGroup]) {
+    for group in groups {
+        if let GroupKind::Spoken(speech) = &mut group.kind
+            && speech.is_key
+        {
+            speech.priority = speech.priority.max(Priority::DistinctKey);
+            return;
+        }
     }
 }
 

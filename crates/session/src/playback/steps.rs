@@ -138,7 +138,7 @@ impl Session {
         }
         let place = (self.place.chapter_index()?, Some(self.part()?.id));
         let own = self.lesson?.story()?.opening_of(place).filter(|_| !self.is_changed());
-        let progress = if self.cursor > self.trace.opening { " It is under way." } else { "" };
+        let progress = if self.cursor > self.trace.opening { " It has already begun." } else { "" };
         Some([own.unwrap_or("This is a new run."), progress].concat())
     }
 

@@ -223,7 +223,8 @@ fn a_violation_is_reported_at_its_event() {
     page.press(Key::End);
     page.wait_for("[data-test=guarantee].broken");
     page.click("[data-test=guarantee].broken [role=button]");
-    page.wait_text("[data-test=caption]", "A doctor saw an outdated chart");
+    page.wait_event(6);
+    page.wait_text("[data-test=broken]", "A doctor saw an outdated chart");
     assert!(position(&page) > 0);
 }
 

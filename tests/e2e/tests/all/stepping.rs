@@ -95,7 +95,7 @@ fn a_long_way_has_subtitles_and_the_status_waits_for_the_picture() {
     page.wait_loaded();
     let status = page.text("[data-test=live-verdict]");
     page.click(NEXT);
-    page.wait_text(CAPTION, "Server 1 receives Server 2's copy.");
+    page.wait_text(CAPTION, "Server 2 sends its copy.");
     assert_eq!(page.text("[data-test=live-verdict]"), status);
     page.wait_text(CAPTION, "A copy travels back");
     assert_ne!(page.text("[data-test=live-verdict]"), status);

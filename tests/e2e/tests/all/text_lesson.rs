@@ -40,7 +40,7 @@ fn the_runs_wait_until_the_reader_starts_them() {
     page.wait_text(NEXT, "Play the runs");
     assert_eq!(page.text("[data-test=caption]"), "");
     page.click(NEXT);
-    page.wait_text("[data-test=caption]", "Ana");
+    page.wait_text("[data-test=caption]", "Ben");
     page.wait_text(NEXT, "Skip the wait");
 }
 

@@ -26,7 +26,7 @@ fn scenario(title: &str, acts: &str) -> Scenario<Caching> {
 }
 
 fn browsing() -> Scenario<Caching> {
-    let title = "Ana reads 40 times in 10\u{a0}s, and the cache never hears of a sale.";
+    let title = "Shoppers read 40 times in 10\u{a0}s, and the cache never hears of a sale.";
     scenario(title, "0.drop.B-C.1~100ms.browse.A.40~300ms.write.B.30")
 }
 

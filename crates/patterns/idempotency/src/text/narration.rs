@@ -4,14 +4,33 @@ use crate::Idempotency;
 use crate::engine::message::Note;
 use crate::engine::protocol::CROWD;
 use crate::lesson::Shot;
+use crate::settings::Backoff;
 
 /// Decides the condition `has=NAME`.
-pub(crate) fn has(_: &Idempotency, shot: &Shot<'_, Idempotency>, name: &str) -> bool {
+pub(crate) fn has(lesson: &Idempotency, shot: &Shot<'_, Idempotency>, name: &str) -> bool {
+    match name {
+        "crowd" => is_about_crowd(shot),
+        "spread" => lesson.backoff == Backoff::Jitter && has_crowd_retried(shot),
+        "in-step" => lesson.backoff != Backoff::Jitter && has_crowd_retried(shot),
+        _ => false,
+    }
+}
+
+/// Whether phones of the crowd are retrying too: one has begun to since Ana last paid.
+fn has_crowd_retried(shot: &Shot<'_, Idempotency>) -> bool {
+    let notes = shot.notes().iter().rev();
+    let mut since_payment = notes.take_while(|(.., note)| !matches!(note, Note::Pays(_)));
+    since_payment.any(|(_, node, note)| {
+        *node == CROWD && matches!(note, Note::Sleeps(..) | Note::Retries(_))
+    })
+}
+
+fn is_about_crowd(shot: &Shot<'_, Idempotency>) -> bool {
     let key = shot.note_now(|_, note| match note {
         Note::Starts(key) | Note::Replays(key) | Note::Charges(key, _) | Note::Expires(key) => {
             Some(key)
         }
         _ => None,
     });
-    name == "crowd" && key.is_some_and(|key| key.purchase.at == CROWD)
+    key.is_some_and(|key| key.purchase.at == CROWD)
 }

@@ -36,8 +36,11 @@ impl SceneContext<'_> {
 /// Compares the range of the servers' counts with the `right` count of `noun`.
 fn sentence([least, most]: [i128; 2], right: i128, noun: &str) -> String {
     let short = |count: i128| cells::fit_number(count, 40.0);
-    let shown =
-        if least == most { short(most) } else { format!("{} to {}", short(least), short(most)) };
+    let shown = match most.abs_diff(least) {
+        0 => short(most),
+        1 => format!("{} or {}", short(least), short(most)),
+        _ => format!("{} to {}", short(least), short(most)),
+    };
     let plural = |count: i128| if count == 1 { noun.to_string() } else { format!("{noun}s") };
     let text = if least == right && most == right {
         format!("Servers show {shown} {}", plural(right))

@@ -70,10 +70,12 @@ fn the_live_scene_is_crashed_and_replayed_without_the_engine() {
             "the button is in view at {width}×{height}"
         );
         page.exec("document.querySelector('[data-test=live-crash]').focus()");
+        // A phone has no room to explain a total that the two accounts do not add up to.
+        let running = if width > 390 { "$5,000" } else { "In transit" };
         page.press(Key::Enter);
-        wait_live(&page, "$4,000", "$5,000");
+        wait_live(&page, "$4,000", running);
         page.press(Key::Enter);
-        wait_live(&page, "$5,000", "$4,000");
+        wait_live(&page, running, "$4,000");
         assert_eq!(page.exec(&format!("return {LOADED}")), false);
         page.assert_no_console_errors();
     }

@@ -52,5 +52,5 @@ fn sentence([least, most]: [i128; 2], right: i128, noun: &str) -> String {
     if text.chars().count() <= VERDICT_MAX {
         return text;
     }
-    format!("{shown} of {} shown", short(right))
+    format!("{shown} of {} {}", short(right), plural(right))
 }

@@ -39,7 +39,7 @@ pub struct Playback {
     pub shown: Rc<Demonstration>,
     pub kind: PlaybackKind,
     staging: Staging,
-    /// What is known about the scenes of each side.
+    /// The scene cache of each side.
     caches: Rc<[RefCell<Cache>]>,
     schedule: Rc<Schedule>,
     /// The step that takes the schedule's place between two positions.

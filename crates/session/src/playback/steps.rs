@@ -168,12 +168,10 @@ impl Session {
         if let Some(together) = described_together(&self.trace, &events) {
             return together;
         }
-        let earlier =
-            std::iter::successors(steps.before(self.cursor), |event| steps.before(*event));
-        let is_same = |event: &u32| {
-            !self.has_text_at(*event) && described(self.trace.record(*event)) == sentence
+        let is_same = |event: u32| {
+            described(self.trace.record(event)) == sentence && !self.has_text_at(event)
         };
-        match earlier.take_while(is_same).count() {
+        match steps.in_a_row_before(self.cursor, &is_same).len() {
             0 => sentence,
             repeats => format!("{sentence} (That makes {} in a row.)", repeats + 1),
         }
@@ -265,6 +263,22 @@ impl<'s> Steps<'s> {
         (1..event).rfind(|earlier| self.has(*earlier))
     }
 
+    /// Returns the steps right before `event` that all pass `test`, in the run's order.
+    ///
+    /// Finding a step takes several scenes, which would slow down every change of a setting. So
+    /// this first checks, without any scene, that a recent event passes at all.
+    fn in_a_row_before(&self, event: u32, test: &dyn Fn(u32) -> bool) -> Vec<u32> {
+        let mut steps = Vec::new();
+        let mut next = event;
+        while (1..next).rev().take(2 * SEARCHED_MAX as usize).any(test) {
+            let Some(step) = self.before(next).filter(|step| test(*step)) else { break };
+            steps.push(step);
+            next = step;
+        }
+        steps.reverse();
+        steps
+    }
+
     /// Whether the step `later` only repeats the step `earlier`, which is the one before it.
     fn repeats(&self, earlier: u32, later: u32) -> bool {
         are_alike(self.run.trace, earlier, later)
@@ -287,14 +301,14 @@ impl<'s> Steps<'s> {
 
     /// Returns the events of the step that ends with the event `end`.
     pub(super) fn ending_at(&self, end: u32) -> Vec<u32> {
-        let mut events = vec![end];
-        if end == 0 || self.stands_alone(end) || !self.is_visible(end) {
-            return events;
+        if self.stands_alone(end) {
+            return vec![end];
         }
-        while let Some(earlier) = self.before(events[0]).filter(|it| self.repeats(*it, end)) {
-            events.insert(0, earlier);
+        let earlier = self.in_a_row_before(end, &|step| self.repeats(step, end));
+        if earlier.len() < 2 || !self.is_visible(end) {
+            return vec![end];
         }
         // The first of them is a step of its own.
-        events.split_off(usize::from(events.len() > 1))
+        [&earlier[1..], &[end]].concat()
     }
 }

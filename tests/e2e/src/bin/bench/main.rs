@@ -2,7 +2,7 @@
 //! Each benchmark's own file sets its targets and how often it is repeated.
 //!
 //! ```text
-//! bench [--baseline <site>]       another build of the page, for `click` and `drag`
+//! bench [--baseline <site>]       another build of the page, for `click`, `drag` and `step`
 //!       [--command <program>]     the native command, for `grading` and `cores`
 //!       [--engine <program>]      benches/engine, built natively,
 //!       [--engine-page <folder>]    and as a page, for `engine`
@@ -57,7 +57,7 @@ type Group = (&'static str, fn(&Table, &mut Inputs));
 const GROUPS: [Group; 19] = [
     ("click", |table, inputs| settings::measure_clicks(table, inputs.path("--baseline").ok())),
     ("drag", |table, inputs| settings::measure_drag(table, inputs.path("--baseline").ok())),
-    ("step", |table, _| stepping::measure(table)),
+    ("step", |table, inputs| stepping::measure(table, inputs.path("--baseline").ok())),
     ("first-visit", |table, _| table.measure("first visit to a lesson", first_visit::measure)),
     ("trade-offs", |table, _| trade_offs::measure(table)),
     ("grading", |table, inputs| {

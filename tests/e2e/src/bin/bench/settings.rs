@@ -78,13 +78,17 @@ fn rows(label: &str, own: Vec<f64>, baseline: Option<Vec<f64>>) -> Vec<Row> {
         Row::new("  the first change after a load", "ms", firsts),
         Row::new("  p95 of the other changes", "ms", vec![percentile_95(&later)]),
     ];
-    if let Some(baseline) = baseline.as_deref().map(percentile_95) {
-        rows.push(Row::new("  p95 of the baseline", "ms", vec![baseline]));
-        rows.push(
-            Row::new("  p95 / that of the baseline", "ratio", vec![p95 / baseline]).at_most(1.0),
-        );
-    }
+    rows.extend(baseline.iter().flat_map(|times| baseline_rows(p95, times)));
     rows
+}
+
+/// Returns the rows that compare the measured build's `p95` with the baseline's times.
+pub fn baseline_rows(p95: f64, baseline: &[f64]) -> [Row; 2] {
+    let baseline = percentile_95(baseline);
+    [
+        Row::new("  p95 of the baseline", "ms", vec![baseline]),
+        Row::new("  p95 / that of the baseline", "ratio", vec![p95 / baseline]).at_most(1.0),
+    ]
 }
 
 /// Returns the times of the measured build, and of the baseline if there is one.

@@ -1,13 +1,15 @@
 //! Measures how soon the scene moves after a click on **Step** or **Next part**, in chapter 2. As
-//! in `settings.rs`, a sample lasts from the event's time stamp until the frame is painted.
+//! in `settings.rs`, a sample lasts from the event's time stamp until the frame is painted, and a
+//! baseline build takes turns with the measured one.
 
+use std::path::Path;
 use std::thread::sleep;
 use std::time::Duration;
 
 use e2e::Page;
 
 use crate::page::{percentile_95, start_with};
-use crate::settings::{WATCH, mouse};
+use crate::settings::{WATCH, baseline_rows, mouse};
 use crate::table::{Row, Table};
 
 const TARGET_MS: f64 = 50.0;
@@ -20,17 +22,32 @@ const READING: Duration = Duration::from_secs(1);
 /// The pause after a click. The driver's calls would otherwise delay the frame.
 const PAUSE: Duration = Duration::from_millis(250);
 
-pub fn measure(table: &Table) {
+pub fn measure(table: &Table, baseline: Option<&Path>) {
     let main = ["vector-clock", "two-phase-commit", "quorum", "failure-detector"];
     for (what, patterns) in [("four stories", &main[..]), ("Raft", &["raft"; 3])] {
         let label = format!("Step or Next part until the scene moves, {what}");
-        table.measure(&label, || {
-            let page = start_with(e2e::dist_folder(), WATCH)?;
-            let times: Vec<f64> = patterns.iter().flat_map(|it| read_chapter(&page, it)).collect();
-            let p95 = Row::new("  p95", "ms", vec![percentile_95(&times)]).at_most(TARGET_MS);
-            Ok(vec![Row::new(&label, "ms", times), p95])
-        });
+        table.measure(&label, || rows(&label, patterns, baseline));
     }
+}
+
+fn rows(label: &str, patterns: &[&str], baseline: Option<&Path>) -> Result<Vec<Row>, String> {
+    let page = start_with(e2e::dist_folder(), WATCH)?;
+    let old_page = baseline.map(|folder| start_with(folder.to_owned(), WATCH)).transpose()?;
+    let mut times = Vec::new();
+    let mut old_times = Vec::new();
+    for pattern in patterns {
+        times.extend(read_chapter(&page, pattern));
+        if let Some(old_page) = &old_page {
+            old_times.extend(read_chapter(old_page, pattern));
+        }
+    }
+    let p95 = percentile_95(&times);
+    let mut rows =
+        vec![Row::new(label, "ms", times), Row::new("  p95", "ms", vec![p95]).at_most(TARGET_MS)];
+    if old_page.is_some() {
+        rows.extend(baseline_rows(p95, &old_times));
+    }
+    Ok(rows)
 }
 
 /// Takes the first steps of a chapter. Then loads it again, and goes through all of its parts.

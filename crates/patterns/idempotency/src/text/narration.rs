@@ -10,6 +10,7 @@ use crate::settings::Backoff;
 pub(crate) fn has(lesson: &Idempotency, shot: &Shot<'_, Idempotency>, name: &str) -> bool {
     match name {
         "crowd" => is_about_crowd(shot),
+        "from-ana" => shot.deliveries().next_back().is_some_and(|(_, sent)| sent.from != CROWD),
         "spread" => lesson.backoff == Backoff::Jitter && has_crowd_retried(shot),
         "in-step" => lesson.backoff != Backoff::Jitter && has_crowd_retried(shot),
         _ => false,

@@ -18,7 +18,7 @@ pub const QUANTITIES: &[Quantity] = &[
     quantity("repeats", Count("repeat", "repeats"), "the dock received {}")
         .if_zero("no order reached the dock twice"),
     quantity("missing", ORDERS, "{} never shipped").if_zero("no order is missing"),
-    quantity("idle_packers", Count("packer", "packers"), "{} had no partition")
+    quantity("idle_packers", Count("packer", "packers"), "{} stood idle without a partition")
         .if_zero("every packer had a partition"),
     quantity("finish_ms", Millis, "the last parcel shipped at {}")
         .if_unmeasured("no parcel has shipped"),

@@ -10,6 +10,7 @@ use gloo_timers::callback::Timeout;
 use patternscope::link::Link;
 use patternscope::run::{IncrementalRun, Trace};
 use patternscope::session::{Action, Route};
+use patternscope::view::number;
 use yew::prelude::*;
 
 /// Main-thread time slice, in ms: half a frame.
@@ -106,11 +107,11 @@ impl App {
     /// The progress bar of the run being computed.
     pub(super) fn progress_bar(&self) -> Html {
         let Some(pending) = &self.pending else { return Html::default() };
+        let percent = number(100.0 * pending.run.progress());
         html! {
             <div class="coming" role="status" data-test="coming">
                 <span>{ "Working out the run…" }</span>
-                <progress max="1" value={format!("{:.3}", pending.run.progress())}
-                    aria-label="Working out the run"></progress>
+                <progress max="100" value={percent} aria-label="Working out the run"></progress>
             </div>
         }
     }

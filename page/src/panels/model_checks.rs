@@ -15,6 +15,7 @@ use patternscope::lesson::{
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::jobs::{Report, Request};
+use patternscope::sim::time::Percent;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -213,7 +214,7 @@ fn time_bounds(pace: &Pace) -> Vec<String> {
         0 => "messages within their tick".to_string(),
         longest => format!("messages {longest} late"),
     });
-    let percent = |rate: &u32| format!("{}%", f64::from(*rate) / 10_000.0);
+    let percent = |rate: &u32| Percent(*rate).to_string();
     for (code, rates) in *rates {
         let rates: Vec<String> = rates.iter().map(percent).collect();
         parts.push(format!("the clock of {code} at {}", rates.join(" or ")));

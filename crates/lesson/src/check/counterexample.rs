@@ -43,7 +43,7 @@ use crate::sim::fault::{Fault, MessageName};
 use crate::sim::protocol::Protocol;
 use crate::sim::search::Move;
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
-use crate::sim::time::{NodeId, Span, Time};
+use crate::sim::time::{NodeId, Percent, Span, Time};
 use crate::sim::world::Event;
 
 /// A type-erased move, with nodes named by their codes and messages by their labels.
@@ -89,9 +89,9 @@ impl LinkMove {
                 Event::Fault(Fault::Resume(node)) => LinkMove::Fault("resume", code(*node)),
                 Event::Fault(Fault::Clock(node, offset_us, rate_ppm)) => {
                     let (sign, offset) = (if *offset_us < 0 { "-" } else { "" }, offset_us);
-                    let (offset, rate) = (Span(offset.unsigned_abs()), f64::from(*rate_ppm));
+                    let (offset, rate) = (Span(offset.unsigned_abs()), Percent(*rate_ppm));
                     let offset = offset.exact();
-                    LinkMove::Clock(format!("{}.{sign}{offset},{}%", code(*node), rate / 10_000.0))
+                    LinkMove::Clock(format!("{}.{sign}{offset},{rate}", code(*node)))
                 }
                 Event::Command { .. } => LinkMove::Command,
                 Event::Start | Event::Fault(_) => {

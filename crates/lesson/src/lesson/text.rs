@@ -10,7 +10,7 @@ use crate::link::actor::Actor;
 use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
 use crate::sim::machines::Devices;
 use crate::sim::protocol::Protocol;
-use crate::sim::time::{NodeId, Span};
+use crate::sim::time::{NodeId, Percent, Span};
 use std::fmt::Display;
 
 #[doc(hidden)]
@@ -230,8 +230,8 @@ pub(crate) fn describe_fault_on(devices: Devices, fault: &Fault, cast: &[Actor])
         Fault::Clock(node, offset_us, rate_ppm) => {
             let sign = if *offset_us < 0 { "−" } else { "+" };
             let offset = Span(offset_us.unsigned_abs());
-            let percent = f64::from(*rate_ppm) / 10_000.0;
-            format!("{}'s clock is set to {sign}{offset} and {percent}% speed", name(node))
+            let percent = Percent(*rate_ppm);
+            format!("{}'s clock is set to {sign}{offset} and {percent} speed", name(node))
         }
         Fault::Disk(node, Some(span)) => {
             let takes = if span.0 == 0 { "no time".to_string() } else { span.to_string() };

@@ -6,7 +6,7 @@ use super::{Move, Violation};
 use crate::fault::Fault;
 use crate::machines::machine_name;
 use crate::protocol::Protocol;
-use crate::time::NodeId;
+use crate::time::{NodeId, Percent};
 use crate::world::Event;
 use std::fmt::{self, Display};
 
@@ -80,8 +80,7 @@ impl<P: Protocol> Move<P> {
                 Event::Fault(Fault::Pause(node)) => format!("{} pauses", machine(node)),
                 Event::Fault(Fault::Resume(node)) => format!("{} goes on", machine(node)),
                 Event::Fault(Fault::Clock(node, _, rate)) => {
-                    let percent = f64::from(*rate) / 10_000.0;
-                    format!("{}'s clock runs at {percent}%", name(node))
+                    format!("{}'s clock runs at {}", name(node), Percent(*rate))
                 }
                 Event::Fault(fault) => format!("{fault:?}"),
             },

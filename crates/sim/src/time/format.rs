@@ -43,6 +43,19 @@ impl fmt::Display for Exact {
     }
 }
 
+/// Displays parts per million, such as a clock's rate, as an exact percentage: `120%`, `99.95%`.
+/// Formatting a float instead would add 9 KB to the page's first download.
+#[doc(hidden)]
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub struct Percent(pub u32);
+
+impl fmt::Display for Percent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let digits = format!("{}.{:04}", self.0 / 10_000, self.0 % 10_000);
+        write!(f, "{}%", digits.trim_end_matches('0').trim_end_matches('.'))
+    }
+}
+
 /// Formats a time for people: `12 ms`, `20.6 ms`, `350 µs`, `1.2 s`. A rounded value keeps its
 /// trailing zeros: `1.60 s` means about 1.6 seconds, and `1.6 s` means exactly 1.6.
 fn write_us(f: &mut fmt::Formatter<'_>, us: u64) -> fmt::Result {
@@ -125,6 +138,14 @@ pub fn parse_us(text: &str) -> Option<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_percentage_has_the_digits_of_the_quotient() {
+        let edges = [0, 1, 10, 9_999, 10_000, 100_000, 1_000_000, 1_200_000, u32::MAX];
+        for ppm in edges.into_iter().chain((0..10_000_000).step_by(1_237)) {
+            assert_eq!(Percent(ppm).to_string(), format!("{}%", f64::from(ppm) / 10_000.0));
+        }
+    }
 
     #[test]
     fn exact_times_round_trip() {

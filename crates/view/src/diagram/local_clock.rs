@@ -23,7 +23,7 @@ use crate::labels::{Face, SMALL, text_width};
 use crate::run::clocks::ClockInterval;
 use crate::run::trace::StretchKind;
 use crate::shapes::{Anchor, Point, Shape};
-use crate::sim::time::{LocalTime, NodeId, Span, TRUE_RATE_PPM, Time};
+use crate::sim::time::{LocalTime, NodeId, Percent, Span, TRUE_RATE_PPM, Time};
 use crate::svg::path::PathData;
 
 /// Number of minor intervals between two major ticks.
@@ -128,7 +128,7 @@ fn jump(old: &ClockInterval, new: &ClockInterval) -> Option<String> {
     let at = new.since;
     let by = new.clock.local(at).0.saturating_sub(old.clock.local(at).0);
     let rate = (new.clock.rate_ppm() != old.clock.rate_ppm())
-        .then(|| format!("{}%", f64::from(new.clock.rate_ppm()) / 10_000.0));
+        .then(|| Percent(new.clock.rate_ppm()).to_string());
     let sign = if by < 0 { '−' } else { '+' };
     let by = (by != 0).then(|| format!("{sign}{}", Span(by.unsigned_abs())));
     match (by, rate) {

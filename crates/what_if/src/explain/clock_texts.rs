@@ -1,7 +1,7 @@
 //! Words the offset and the speed of a clock that the reader has set.
 
 use crate::live::duration;
-use crate::sim::time::{Span, TRUE_RATE_PPM};
+use crate::sim::time::{Percent, Span, TRUE_RATE_PPM};
 
 /// Completes "The clock of Node A …".
 pub(super) fn change(offset_us: i64, rate_ppm: u32) -> String {
@@ -38,9 +38,6 @@ fn speed(rate_ppm: u32) -> String {
     match rate_ppm {
         500_000 => "half".to_string(),
         2_000_000 => "double".to_string(),
-        _ => {
-            let percent = format!("{}.{:04}", rate_ppm / 10_000, rate_ppm % 10_000);
-            format!("{}%", percent.trim_end_matches('0').trim_end_matches('.'))
-        }
+        _ => Percent(rate_ppm).to_string(),
     }
 }

@@ -4,7 +4,7 @@
 use super::{Arg, ArgKind, CommandSpec};
 use crate::link::actor::Actor;
 use crate::sim::fault::{MessageFault, MessageName};
-use crate::sim::time::{NodeId, Span, Time};
+use crate::sim::time::{NodeId, Percent, Span, Time};
 use std::borrow::Cow;
 
 /// The node that an [`Act`] aims at.
@@ -246,7 +246,7 @@ impl Act {
 fn clock_text(offset_us: i64, rate_ppm: u32) -> String {
     let sign = if offset_us < 0 { "-" } else { "" };
     let offset = Span(offset_us.unsigned_abs()).exact();
-    format!("{sign}{offset},{}%", f64::from(rate_ppm) / 10_000.0)
+    format!("{sign}{offset},{}", Percent(rate_ppm))
 }
 
 #[cfg(test)]

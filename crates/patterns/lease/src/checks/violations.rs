@@ -7,18 +7,18 @@ use crate::text::{Holder, grantor, node, price};
 /// Reasons why a guarantee does not apply under the settings.
 pub(crate) mod unless {
     use super::Span;
+    use crate::sim::time::Percent;
 
     pub const NO_LEASES: &str = "there are no leases";
     pub const NOT_FENCED: &str = "the store does not check tokens";
 
     /// Describes excessive clock drift. Rates are in parts per million of true time.
     pub fn drift(coordinator_ppm: u32, node_ppm: u32, lease: Span, deadline: Span) -> String {
-        let percent = |ppm: u32| f64::from(ppm) / 10_000.0;
         format!(
-            "a coordinator's clock runs at {}% and a node's at {}%, so the node's {deadline} can \
+            "a coordinator's clock runs at {} and a node's at {}, so the node's {deadline} can \
              outlast the coordinator's {lease}",
-            percent(coordinator_ppm),
-            percent(node_ppm)
+            Percent(coordinator_ppm),
+            Percent(node_ppm)
         )
     }
 }

@@ -171,7 +171,7 @@ impl Timeline<'_> {
             names.insert(0, format!("{}, for {}", names[0], seconds(term.to.since(term.from))));
         }
         // Put the name before or after the needle, so that the needle never crosses it.
-        let needle = self.x(self.ctx.shot.now()).clamp(used.x, used.right());
+        let needle = self.x(self.ctx.shot.now()).max(used.x).min(used.right());
         let (before, after) = (needle - used.x, used.right() - needle);
         let (left, max_width) =
             if before >= after.min(60.0) { (used.x, before) } else { (needle, after) };

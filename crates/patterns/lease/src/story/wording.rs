@@ -7,6 +7,7 @@ use crate::draw::Color;
 use crate::engine::store::TokenPolicy;
 use crate::kit::names::letter;
 use crate::lesson::telling::{Telling, ToldPart, labels};
+use crate::sim::time::Percent;
 use crate::sim::{NodeId, Span};
 use crate::text;
 
@@ -46,10 +47,8 @@ pub(super) fn rounded(span: Span) -> Span {
 
 /// Describes the drift of Node A's clock, as in "20% slow".
 pub(super) fn drift(lease: &Lease) -> String {
-    let ppm = lease.skew_ppm.unsigned_abs();
-    let percent = format!("{}.{:04}", ppm / 10_000, ppm % 10_000);
     let direction = if lease.skew_ppm < 0 { "slow" } else { "fast" };
-    format!("{}% {direction}", percent.trim_end_matches('0').trim_end_matches('.'))
+    format!("{} {direction}", Percent(lease.skew_ppm.unsigned_abs()))
 }
 
 /// Names the setting that lets the store accept a former holder's write, if there is one.

@@ -12,7 +12,7 @@ use crate::engine::safety_margin::{drift_safe, true_span};
 use crate::engine::store::TokenPolicy;
 use crate::kit::words::listed;
 use crate::lesson::{Phrase, phrase};
-use crate::sim::time::TRUE_RATE_PPM;
+use crate::sim::time::{Percent, TRUE_RATE_PPM};
 use crate::sim::{NodeId, Span};
 use crate::text::{Holder, grantor, node, price};
 use crate::{Coordination, Keeping, Lease, Line};
@@ -160,10 +160,6 @@ pub(crate) struct ClockRates {
     pub(crate) coordinator: u32,
 }
 
-fn percent(rate_ppm: u32) -> f64 {
-    f64::from(rate_ppm) / 10_000.0
-}
-
 /// Describes what inaccurate clocks do to the safety margin.
 fn drifting_margin(lease: &Lease, rates: ClockRates) -> String {
     let (term, grantor) = (lease.term(), grantor(lease.keeping));
@@ -171,11 +167,11 @@ fn drifting_margin(lease: &Lease, rates: ClockRates) -> String {
         (true_span(term, rates.holder), true_span(lease.lease, rates.coordinator));
     let uses = match rates.holder {
         TRUE_RATE_PPM => format!("It may use it for {used}"),
-        rate => format!("At {}% clock speed, its {term} last {used}", percent(rate)),
+        rate => format!("At {} clock speed, its {term} last {used}", Percent(rate)),
     };
     let waits = match rates.coordinator {
         TRUE_RATE_PPM => format!("{grantor} waits {reserved}"),
-        rate => format!("at {}% clock speed, {grantor} waits {reserved}", percent(rate)),
+        rate => format!("at {} clock speed, {grantor} waits {reserved}", Percent(rate)),
     };
     let margin = match used.cmp(&reserved) {
         Ordering::Less => format!("That leaves a margin of {}.", Span(reserved.0 - used.0)),

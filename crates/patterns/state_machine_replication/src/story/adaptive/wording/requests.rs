@@ -10,6 +10,7 @@ use super::elections::names;
 use crate::engine::machine::{Action, Status};
 use crate::engine::message::Item;
 use crate::kit::words::{capitalize, listed};
+use crate::sim::time::Percent;
 use crate::sim::{LocalTime, NodeId};
 use crate::text::{Cluster, node};
 use crate::{Raft, Replication};
@@ -345,7 +346,7 @@ pub fn late_lease(
 ) -> String {
     let (who, leader) = (node(who), node(leader));
     let slow = match ppm {
-        ..1_000_000 => format!(", which runs at {}%,", f64::from(ppm) / 10_000.0),
+        ..1_000_000 => format!(", which runs at {},", Percent(ppm)),
         _ => String::new(),
     };
     format!(

@@ -1,5 +1,5 @@
-//! Records the README's GIF from the built page: a step shows a vote, the commit point plays, and
-//! the money moves. Then the coordinator crashes before that point, and the **What if** card shows
+//! Records the README's GIF from the built page, in about 25 s: the votes, the commit point and the
+//! moving money. Then the coordinator crashes before that point, and the **What if** card shows
 //! the result. The argument is the file to write.
 
 #[allow(dead_code, reason = "only the page reports a file's size while it grows")]
@@ -12,11 +12,13 @@ use std::{env, fs};
 
 use recorder::Recorder;
 
+const NEXT: &str = "[data-test=beat-next]";
+
 fn main() -> Result<(), Box<dyn Error>> {
     let file = env::args_os().nth(1).ok_or("expected the path of the GIF to write")?;
-    let mut recorder = Recorder::open("#/two-phase-commit");
-    recorder.hold(1200);
-    play_until_the_votes(&mut recorder);
+    let mut recorder = Recorder::open("#/two-phase-commit?part=3");
+    recorder.hold(600);
+    show_the_votes(&mut recorder);
     show_the_commit_point(&mut recorder);
     move_the_money(&mut recorder);
     crash_the_coordinator(&mut recorder);
@@ -25,44 +27,40 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(fs::write(file, recorder.into_gif()?)?)
 }
 
-fn play_until_the_votes(recorder: &mut Recorder) {
-    for part in 2..=4 {
-        recorder.click_and_hurry("[data-test=beat-next]");
-        recorder.page.wait_text("[data-test=beat-count]", &format!("Part {part} of"));
-        recorder.hold(600);
-    }
+fn rest_at_part(recorder: &mut Recorder, part: u32, ms: u32) {
+    recorder.page.wait_text("[data-test=beat-count]", &format!("Part {part} of"));
+    recorder.hold(ms);
+}
+
+fn show_the_votes(recorder: &mut Recorder) {
+    recorder.click(NEXT);
+    rest_at_part(recorder, 4, 500);
+    recorder.click_and_hurry(NEXT);
+    rest_at_part(recorder, 5, 1000);
 }
 
 fn show_the_commit_point(recorder: &mut Recorder) {
-    recorder.click("[data-test=forward]");
-    recorder.page.wait_text(".subtitle", "yes");
-    recorder.hold(2500);
-    recorder.click_and_hurry("[data-test=beat-next]");
-    recorder.hold(2000);
     recorder.click("[data-test=option]:nth-of-type(2)");
-    recorder.page.wait_text("[data-test=beat-count]", "Part 6 of");
-    recorder.hold(2500);
+    rest_at_part(recorder, 6, 1000);
 }
 
 fn move_the_money(recorder: &mut Recorder) {
-    recorder.click("[data-test=beat-next]");
-    recorder.page.wait_text("[data-test=beat-count]", "Part 7 of");
-    recorder.hold(2000);
+    recorder.click(NEXT);
+    rest_at_part(recorder, 7, 800);
 }
 
 fn crash_the_coordinator(recorder: &mut Recorder) {
-    for part in [6, 5, 4] {
-        recorder.click_and_hurry("[data-test=beat-back]");
-        recorder.page.wait_text("[data-test=beat-count]", &format!("Part {part} of"));
-    }
+    // A rewind would look as if the money went back.
+    recorder.click_and_cut("[data-test=beat]:nth-of-type(4)");
+    rest_at_part(recorder, 4, 300);
     recorder.click("[data-test=stage] .node[data-target=n0]");
     recorder.click("[data-test=selected] [data-test=crash]");
     recorder.page.wait_text("[data-test=fault-heading]", "coordinator");
-    recorder.hold(1500);
+    recorder.hold(1200);
 }
 
 fn show_the_result(recorder: &mut Recorder) {
     recorder.click_and_hurry("[data-test=reveal]");
     recorder.page.wait_for("[data-test=now-broken]");
-    recorder.hold(6000);
+    recorder.hold(4000);
 }

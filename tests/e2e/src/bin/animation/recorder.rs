@@ -42,21 +42,34 @@ impl Recorder {
 
     /// Marks an element, clicks it, and records until the page is at rest.
     pub fn click(&mut self, css: &str) {
-        self.record_click(css, FRAME_MS);
+        self.mark_and_click(css);
+        self.record_motion(css, FRAME_MS);
     }
 
     /// Like [`click`](Self::click), but the GIF plays faster than the page.
     pub fn click_and_hurry(&mut self, css: &str) {
-        self.record_click(css, HURRIED_SPEED * FRAME_MS);
+        self.mark_and_click(css);
+        self.record_motion(css, HURRIED_SPEED * FRAME_MS);
     }
 
-    /// `step_ms` is the page's time between two frames.
-    fn record_click(&mut self, css: &str, step_ms: u32) {
+    /// Like [`click`](Self::click), but leaves out the motion.
+    pub fn click_and_cut(&mut self, css: &str) {
+        self.mark_and_click(css);
+        let first_moving = self.frames.len();
+        self.record_motion(css, HURRIED_SPEED * FRAME_MS);
+        self.frames.truncate(first_moving);
+    }
+
+    fn mark_and_click(&mut self, css: &str) {
         let (x, y) = self.page.center(css);
         self.page.exec(&format!("recorder.showRing({x}, {y})"));
         self.hold(POINT_MS);
         self.page.exec("recorder.hideRing()");
         self.page.click(css);
+    }
+
+    /// `step_ms` is the page's time between two frames.
+    fn record_motion(&mut self, css: &str, step_ms: u32) {
         for _ in 0..MAX_FRAMES {
             let is_moving = self.page.exec(&format!("return recorder.advance({step_ms})")) == true;
             let png = self.page.png();

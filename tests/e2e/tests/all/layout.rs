@@ -94,8 +94,7 @@ fn the_layout_holds_at_200_percent_zoom() {
     page.set_zoomed_viewport(720, 450, 2.0);
     let mut found = check_tabs(&page, "200 %");
     page.click("[data-test=forward]");
-    // The remaining clinics receive the read in one step.
-    page.wait_event(17);
+    page.wait_event(15);
     page.visit("#/");
     page.wait_for("[data-test=start]");
     found.extend(layout_problems(&page, Height::Unlimited, "home at 200 %"));

@@ -16,7 +16,8 @@ use crate::table::{Row, Table};
 
 pub const WATCH: &str = include_str!("settings.js");
 const SLIDER: &str = ".key-settings [aria-label='Failover at φ']";
-const ROUNDS: usize = 3;
+/// Number of page loads. With fewer, the ratio of two p95s varies by more than 5%.
+const ROUNDS: usize = 10;
 const TARGET_MS: f64 = 33.0;
 /// The time for which a learner looks at the page before the first change.
 const READING: Duration = Duration::from_secs(2);

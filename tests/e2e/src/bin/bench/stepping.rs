@@ -61,7 +61,7 @@ fn read_chapter(page: &Page, pattern: &str) -> Vec<f64> {
         match page.text(NEXT).trim() {
             "Next chapter" => return times,
             "Next part" => times.push(timed_click(page, NEXT)),
-            "Skip the wait" => page.wait_gone("[data-moving]"),
+            // This skips a question, or the rest of the playback.
             _ => page.click(NEXT),
         }
     }

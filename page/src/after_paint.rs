@@ -1,5 +1,5 @@
-//! Lets the scene and the settings answer a change of a setting first. The story, the card, the
-//! address and the saved progress follow once that frame is painted, and so one frame later.
+//! Lets the scene and the settings answer a change of a setting first. The story, the subtitle,
+//! the card, the address and the saved progress follow once that frame is painted.
 
 use crate::browser::{find, is_visible, window};
 use gloo_timers::callback::Timeout;

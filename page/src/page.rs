@@ -12,7 +12,7 @@ use super::playback_controls::playback_bar;
 use super::present;
 use super::presenter::Presenter;
 use super::stage::broken_guarantee::VerdictBanner;
-use super::stage::subtitle::subtitle;
+use super::stage::subtitle::SubtitleAfterScene;
 use super::stage::{Props, Stage, mechanism_class, narrator_class};
 use super::story::Column;
 use super::story::question::use_answer_keys;
@@ -197,7 +197,7 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
             if has_bar {
                 { lazy(LazyView::ExerciseBar, &panel) }
             }
-            { subtitle(&run) }
+            <SubtitleAfterScene run={run.clone()} viewing={run.player.viewing()} />
             <p class="stage-hint" data-test="tip">{ session.gestures().join(" ") }</p>
         </>
     };

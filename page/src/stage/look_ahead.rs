@@ -7,9 +7,11 @@ use patternscope::session::Session;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
-/// Time without a change of the stage before the work starts, in ms. It outlasts the pause between
-/// repeated clicks on a setting, each of which makes the work useless.
+/// Time without a change of the stage before the work starts, in ms.
 const QUIET_MS: u32 = 450;
+/// The same once a setting has changed. It outlasts the pause between repeated clicks, each of
+/// which would wait for a slice and then make the work useless.
+const CHANGED_QUIET_MS: u32 = 800;
 /// The length of a slice, and of the pause after it, in ms.
 const SLICE_MS: u32 = 4;
 
@@ -18,7 +20,8 @@ const SLICE_MS: u32 = 4;
 pub fn use_look_ahead(session: &Rc<Session>, player: &Player) {
     let job = Rc::new((session.clone(), player.clone()));
     if session.live.is_none() && (session.clip().is_none() || session.is_reading()) {
-        continue_in(QUIET_MS, Rc::downgrade(&job));
+        let quiet_ms = if session.has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
+        continue_in(quiet_ms, Rc::downgrade(&job));
     }
     use_mut_ref(|| job.clone()).replace(job);
 }

@@ -5,14 +5,33 @@
 use super::Props as Run;
 use super::announcer::Announcer;
 use super::broken_guarantee::banner_headline;
+use crate::after_paint::use_after_scene;
+use crate::by_address::ByAddress;
 use crate::story::paragraph::colored;
 use crate::text;
 use patternscope::session::what_if::is_result;
-use patternscope::session::{Passage, Session, Subtitle};
+use patternscope::session::{Passage, Session, Subtitle, Viewing};
 use patternscope::view::stage::describe_cuts;
 use yew::prelude::*;
 
 pub use patternscope::session::clip::sentence;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub run: Run,
+    /// The player's viewing, which its own equality does not cover.
+    pub viewing: Viewing,
+}
+
+/// The subtitle below a scene with settings. Like the story, it lets the scene answer a change
+/// first.
+#[component]
+pub fn SubtitleAfterScene(Props { run, viewing }: &Props) -> Html {
+    let session = use_after_scene(&run.session);
+    let shown = (ByAddress(session.clone()), *viewing, run.send.clone());
+    let html = use_memo(shown, |_| subtitle(&Run { session, ..run.clone() }));
+    Html::clone(&html)
+}
 
 /// The subtitle of the current moment.
 pub fn subtitle(run: &Run) -> Html {

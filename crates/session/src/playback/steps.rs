@@ -13,6 +13,7 @@ use crate::draw::{Room, Scene};
 use crate::run::trace::{Ending, RecordKind, Source};
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use std::iter::successors;
 use view::narration::{are_alike, described, described_together, have_same_values, is_periodic};
 
 /// The limit for the wait of a single step.
@@ -171,9 +172,9 @@ impl Session {
         let is_same = |event: u32| {
             described(self.trace.record(event)) == sentence && !self.has_text_at(event)
         };
-        match steps.in_a_row_before(self.cursor, &is_same).len() {
-            0 => sentence,
-            repeats => format!("{sentence} (That makes {} in a row.)", repeats + 1),
+        match successors(Some(self.cursor), |it| steps.before_if(*it, &is_same)).count() {
+            1 => sentence,
+            count => format!("{sentence} (That makes {count} in a row.)"),
         }
     }
 
@@ -217,6 +218,19 @@ impl<'s> Steps<'s> {
             && is_periodic(trace, event)
             && !(event + 1..arrival).any(shows)
             && self.is_visible(arrival)
+            && self.leaves_a_mark(event, arrival)
+    }
+
+    /// Whether the picture after the message's `arrival` is another than before its `sending`. A
+    /// step over both would otherwise show nothing with reduced motion.
+    fn leaves_a_mark(&self, sending: u32, arrival: u32) -> bool {
+        let has_reply = !self.run.trace.record(arrival).sent.is_empty();
+        if has_reply || !self.run.change(arrival).changes_items {
+            return has_reply;
+        }
+        let previous = (1..sending).rfind(|event| self.is_visible(*event)).unwrap_or(0);
+        let pictures = self.run.placed(previous).zip(self.run.placed(arrival));
+        pictures.is_none_or(|(before, after)| before.items != after.items)
     }
 
     /// Returns the event that sends the message which arrives at `event`, if its step begins so.
@@ -263,20 +277,15 @@ impl<'s> Steps<'s> {
         (1..event).rfind(|earlier| self.has(*earlier))
     }
 
-    /// Returns the steps right before `event` that all pass `test`, in the run's order.
+    /// Returns the step before `event`, if it passes `test`.
     ///
     /// Finding a step takes several scenes, which would slow down every change of a setting. So
     /// this first checks, without any scene, that a recent event passes at all.
-    fn in_a_row_before(&self, event: u32, test: &dyn Fn(u32) -> bool) -> Vec<u32> {
-        let mut steps = Vec::new();
-        let mut next = event;
-        while (1..next).rev().take(2 * SEARCHED_MAX as usize).any(test) {
-            let Some(step) = self.before(next).filter(|step| test(*step)) else { break };
-            steps.push(step);
-            next = step;
+    fn before_if(&self, event: u32, test: &dyn Fn(u32) -> bool) -> Option<u32> {
+        if !(1..event).rev().take(2 * SEARCHED_MAX as usize).any(test) {
+            return None;
         }
-        steps.reverse();
-        steps
+        self.before(event).filter(|step| test(*step))
     }
 
     /// Whether the step `later` only repeats the step `earlier`, which is the one before it.
@@ -287,14 +296,22 @@ impl<'s> Steps<'s> {
             && !self.stands_alone(later)
     }
 
+    /// Returns the step before `event`, if the two are taken together. The first of a kind stands
+    /// alone, so that takes three in a row. Each has to repeat both others, or else they would
+    /// differ in more than one node.
+    fn joined_with(&self, event: u32) -> Option<u32> {
+        let second = self.before_if(event, &|step| self.repeats(step, event))?;
+        let repeats_both = |step: u32| self.repeats(step, second) && self.repeats(step, event);
+        self.before_if(second, &repeats_both).map(|_| second)
+    }
+
     /// Returns the events of the step that follows the event `start`.
     pub(super) fn after(&self, start: u32) -> Vec<u32> {
-        let last = self.last;
-        let mut later = (start + 1..=last).filter(|event| self.has(*event));
-        let first = later.next().unwrap_or(last);
+        let mut later = (start + 1..=self.last).filter(|event| self.has(*event));
+        let first = later.next().unwrap_or(self.last);
         let mut events = vec![first];
-        if self.has(first) && self.before(first).is_some_and(|it| self.repeats(it, first)) {
-            events.extend(later.take_while(|event| self.repeats(first, *event)));
+        if self.before_if(first, &|step| self.repeats(step, first)).is_some() {
+            events.extend(later.take_while(|event| self.joined_with(*event).is_some()));
         }
         events
     }
@@ -304,11 +321,11 @@ impl<'s> Steps<'s> {
         if self.stands_alone(end) {
             return vec![end];
         }
-        let earlier = self.in_a_row_before(end, &|step| self.repeats(step, end));
-        if earlier.len() < 2 || !self.is_visible(end) {
+        let mut events: Vec<u32> = successors(Some(end), |it| self.joined_with(*it)).collect();
+        if events.len() > 1 && !self.is_visible(end) {
             return vec![end];
         }
-        // The first of them is a step of its own.
-        [&earlier[1..], &[end]].concat()
+        events.reverse();
+        events
     }
 }

@@ -101,12 +101,20 @@ impl EventRange<'_> {
         }
         let has_words = captions.iter().any(|caption| caption.words.is_some());
         let waits_max_ms = if has_words { pace.waits_ms } else { Pace::BRISK.waits_ms };
+        if !has_words && self.destination.is_none() && self.takes_time() {
+            // Many such ranges may follow each other, and none of them is fast-forwarded.
+            captions[0].words = Some("Time passes.".into());
+        }
         let waits_ms: f64 = captions.iter().map(CaptionedClips::waits_ms).sum();
         let first_ms = captions[0].waits_ms().max(FIRST_WAIT_MAX_MS);
         let wait_scale =
             f64::min(waits_max_ms / waits_ms.max(waits_max_ms), FIRST_WAIT_MAX_MS / first_ms);
         let timed = captions.into_iter().flat_map(|caption| caption.into_timed(wait_scale));
         with_joined_waits(timed.collect())
+    }
+
+    fn takes_time(&self) -> bool {
+        self.run.trace.record(self.start).time < self.run.trace.record(self.end).time
     }
 
     /// Returns the moves of `groups` at their natural pace. Each has its words, and whether it is

@@ -42,6 +42,14 @@ fn an_embed_and_an_exercise_keep_the_rules_of_speed_and_reading_time() {
 }
 
 #[test]
+fn an_exercise_says_that_time_passes_while_only_heartbeats_travel() {
+    let link = "raft?exercise=former-leader";
+    assert_eq!(faults(LAPTOP, &Link::parse(link)), [""; 0]);
+    let playing = press(&press(&at(link), Action::Go(80)), Action::TogglePlay);
+    assert_eq!(words(&playing).as_deref(), Some("Time passes."));
+}
+
+#[test]
 fn an_embedded_live_run_plays_step_by_step_until_it_is_paused() {
     let link = "quorum?live=on&skip=all&do=10ms.write.A.latex&at=1ms&embed=1";
     let viewing = Viewing { shows_events: true, ..LAPTOP };

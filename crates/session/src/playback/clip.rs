@@ -95,15 +95,19 @@ impl Pictures {
         Pictures { action, ..Pictures::between(self.before.clone(), self.end.clone()) }
     }
 
-    fn action_frame(&self, from: &Scene, (trace, event): (&Trace, u32), share: f64) -> Scene {
+    /// Returns the picture at this `share` of `clip`'s move. Only the action is slowed down to fill
+    /// the move, because a slow return of the halo would look like a standstill.
+    fn action_frame(&self, from: &Scene, (trace, clip): (&Trace, &Clip), share: f64) -> Scene {
         let Some((transition, lit)) = &self.action else {
-            return frame(from, &with_arrivals(from, &self.end, trace, event), share);
+            return frame(from, &with_arrivals(from, &self.end, trace, clip.to), share);
         };
-        let ms = share * self.action_ms();
-        if ms < transition.ms() {
-            transition.frame(from, &with_arrivals(from, lit, trace, event), ms)
+        let settling_ms = self.action_ms() - transition.ms();
+        let acting_share = 1.0 - settling_ms / self.action_ms().max(clip.move_ms);
+        if share < acting_share {
+            let ms = transition.ms() * share / acting_share;
+            transition.frame(from, &with_arrivals(from, lit, trace, clip.to), ms)
         } else {
-            frame(lit, &self.end, (ms - transition.ms()) / SETTLING_MS)
+            frame(lit, &self.end, (share - acting_share) / (1.0 - acting_share))
         }
     }
 }
@@ -202,12 +206,12 @@ impl Clip {
             Kind::FastForward => {
                 let mut from = from.clone();
                 remove_labels(&mut from);
-                pictures.action_frame(&from, (trace, self.to), share)
+                pictures.action_frame(&from, (trace, self), share)
             }
             _ if self.is_continuation || self.wait_ms > 0.0 => {
-                pictures.after_wait().action_frame(from, (trace, self.to), share)
+                pictures.after_wait().action_frame(from, (trace, self), share)
             }
-            _ => pictures.action_frame(from, (trace, self.to), share),
+            _ => pictures.action_frame(from, (trace, self), share),
         }
     }
 

@@ -1,6 +1,6 @@
 //! The conditions of a narration table's rows, such as `gets=ACK` and `!fact=confirmed`.
 
-use super::kinds::message_type;
+use super::kinds::{is_void, message_type};
 use crate::run::Trace;
 use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{RecordKind, StretchKind};
@@ -138,10 +138,4 @@ fn crashes_mid_step(trace: &Trace, event: u32) -> bool {
 
 pub(super) fn goes_down(trace: &Trace, event: u32) -> bool {
     trace.stretches.iter().any(|it| it.from == event && matches!(it.kind, StretchKind::Down(_)))
-}
-
-fn is_void(trace: &Trace, event: u32) -> bool {
-    let record = trace.record(event);
-    let act = record.act.and_then(|act| trace.acts.get(act as usize));
-    act.is_some_and(|act| act.event == Some(event) && act.void.is_some())
 }

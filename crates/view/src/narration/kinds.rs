@@ -38,3 +38,10 @@ pub fn is_periodic(trace: &Trace, event: u32) -> bool {
 pub fn is_intervention(record: &Record) -> bool {
     matches!(record.kind, RecordKind::Command | RecordKind::Fault | RecordKind::Fate)
 }
+
+/// Whether `event` is a request or a fault without effect.
+pub(crate) fn is_void(trace: &Trace, event: u32) -> bool {
+    let record = trace.record(event);
+    let act = record.act.and_then(|act| trace.acts.get(act as usize));
+    act.is_some_and(|act| act.event == Some(event) && act.void.is_some())
+}

@@ -6,7 +6,9 @@
 
 use crate::draw::{Capsule, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Text};
 use crate::lesson::Direction;
+use crate::narration::is_void;
 use crate::run::Trace;
+use crate::run::fault_kinds::FaultKind;
 use crate::run::trace::{Record, RecordKind};
 use crate::sim::time::{NodeId, Span, Time};
 use std::rc::Rc;
@@ -62,7 +64,9 @@ impl Change {
 pub struct Effect {
     /// The key of the item that gets the halo.
     pub(super) actor: Option<String>,
-    /// The bounds of that item's texts that have changed.
+    /// The keys of the items that get it if nothing acts, as in a fault without effect.
+    pub(super) concerned: Vec<String>,
+    /// The bounds of the actor's texts that have changed.
     pub(super) values: Vec<Rect>,
     /// The message that is lost, held or delayed. If it has a label, it gets the halo instead.
     pub(super) victim: Option<u32>,
@@ -167,10 +171,29 @@ impl Camera<'_> {
         let arrival = after.capsules.iter().find(|it| it.flight.progress == Progress::Arrived);
         Some(Effect {
             actor: actor.map(|item| item.key.clone()),
+            concerned: self.concerned(event, &after),
             values: values.unwrap_or_default(),
             victim: record.message.filter(|_| record.kind != RecordKind::Deliver),
             arrival: arrival.cloned(),
         })
+    }
+
+    /// Returns the keys of the nodes that `event` is about: one end of its message, or both ends of
+    /// a cut. A fault without effect that names no node is about all of them.
+    fn concerned(self, event: u32, scene: &Scene) -> Vec<String> {
+        let (trace, record) = (self.trace, self.trace.record(event));
+        let key = |node: NodeId| scene.node(node).map(|item| item.key.clone());
+        if let Some(id) = record.message {
+            let name = trace.letters[id as usize].name;
+            return Vec::from_iter(key(name.from).or_else(|| key(name.to)));
+        }
+        if trace.fault_kind(event) != Some(FaultKind::Cut) && !is_void(trace, event) {
+            return Vec::new();
+        }
+        let all = (0..).map(NodeId).take(trace.cast.len());
+        let is_named = |node: &NodeId| record.text.contains(trace.name(*node));
+        let names_none = !all.clone().any(|node| is_named(&node));
+        all.filter(|node| names_none || is_named(node)).filter_map(key).collect()
     }
 }
 

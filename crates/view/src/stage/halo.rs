@@ -44,7 +44,8 @@ pub fn actors(effects: &[Rc<Effect>]) -> Vec<String> {
 }
 
 /// Moves the halos of `scene` to the items that act in `effects`, and marks the changed values
-/// that it still shows. Without such an item, the halos stay.
+/// that it still shows. Without such an item, the halos stay. If there are none, the nodes that the
+/// events concern get one.
 pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
     let victim = |effect: &Effect| {
         let mut labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
@@ -54,6 +55,11 @@ pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
     let mut actors = actors(effects);
     actors.retain(|key| rings.is_empty() && scene.item(key).is_some());
     if actors.is_empty() && rings.is_empty() {
+        if !scene.items.iter().any(is_halo) {
+            for key in effects.last().iter().flat_map(|effect| &effect.concerned) {
+                scene.highlight(&solid_key(scene, key));
+            }
+        }
         return;
     }
     remove_halos(scene);

@@ -145,6 +145,26 @@ fn a_countdown_changes_only_after_a_message_has_arrived_or_is_lost() {
 }
 
 #[test]
+fn a_fault_that_changes_nothing_lights_the_nodes_that_it_is_about() {
+    let late_delay = "message-queue?do=3850001us.delay.P2-B.5.289ms&note=chapter.2&at=28";
+    let second_cut = "failure-detector?detector=swim&do=0.cut.M1-M2~0.cut.M2-M1&skip=all&at=0";
+    for (link, event, expected) in [
+        (late_delay, 46, &["focus-packer-2"][..]),
+        (second_cut, 2, &["focus-member-1", "focus-member-2"]),
+    ] {
+        let (clips, _) = watch(&at(link), Action::Onward);
+        let session = clips.iter().find(|it| it.cursor == event).unwrap();
+        let end = session.scene(Room::Wide).unwrap();
+        let midway = session.clip_frame(&end, &end, 0.5);
+        let mut halos: Vec<_> = midway.items.iter().map(|item| item.key.as_str()).collect();
+        halos.retain(|key| key.starts_with("focus-"));
+        halos.sort_unstable();
+        assert_eq!(halos, expected);
+    }
+    assert_eq!(faults(LAPTOP, &Link::parse(late_delay)), [""; 0]);
+}
+
+#[test]
 fn like_events_play_together_under_a_subtitle_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
     let (clips, _) = watch(&at("quorum?at=2"), Action::Onward);

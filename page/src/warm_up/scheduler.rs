@@ -21,6 +21,9 @@ const QUIET_MS: u32 = 250;
 const PAUSE_MS: u32 = 4;
 /// The time slice of a simulation, in ms.
 const SLICE_MS: f64 = 4.0;
+/// Number of times that the changes are rehearsed. A browser optimizes a function once it has run
+/// for a while. After a single round, that would begin with the first click, and compete with it.
+const ROUNDS: u32 = 4;
 /// The signs of something that the warm-up must not delay.
 const BUSY: &str = ":active, [data-moving], [aria-busy=true], .coming, dialog[open], .tab-measure";
 
@@ -37,6 +40,8 @@ pub enum Msg {
 
 pub struct Scheduler {
     rehearsal: Rehearsal,
+    /// The number of that rehearsal, from 1 to `ROUNDS`.
+    round: u32,
     offscreen: Offscreen,
     /// Whether the page has been rendered again, which compiles the code that updates its views.
     has_redrawn: bool,
@@ -49,9 +54,9 @@ impl Component for Scheduler {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Scheduler {
-        let rehearsal = Rehearsal::new(ctx.props().session.clone(), catalog(), UPDATE.require());
         Scheduler {
-            rehearsal,
+            rehearsal: new_rehearsal(ctx),
+            round: 1,
             offscreen: Offscreen::new(),
             has_redrawn: false,
             timer: Some(step_in(ctx, QUIET_MS)),
@@ -111,10 +116,18 @@ impl Scheduler {
         match self.rehearsal.step(|| js_sys::Date::now() < until) {
             Step::Working => {}
             Step::Changed(session) => self.offscreen.start(session),
+            Step::Done if self.round < ROUNDS => {
+                self.rehearsal = new_rehearsal(ctx);
+                self.round += 1;
+            }
             Step::Done => FINISHED.with_borrow_mut(|all| all.push(key)),
         }
         false
     }
+}
+
+fn new_rehearsal(ctx: &Context<Scheduler>) -> Rehearsal {
+    Rehearsal::new(ctx.props().session.clone(), catalog(), UPDATE.require())
 }
 
 fn step_in(ctx: &Context<Scheduler>, delay_ms: u32) -> Timeout {

@@ -1,4 +1,4 @@
-//! Lets the scene and the settings answer a change of a setting first. The story, the subtitle,
+//! Lets the scene answer first when a setting changes or playback starts. The story, the subtitle,
 //! the card, the address and the saved progress follow once that frame is painted.
 
 use crate::browser::{find, is_visible, window};
@@ -46,12 +46,14 @@ fn mark_waiting() {
     }
 }
 
-/// Returns `session`, or the previous one until the scene of a changed setting is painted.
+/// Returns `session`, or the previous one until the scene has answered.
 #[hook]
 pub fn use_after_scene(session: &Rc<Session>) -> Rc<Session> {
     let shown = use_mut_ref(|| None::<Rc<Session>>);
     let redraw = use_force_update();
-    let held = shown.borrow().clone().filter(|shown| is_setting_change(shown, session));
+    let waits =
+        |shown: &Rc<Session>| is_setting_change(shown, session) || starts_moving(shown, session);
+    let held = shown.borrow().clone().filter(waits);
     let Some(held) = held else {
         shown.replace(Some(session.clone()));
         return session.clone();
@@ -71,4 +73,10 @@ fn is_setting_change(before: &Session, now: &Session) -> bool {
         && now.link.pattern == before.link.pattern
         && is_story(before)
         && is_story(now)
+}
+
+/// Whether `now` sets the resting story of `before` in motion.
+fn starts_moving(before: &Session, now: &Session) -> bool {
+    let is_same_story = now.live.is_none() && Rc::ptr_eq(&now.trace, &before.trace);
+    is_same_story && before.clip().is_none() && now.clip().is_some()
 }

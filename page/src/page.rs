@@ -18,6 +18,7 @@ use super::story::Column;
 use super::story::question::use_answer_keys;
 use super::widgets::experiment::use_experiment;
 use super::widgets::scroll::scroll_to_top;
+use crate::after_paint::use_after_scene;
 use crate::chunks::{LATER, Wait};
 use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_new_drawer};
 use crate::lazy::{Lazy, LazyView, lazy};
@@ -39,6 +40,8 @@ enum Aside {
 #[component]
 pub fn Page(props: &Props) -> Html {
     let (session, panel) = (&props.session, props.panel());
+    // On a phone, this class rearranges the story and the subtitle, so it changes with them.
+    let narrator = narrator_class(&use_after_scene(session));
     let drawer = use_new_drawer();
     let aside = use_aside(&panel);
     let presenting = use_state(|| false);
@@ -115,7 +118,7 @@ pub fn Page(props: &Props) -> Html {
             Some(Aside::Editor) => html! { <Lazy view={LazyView::Editor(panel, close_editor)} /> },
             None => html! { <Column ..panel /> },
         };
-        recorded(run, &drawer, *aside, (top, left))
+        recorded(run, &drawer, (*aside, narrator), (top, left))
     };
     html! {
         <ContextProvider<Drawer> context={drawer}>
@@ -176,8 +179,13 @@ fn use_move_on(session: &Session, aside: Option<Aside>, drawer: &Drawer) {
     });
 }
 
-/// The frame of a story, an experiment or an exercise.
-fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Html, Html)) -> Html {
+/// The frame of a story, an experiment or an exercise. `narrator` is a CSS class.
+fn recorded(
+    run: Props,
+    drawer: &Drawer,
+    (aside, narrator): (Option<Aside>, Option<&'static str>),
+    (top, left): (Html, Html),
+) -> Html {
     let is_preparing = aside == Some(Aside::Editor);
     // Both Prepare and **Requests and faults** list the recorded run's interventions.
     let run = Props { is_editing: is_preparing || drawer.shows_faults(), ..run };
@@ -189,7 +197,7 @@ fn recorded(run: Props, drawer: &Drawer, aside: Option<Aside>, (top, left): (Htm
         (session.exercise.is_some() && !is_preparing).then_some("solving"),
         (session.exercise.is_none() && drawer.is_wide()).then_some("wide-story"),
         mechanism_class(session),
-        narrator_class(session),
+        narrator,
     );
     let scene = html! {
         <>

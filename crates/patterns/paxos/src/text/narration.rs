@@ -2,11 +2,17 @@
 
 use crate::Paxos;
 use crate::engine::message::Message;
+use crate::engine::protocol::Node;
 use crate::lesson::Shot;
 
 /// Decides the condition `has=NAME`.
 pub(crate) fn has(_: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {
     let record = shot.trace.record(shot.event);
+    if name == "retry"
+        && let Some(Node::Proposer(proposer)) = record.node.map(|node| shot.world.node(node))
+    {
+        return proposer.attempts.values().any(|attempt| attempt.tries > 1);
+    }
     let id = match name {
         "color" => record.message,
         "color-to-report" => record.sent.first().copied(),

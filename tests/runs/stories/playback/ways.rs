@@ -226,9 +226,10 @@ fn the_silence_grows_at_one_speed() {
 #[test]
 fn only_an_unchanged_run_says_what_it_fast_forwards() {
     let duel = "paxos?skip=all&do=100ms.propose.M.gold~130ms.propose.T.purple";
-    for (rest, label) in
-        [("", "Fast forward: ballots 4 to 11 fail too"), ("&n=5&note=chapter.3", "Fast forward")]
-    {
+    for (rest, label) in [
+        ("", "Fast forward: the robots outbid each other until Mia's gives up"),
+        ("&n=5&note=chapter.3", "Fast forward"),
+    ] {
         let mut session = at(&format!("{duel}{rest}"));
         let mut labels = Vec::new();
         while !session.ends_chapter() {

@@ -27,9 +27,9 @@ pub(crate) static STORY: Story<Paxos> =
         .fast_forwarding(&[
             ("keep-first", 0..7, "Acceptor B crashes, and Acceptor A votes for gold"),
             ("keep-first", 11..18, "no color gets a majority"),
-            ("duel-ends", 38..135, "ballots 4 to 11 fail too"),
-            ("with-backoff", 25..37, "Mia's robot tries again, and adopts that color"),
-            ("two-colors", 16..25, "Tom's robot gets purple accepted"),
+            ("duel-ends", 38..135, "the robots outbid each other until Mia's gives up"),
+            ("with-backoff", 25..37, "a promise reports purple, so Mia's robot adopts it"),
+            ("two-colors", 16..25, "B and C report no color, so Tom's purple is accepted"),
         ])
         .released_fast_forwards(&[("duel-ends", 38..135, "ballots 4 to 11 fail too")])
         .value_names(&[

@@ -82,10 +82,12 @@ fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &SentMessage<'_, Ra
     }
     if flight.progress != Progress::Lost {
         let is_late_vote = matches!(sent.message, Message::Voted { .. })
-            && ctx.shot.has_cue(GUIDED)
-            && flight.is_in_transit()
             && ctx.leaders().any(|it| it.0 == sent.to);
-        return !is_late_vote;
+        // No cross stops it on its way to a sensor, so it would seem to get through the partition.
+        let is_cut_reply =
+            matches!(sent.message, Message::Reply { .. }) && ctx.shot.is_cut(sent.from, sent.to);
+        let is_misleading = flight.is_in_transit() && (is_late_vote || is_cut_reply);
+        return !is_misleading || !ctx.shot.has_cue(GUIDED);
     }
     if ctx.is_live() {
         // Free play lets every lost message fade after the same time.

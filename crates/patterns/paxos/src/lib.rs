@@ -8,6 +8,7 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
+mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;

@@ -57,7 +57,8 @@ fn a_step_shows_and_says_something_new_skips_no_part_and_can_be_undone() {
 #[test]
 fn idle_heartbeats_and_messages_between_changing_nodes_keep_those_rules() {
     for link in [
-        "failure-detector?model=timeout&timeout=300s&latency=constant&workload=empty&note=chapter.1",
+        "failure-detector?model=timeout&timeout=300s&latency=constant&workload=empty\
+         &note=chapter.1",
         "failure-detector?mistake=no-pause-guard&workload=empty&do=5200ms.freeze.M.5000",
         "version-vector?warehouses=6&sync=100ms",
     ] {

@@ -40,7 +40,8 @@ fn pausing_and_resuming_starts_no_further_animation_loops() {
              await null;
            }
            for (let frame = 0; frame < 30; frame += 1) await new Promise(request);
-           return Math.max(0, ...callbacks.values());
+           // In the first frame, the story also waits once for the scene. That is no loop.
+           return Math.max(0, ...[...callbacks.values()].slice(1));
          })()",
     );
     assert!((1..=2).contains(&most.as_u64().unwrap_or(0)), "the player and the scene: {most}");

@@ -14,7 +14,7 @@ use view::stage::frame;
 pub(crate) struct Motion {
     /// Plans the range from the cursor.
     pub range: fn(&Session) -> Vec<Clip>,
-    /// Prepares that range, as [`Session::prepare_playback`] does.
+    /// Prepares that range and the next step, as [`Session::prepare_playback`] does.
     pub prepare: fn(&Session, Viewing, &dyn Fn() -> bool) -> bool,
     /// Plans the step over these events, from one resting session to the other.
     pub step: fn(&Session, &Session, &[u32]) -> Vec<Clip>,
@@ -34,7 +34,12 @@ const MOTION: Chunk<Motion> = chunk!(
     Motion {
         range: |session| session.coming_range().plan(),
         prepare: |session, viewing, has_time| {
-            session.seen_as(viewing).range_from(session.cursor, viewing).prepare(has_time)
+            let session = session.seen_as(viewing);
+            let is_done = session.range_from(session.cursor, viewing).prepare(has_time);
+            if is_done {
+                session.prepare_step();
+            }
+            is_done
         },
         step: Session::step_clips,
         move_in_place: Session::move_in_place,

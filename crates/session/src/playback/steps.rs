@@ -13,6 +13,7 @@ use crate::draw::{Room, Scene};
 use crate::run::trace::{Ending, RecordKind, Source};
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use std::hint::black_box;
 use std::iter::successors;
 use view::narration::{are_alike, described, described_together, have_same_values, is_periodic};
 
@@ -24,6 +25,9 @@ const SEARCHED_MAX: u32 = 300;
 
 /// The most events between a sending and an arrival that are one step.
 const FLIGHT_EVENTS_MAX: u32 = 8;
+
+/// The most events that are searched for a step ahead of time. That search cannot be interrupted.
+const PREPARED_MAX: usize = 16;
 
 /// The steps of one range.
 pub(super) struct Steps<'s> {
@@ -106,6 +110,23 @@ impl Session {
         let from = sending.as_ref().map_or(self.cursor, |clip| clip.to);
         let earlier = layout.into_iter().chain(sending).map(|clip| Clip { to, ..clip });
         earlier.chain([Clip { from, wait_ms, ..clip }]).collect()
+    }
+
+    /// Draws the scenes and the first frame of the coming step, if it is near. That also makes a
+    /// browser compile their code.
+    pub(super) fn prepare_step(&self) {
+        let steps = self.steps_from(self.cursor, self.pacing.viewing);
+        let mut coming = (self.cursor + 1..=self.trace.last()).take(PREPARED_MAX);
+        if !coming.any(|event| steps.has(event)) {
+            return;
+        }
+        let events = steps.after(self.cursor);
+        let next = self.clone().at_rest().with_cursor(events[events.len() - 1]).paced();
+        if let Some(clip) = self.step_clips(&next, &events).first()
+            && let Some(start) = clip.start(&self.trace)
+        {
+            black_box(clip.frame(&self.trace, &start, 0.01));
+        }
     }
 
     fn stepped_back(self, catalog: &Catalog) -> Session {

@@ -67,6 +67,22 @@ fn idle_heartbeats_and_messages_between_changing_nodes_keep_those_rules() {
 }
 
 #[test]
+fn preparing_playback_changes_no_step() {
+    check_runs(|viewing, link| {
+        let mut faults = Vec::new();
+        for session in effort::thin(2, steps(viewing, link)).iter().take(12) {
+            let [prepared, fresh] = [(); 2].map(|()| open(session.share()));
+            assert!(prepared.prepare_playback(viewing, &|| true));
+            let clip = |it| press_in(viewing, it, Action::Step(1)).clip().cloned();
+            if clip(&prepared) != clip(&fresh) {
+                faults.push(session.link.to_string());
+            }
+        }
+        faults
+    });
+}
+
+#[test]
 fn an_undrawn_event_is_a_step_only_where_events_are_shown() {
     // Event 3 only slows a message down.
     let start = at("quorum?at=2");

@@ -16,7 +16,7 @@ pub const ARROWS_MAX: usize = 4;
 
 pub fn items(order: &Order, history: &History, area: Rect) -> Vec<Item> {
     if order.arrows.is_empty() {
-        let hint = ["An arrow will show who", "has to go first, and why."].map(String::from);
+        let hint = ["Arrows, if any, show who", "has to go first, and why."].map(String::from);
         let lines = two_lines(hint, area).map(|line| line.fill(Color::Soft));
         return vec![Item::new("hint", area).shapes(lines)];
     }

@@ -145,6 +145,15 @@ fn a_changed_story_colors_its_names() {
 }
 
 #[test]
+fn a_name_that_begins_with_another_is_colored_whole() {
+    let session = open(Link::parse("federated-query?chapter=2"));
+    let passages = session.passages("Feed B cannot send to Feed B replica.");
+    let names: Vec<_> = passages.iter().filter_map(|it| Some((it.text, it.node?))).collect();
+    let node = |code| session.trace.node(code).unwrap();
+    assert_eq!(names, [("Feed B", node("FB1")), ("Feed B replica", node("FB2"))]);
+}
+
+#[test]
 fn json_appends_the_questions_and_lists_the_ending_last() {
     let link = Link::parse("quorum?w=5");
     let trace = catalog().run(&link).unwrap();

@@ -6,6 +6,7 @@ use crate::lesson::Direction;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::telling::{ToldPart, label};
 use crate::sim::time::NodeId;
+use std::cmp::Reverse;
 
 /// A piece of a story's text.
 #[doc(hidden)]
@@ -89,7 +90,8 @@ fn plain(text: &str) -> Passage<'_> {
     Passage { text, color: None, node: None }
 }
 
-/// Splits `text` at each of `names` that stands as whole words. An earlier name in the list wins.
+/// Splits `text` at each of `names` that stands as whole words. The longest name wins, and then
+/// the earliest in the list.
 fn with_names<'t>(text: &'t str, names: &[Passage<'_>]) -> Vec<Passage<'t>> {
     let (mut all, mut done) = (Vec::new(), 0);
     for (at, _) in text.char_indices() {
@@ -100,7 +102,7 @@ fn with_names<'t>(text: &'t str, names: &[Passage<'_>]) -> Vec<Passage<'t>> {
             let rest = text[at..].strip_prefix(name.text);
             rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
         };
-        if let Some(name) = names.iter().find(is_here) {
+        if let Some(name) = names.iter().filter(is_here).min_by_key(|it| Reverse(it.text.len())) {
             let end = at + name.text.len();
             all.extend([plain(&text[done..at]), Passage { text: &text[at..end], ..*name }]);
             done = end;

@@ -92,7 +92,7 @@ impl DisplayedRun<'_> {
             return None;
         }
         let pictures = Pictures::between(before.clone(), Rc::new(self.focused(event)?));
-        Some(told_layout(event, "Only the picture changes.", Some(pictures)))
+        Some(told_layout(event, "The view changes.", Some(pictures)))
     }
 }
 

@@ -124,7 +124,7 @@ fn a_new_layout_is_a_move_of_its_own_with_words() {
     for action in [Action::Onward, Action::Step(1)] {
         let (clips, _) = watch(&at("failure-detector?chapter=2&at=42"), action);
         assert_eq!(clips[0].clip().unwrap().kind, Kind::Layout);
-        assert_eq!(words(&clips[0]).unwrap(), "Only the picture changes.");
+        assert_eq!(words(&clips[0]).unwrap(), "The view changes.");
     }
 }
 

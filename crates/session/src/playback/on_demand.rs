@@ -36,7 +36,7 @@ const MOTION: Chunk<Motion> = chunk!(
         prepare: |session, viewing, has_time| {
             let session = session.seen_as(viewing);
             let is_done = session.range_from(session.cursor, viewing).prepare(has_time);
-            if is_done {
+            if is_done && !session.playing {
                 session.prepare_step();
             }
             is_done

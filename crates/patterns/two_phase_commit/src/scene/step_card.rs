@@ -72,7 +72,7 @@ fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
         ];
         say("A has too little", &wordings, Color::Warn)
     } else if shot.has_cue(PROMISE) {
-        say("YES is a promise", &["The nodes cannot back out", "Cannot back out"], Color::Warn)
+        say("YES is a promise", &["Its sender cannot back out", "Cannot back out"], Color::Warn)
     } else if shot.has_cue(ALL_VOTES) {
         let heading = format!("Needs {0} of {0} YES", lesson.participants);
         say(&heading, &["One NO or missing vote: ABORT", "or else ABORT"], Color::Request)

@@ -65,22 +65,24 @@ pub(super) fn is_member(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> bo
     })
 }
 
+/// Whether the reply of the clinic `id` to `request` has arrived or is on its way.
+fn has_replied(ctx: &SceneContext<'_>, request: &Request, id: NodeId) -> bool {
+    let flights = ctx.shot.flights();
+    let mut replies = flights.iter().filter(|(it, sent)| it.is_in_transit() && sent.from == id);
+    request.has_reply_from(id)
+        || replies.any(|(_, sent)| match sent.message {
+            Message::Ack { op, .. } => *op == request.op,
+            Message::Has { op, .. } => *op == request.op && request.version.is_none(),
+            _ => false,
+        })
+}
+
 /// Returns the number of running clinics, if `request` is waiting and they are too few for it.
 pub(super) fn too_few(ctx: &SceneContext<'_>, request: &Request) -> Option<usize> {
     let is_up = |id: &NodeId| ctx.shot.status(*id) != Status::Down;
-    let flights = ctx.shot.flights();
     // The reply of a clinic that has crashed since still counts.
-    let has_replied = |id: &NodeId| {
-        let mut replies =
-            flights.iter().filter(|(it, sent)| it.is_in_transit() && sent.from == *id);
-        request.has_reply_from(*id)
-            || replies.any(|(_, sent)| match sent.message {
-                Message::Ack { op, .. } => *op == request.op,
-                Message::Has { op, .. } => *op == request.op && request.version.is_none(),
-                _ => false,
-            })
-    };
-    let possible = ctx.lesson.replicas().filter(|id| is_up(id) || has_replied(id)).count();
+    let may_count = |id: &NodeId| is_up(id) || has_replied(ctx, request, *id);
+    let possible = ctx.lesson.replicas().filter(may_count).count();
     let is_waiting = match request.state {
         State::Waiting => ctx.lesson.handoff != Handoff::Sloppy,
         State::Querying => request.reads_first(),
@@ -95,7 +97,7 @@ pub(super) fn too_few(ctx: &SceneContext<'_>, request: &Request) -> Option<usize
 fn gap_labels(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> Vec<String> {
     let Some(request) = row.request else { return Vec::new() };
     let is_needed = too_few(ctx, request).is_some() || request.state == State::TimedOut;
-    if is_needed && ctx.shot.status(id) == Status::Down {
+    if is_needed && ctx.shot.status(id) == Status::Down && !has_replied(ctx, request, id) {
         return ["cannot answer", "down", "×"].map(String::from).into();
     }
     let write = ctx.requests.write.as_ref().filter(|write| write.has_reply_from(id));

@@ -50,6 +50,20 @@ fn with_write_back_the_second_read_finds_the_allergy() {
 }
 
 #[test]
+fn a_clinic_that_crashes_after_its_reply_is_not_marked_as_unable_to_answer() {
+    let trace = run::<Quorum>(
+        "latency=constant&skip=all\
+         &do=1ms.crash.C~2ms.crash.D~3ms.crash.E~6ms.write.A.penicillin~12ms.crash.B",
+    );
+    let marked = |event| {
+        let scene = stage::scene(&trace, event, Room::Wide, &Direction::default()).unwrap();
+        texts(&scene, "write-row").iter().filter(|text| **text == "cannot answer").count()
+    };
+    // The write finds Clinics C, D and E down. Clinic B sends its ACK at 11 ms.
+    assert_eq!((0..=trace.last()).map(marked).max(), Some(3));
+}
+
+#[test]
 fn the_slow_write_has_a_label_in_every_room() {
     for id in ["another-clinic", "dangerous-answer", "asks-every-clinic", "quorums-overlap"] {
         for room in Room::ALL {

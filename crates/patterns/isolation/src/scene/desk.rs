@@ -122,7 +122,7 @@ fn state(request: &Request) -> State {
     const ATTEMPTS: [&str; 4] = ["open", "attempt 2", "attempt 3", "attempt 4"];
     match request.progress {
         Progress::Open => (ATTEMPTS[usize::from(request.tx.attempt) - 1], Color::Soft, None),
-        Progress::Retrying => ("aborted", Color::Warn, Some(Sign::Cross)),
+        Progress::Retrying => ("retrying", Color::Warn, Some(Sign::Cross)),
         Progress::Committed => ("committed", Color::Answer, Some(Sign::Check)),
         Progress::RolledBack => ("rolled back", Color::Soft, Some(Sign::Cross)),
         Progress::Failed | Progress::Forgotten => ("failed", Color::Bad, Some(Sign::Cross)),

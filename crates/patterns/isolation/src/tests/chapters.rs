@@ -33,7 +33,7 @@ fn read_committed_loses_an_update() {
 fn a_snapshot_aborts_the_second_writer_and_gives_all_reads_one_moment() {
     part("same-sales").stops_at("saw", 2, 220).shows(&["2 seats free"]);
     part("two-writers").stops_at("waits", 1, 410).shows(&["Ben waits", "waits for Ana's lock"]);
-    part("ana-commits").stops_at("failed", 1, 520).shows(&["aborted", "Aborted"]);
+    part("ana-commits").stops_at("failed", 1, 520).shows(&["retrying", "Aborted"]);
     let end = part("next-step");
     end.stops_at("sold-out", 1, 540).shows(&["attempt 2", "Ana, then Ben"]).breaks(&[]);
     end.with("level=read-uncommitted").metrics(&[("overbooked", 2)]);

@@ -81,6 +81,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The step `tutorial` reads the commit of a release.
+          fetch-depth: 0
       - uses: ./.github/actions/rust
       - name: Install WebKit's driver
         if: github.event_name != 'pull_request'
@@ -88,9 +90,9 @@ jobs:
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb ||
             sudo apt-get install --yes --no-install-recommends webkitgtk-webdriver xvfb
-      - name: Check the released API
+      - name: Build the released tutorial
         if: github.event_name == 'pull_request'
-        run: cargo --locked xtask test api
+        run: cargo --locked xtask test tutorial
       - name: Test
         run: >-
           cargo --locked xtask test

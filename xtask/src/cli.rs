@@ -53,8 +53,6 @@ pub enum Command {
     /// Run the native tests; with --full, all checks; or only the named steps
     #[command(after_help = format!("Steps, always in this order:\n{}", test_steps::list()))]
     Test(TestOptions),
-    /// For a release: add this version's new Rust items to those that the step `api` requires
-    RecordApi,
     /// Print speeds (native and browser) and sizes, with their targets
     Bench(BenchOptions),
     /// Save the page in all sizes and themes, and record the README's animation

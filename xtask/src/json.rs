@@ -1,4 +1,4 @@
-//! Reads the JSON of cargo and rustdoc without declaring its types. Crates such as
+//! Reads the JSON of cargo without declaring its types. Crates such as
 //! `cargo_metadata` would delay the first start, because xtask compiles before anything else.
 
 use serde_json::Value;

@@ -5,7 +5,7 @@ use crate::shell::{self, Result, Shell};
 use crate::tools::Toolbox;
 
 /// The Rust version that CI uses. It is also the oldest that the project supports.
-pub const CI_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
+const CI_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
 
 const NO_ESLINT: &str = "ESLint comes from npm, which is missing.";
 
@@ -16,7 +16,7 @@ fn is_ci_rust(version: &str) -> bool {
     patch.is_some_and(|patch| patch.parse::<u32>().is_ok())
 }
 
-pub fn has_ci_rust(shell: &Shell) -> bool {
+fn has_ci_rust(shell: &Shell) -> bool {
     is_ci_rust(&shell.try_output("rustc", &["--version"]).unwrap_or_default())
 }
 

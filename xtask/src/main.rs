@@ -1,7 +1,6 @@
 //! The project's build commands. This file only dispatches `cargo xtask <command>` to that
 //! command's module. The module installs the required tools and runs the command.
 
-mod api;
 mod bench;
 mod browser;
 mod build;
@@ -20,6 +19,7 @@ mod lints;
 mod map;
 mod native_tests;
 mod package;
+mod released_tutorial;
 mod screenshots;
 mod seal;
 mod serve;
@@ -63,7 +63,6 @@ fn run(command: Command) -> Result {
         Command::Engine => engine::engine(toolbox),
         Command::Package { .. } => package::package(toolbox),
         Command::Test(options) => test_run::run(toolbox, &options),
-        Command::RecordApi => api::record(toolbox),
         Command::Bench(options) => bench::bench(toolbox, &options),
         Command::Screenshots { folder } => screenshots::screenshots(toolbox, folder),
         Command::Map { paths } => map::map(toolbox.shell.root(), &paths),

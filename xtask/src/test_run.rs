@@ -242,7 +242,7 @@ mod tests {
             let options = options(line);
             runnable(&mut toolbox, options.choose()?, &options).map(|steps| steps.len())
         };
-        let blocked = ["eslint", "api", "search", "e2e-webkit"];
+        let blocked = ["eslint", "tutorial", "search", "e2e-webkit"];
         for name in blocked {
             assert!(count(&format!("--full fmt {name}")).unwrap_err().contains(name));
         }

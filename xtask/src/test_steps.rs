@@ -4,7 +4,7 @@
 use crate::browser::{Browser, CHROMIUM, FIREFOX, webkit};
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
-use crate::{api, build, e2e_tests, lints, native_tests};
+use crate::{build, e2e_tests, lints, native_tests, released_tutorial};
 
 pub struct Step {
     pub name: &'static str,
@@ -24,7 +24,7 @@ impl Step {
         match self.name {
             ESLINT => lints::eslint_obstacle(toolbox),
             SEARCH => native_tests::search_obstacle(toolbox),
-            API => api::obstacle(toolbox),
+            TUTORIAL => released_tutorial::obstacle(toolbox),
             WEBKIT => webkit::obstacle(&toolbox.shell),
             _ => None,
         }
@@ -32,7 +32,7 @@ impl Step {
 }
 
 const ESLINT: &str = "eslint";
-const API: &str = "api";
+const TUTORIAL: &str = "tutorial";
 const SEARCH: &str = "search";
 const WEBKIT: &str = "e2e-webkit";
 pub const NATIVE: &str = "native";
@@ -74,10 +74,10 @@ pub static STEPS: [Step; 16] = [
         run: lints::doc,
     },
     Step {
-        name: API,
-        description: "check that every released Rust item still exists",
+        name: TUTORIAL,
+        description: "build the released tutorial's pattern and front page example, unedited",
         tools: &[],
-        run: api::check,
+        run: released_tutorial::check,
     },
     Step {
         name: NATIVE,

@@ -1,8 +1,6 @@
 //! Runs `cargo xtask` in an empty project, with shell scripts in place of cargo and rustc.
 #![cfg(unix)]
 
-#[path = "commands/api.rs"]
-mod api;
 #[path = "commands/code_files.rs"]
 mod code_files;
 #[path = "commands/first_command.rs"]

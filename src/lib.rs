@@ -45,7 +45,6 @@
 
 #[doc(hidden)]
 pub mod causes;
-mod compat;
 #[doc(hidden)]
 pub mod guide;
 #[cfg(not(target_arch = "wasm32"))]
@@ -91,7 +90,4 @@ pub mod lesson {
     pub use ::lesson::lesson::*;
     #[doc(inline)]
     pub use course::catalog::{Catalog, CatalogEntry};
-
-    #[doc(hidden)]
-    pub use crate::compat::lesson::*;
 }

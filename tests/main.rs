@@ -5,6 +5,7 @@
 mod clocks;
 mod docs;
 mod exercises;
+mod extension;
 mod further_runs;
 mod golden;
 mod grading;

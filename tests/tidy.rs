@@ -180,10 +180,9 @@ fn offending(is_wrong: impl Fn(&str, &str) -> bool) -> Vec<String> {
 }
 
 /// The modules that a pattern's `src/` may have.
-const PATTERN_LAYOUT: [&str; 11] = [
+const PATTERN_LAYOUT: [&str; 10] = [
     "activities",
     "checks",
-    "compat",
     "engine",
     "guide",
     "lib",

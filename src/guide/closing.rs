@@ -9,11 +9,6 @@ use super::{CLOSINGS, closing};
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
-#[doc(hidden)]
-pub use crate::compat::closing::{interview_questions, misconceptions_and_figures, when_to_use};
-#[doc(hidden)]
-pub use crate::compat::renamed::guide_closing::*;
-
 /// A key moment of the story, which the closing page recaps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyMoment {

@@ -23,9 +23,6 @@ use maud::{Markup, PreEscaped, html};
 use numbering::part_number;
 use rows::Section;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::guide_home::*;
-
 /// The headline of the home page.
 pub const HEADLINE: &str = "Run distributed systems, and see what breaks them";
 /// The sentence below the headline.

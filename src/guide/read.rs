@@ -17,9 +17,6 @@
 //!
 //! `tests/guide` opens every run and checks its expected facts.
 
-#[doc(hidden)]
-pub use crate::compat::renamed::guide_read::*;
-
 /// A heading and the items below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Section<'t> {

@@ -9,9 +9,6 @@ use maud::{Markup, html};
 pub use super::citations::{cited_sources, sources, strip_citations};
 pub use super::urls::UrlContext;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::guide_write::*;
-
 /// Renders a ▷ link for each run that demonstrates `item`.
 pub fn run_links(context: UrlContext, item: &Item<'_>) -> Markup {
     see_links(context, item.shown.iter().map(|run| run.link))

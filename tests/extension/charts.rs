@@ -1,11 +1,13 @@
 //! What a pattern outside the crate declares over time is sampled from the state of its runs.
 
 use super::Ring;
-use patternscope::lesson::trace::RecordKind;
-use patternscope::lesson::{AnyLesson, Distribution, Dot, Entry, Lesson, Link, Trace};
+use patternscope::lesson::{AnyLesson, Distribution, Dot, Entry, Lesson};
+use patternscope::link::Link;
+use patternscope::run::Trace;
+use patternscope::run::trace::RecordKind;
 use patternscope::sim::{NodeId, Time, World};
 use patternscope::view::{
-    Axis, ChartOptions, Group, Rise, Scene, Shape, Sheet, SpacetimeOptions, chart, sides,
+    Axis, ChartOptions, Group, Scene, Shape, Sheet, SpacetimeOptions, YAxis, chart, sides,
     spacetime, svg,
 };
 
@@ -203,10 +205,10 @@ fn levels_and_shades_are_where_they_belong() {
     let scene = drawn(&trace, trace.last(), &options, &view);
     let level = groups(&scene, "level")[0];
     let Shape::Line { from, .. } = level.shapes[0] else { panic!("no line") };
-    let rise = Rise::new(&trace, &view);
+    let y_axis = YAxis::new(&trace, &view);
     let params = Ring::params();
     let (param, values) = (params.get("work").expect("it is one"), params.resolve(&[]).0);
-    let typed = |y: f64| trace.charts[0].typed(param, &values, rise.value(y));
+    let typed = |y: f64| trace.charts[0].param_text(param, &values, y_axis.value(y));
     assert_eq!(typed(from.y), "4ms");
     assert_eq!((typed(1e9), typed(-1e9)), ("500us".to_string(), "9ms".to_string()));
     // "token 1" lasts at A, "token 2" at B and "token 3" at C, once each, for as long as the work.

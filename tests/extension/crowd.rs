@@ -2,11 +2,13 @@
 
 use super::Ring;
 use super::charts::{groups, numbers};
-use patternscope::lesson::{AnyLesson, Entry, Link, Trace};
+use patternscope::lesson::{AnyLesson, Entry};
+use patternscope::link::Link;
+use patternscope::run::Trace;
 use patternscope::sim::NodeId;
-use patternscope::view::spacetime::ELEMENTS_MAX;
+use patternscope::view::diagram::{ELEMENTS_MAX, fold};
 use patternscope::view::{
-    Scene, Shape, SpacetimeOptions, Target, TopologyOptions, fold, spacetime, topology,
+    Scene, Shape, SpacetimeOptions, Target, TopologyOptions, spacetime, topology,
 };
 use std::rc::Rc;
 
@@ -74,7 +76,7 @@ fn the_stage_tells_of_one_and_names_what_is_looked_at() {
 fn who_tells_something_has_a_lane() {
     let trace = crowd();
     let window = SpacetimeOptions::default();
-    let lanes = |focus, most| fold::telling(&trace, &window, focus, most);
+    let lanes = |focus, most| fold::most_relevant_nodes(&trace, &window, focus, most);
     // Without a focus those that something was done to, whether they do much or not.
     assert_eq!(lanes(None, 3), [NodeId(0), NodeId(100), NodeId(150)]);
     // With one it and the two it talks to.

@@ -1,13 +1,14 @@
 //! What a pattern gets for being declared: it is listed, runs, has links, is drawn and checked.
 
 use super::{Ring, Word};
-use patternscope::lesson::{Catalog, Lesson, Link, Listed};
-use patternscope::session::{Action, Place};
+use patternscope::lesson::{Catalog, CatalogEntry, Lesson};
+use patternscope::link::Link;
+use patternscope::session::{Action, Route};
 use patternscope::sim::{Checker, NodeId};
 use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 
 pub(super) fn catalog() -> Catalog {
-    Catalog::new(vec![Listed::new::<Ring>()])
+    Catalog::new(vec![CatalogEntry::new::<Ring>()])
 }
 
 fn badges(query: &str) -> Vec<String> {
@@ -38,7 +39,7 @@ fn it_is_listed_runs_and_links() {
 #[test]
 fn it_is_opened_changed_drawn_and_shared() {
     let catalog = catalog();
-    let Place::Lesson(session) = Place::open(&catalog, Link::of("token-ring")) else {
+    let Route::Lesson(session) = Route::open(&catalog, Link::of("token-ring")) else {
         panic!("it does not open");
     };
     let session = session.update(&catalog, Action::SetParam("nodes", Some("6".to_string())));

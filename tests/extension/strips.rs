@@ -3,8 +3,10 @@
 use super::Ring;
 use super::charts::{groups, numbers};
 use super::gets::catalog;
-use patternscope::lesson::{AnyLesson, Cell, Entry, Keep, Link, Mark, Trace};
-use patternscope::session::{Action, Place, Session};
+use patternscope::lesson::{AnyLesson, Cell, Durability, Entry, Mark};
+use patternscope::link::Link;
+use patternscope::run::Trace;
+use patternscope::session::{Action, Route, Session};
 use patternscope::sim::{NodeId, Protocol, Time, World};
 use patternscope::view::{Group, Scene, Shape, Sheet, Target, TopologyOptions, svg, topology};
 
@@ -14,7 +16,7 @@ impl Ring {
         let node = world.node(node);
         let cell = |(at, number): (usize, &u32)| {
             let last = node.holds.is_some() && at + 1 == node.log.len();
-            let keep = if last { Keep::Volatile } else { Keep::Durable };
+            let keep = if last { Durability::Volatile } else { Durability::Durable };
             let group = Some(u64::from((number - 1) / u32::from(self.nodes) + 1));
             Cell { keep, group, ..Cell::new(at + 1, format!("token {number}")) }
         };
@@ -152,35 +154,38 @@ fn what_is_cut_off_is_shown_once() {
 #[test]
 fn what_is_left_of_a_wait_is_a_dial() {
     let trace = run("token-ring?nodes=2&rounds=1&work=4ms");
-    let first = trace.wait(NodeId(0), 1).expect("it works");
+    let first = trace.countdown(NodeId(0), 1).expect("it works");
     assert_eq!((first.start, first.due), (Time(1_000), Time(5_000)));
     assert_eq!((first.left(Time(1_000)), first.left(Time(4_000))), (1.0, 0.25));
-    assert_eq!(first.words(Time(4_000)), "1\u{a0}ms of 4\u{a0}ms left, then: the work is done");
-    assert_eq!(trace.wait(NodeId(0), 2), None, "it is done");
-    assert_eq!(trace.wait(NodeId(1), 1), None);
+    assert_eq!(first.describe(Time(4_000)), "1\u{a0}ms of 4\u{a0}ms left, then: the work is done");
+    assert_eq!(trace.countdown(NodeId(0), 2), None, "it is done");
+    assert_eq!(trace.countdown(NodeId(1), 1), None);
     for (size, compact) in [(WIDE, false), ((390.0, 270.0), true)] {
         let scene = stage(&trace, 1, size, compact);
         let dials = groups(&scene, "dial");
         assert_eq!(dials.len(), 1);
         let Shape::Dial(dial) = &dials[0].shapes[1] else { panic!("no arc") };
         let half = dial.length() / 2.0;
-        assert_eq!((dial.gone(Time(1_000)), dial.gone(Time(3_000))), (0.0, half));
-        assert_eq!(dial.gone(Time(9_000)), dial.length());
+        assert_eq!(
+            (dial.elapsed_length(Time(1_000)), dial.elapsed_length(Time(3_000))),
+            (0.0, half)
+        );
+        assert_eq!(dial.elapsed_length(Time(9_000)), dial.length());
         assert!(svg(&scene, Sheet::Stage, "").contains("stroke-dashoffset=\"0\""));
     }
     // A clock that runs at half the rate takes twice as long: the dial knows.
     let slow = run("token-ring?nodes=2&rounds=1&work=4ms&do=3ms.clock.A.0ms,50%");
-    let wait = slow.wait(NodeId(0), 2).expect("still at work");
+    let wait = slow.countdown(NodeId(0), 2).expect("still at work");
     assert_eq!((wait.start, wait.due), (Time(1_000), Time(7_000)));
     let down = run("token-ring?nodes=2&rounds=1&work=4ms&do=3ms.crash.A");
-    assert_eq!(down.wait(NodeId(0), 2), None, "who is down waits for nothing");
+    assert_eq!(down.countdown(NodeId(0), 2), None, "who is down waits for nothing");
 }
 
 /// In the inspector a click on an entry leads to the event that wrote it, not to the later one
 /// that made it durable; and what a step moved is told.
 #[test]
 fn an_entry_leads_to_the_event_that_wrote_it() {
-    let Place::Lesson(session) = Place::open(&catalog(), Link::parse("token-ring?rounds=3")) else {
+    let Route::Lesson(session) = Route::open(&catalog(), Link::parse("token-ring?rounds=3")) else {
         panic!("it does not open");
     };
     let session: Session = (*session).clone();
@@ -192,6 +197,6 @@ fn an_entry_leads_to_the_event_that_wrote_it() {
     assert!(wrote("1").contains("TOKEN 2"), "{}", wrote("1"));
     assert!(wrote("3").contains("TOKEN 8"), "{}", wrote("3"));
     let passed = session.update(&catalog(), Action::Step(2));
-    let words = passed.change_words(NodeId(0));
+    let words = passed.describe_changes(NodeId(0));
     assert!(words.contains("passed on from 0 to 1"), "{words}");
 }

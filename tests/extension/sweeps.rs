@@ -5,7 +5,7 @@ use super::Ring;
 use patternscope::lesson::{AnyLesson, Entry, Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use patternscope::session::survey::Survey;
 use patternscope::sim::{Protocol, Time};
-use patternscope::view::graph::{Graph, GraphLine, graph};
+use patternscope::view::chart::sweep::{Graph, GraphLine, graph};
 
 /// When the first piece of work begins.
 pub(super) const BEGIN: Time = Time(1_000);
@@ -54,7 +54,7 @@ fn what_is_declared_is_measured_beside_theory() {
     for row in survey.rows() {
         let seen = row.summary(plot).expect("measured");
         let theory = row.expected("piece_ms").expect("it has a theory").mean;
-        assert!(seen.holds(theory, seen.margin()), "{}: {seen:?}, theory {theory}", row.value);
+        assert!(seen.contains(theory, seen.margin()), "{}: {seen:?}, theory {theory}", row.value);
         assert!(seen.margin() > 0.0 && seen.margin() < 0.5, "{seen:?}");
         let typical = row.typical(plot).expect("a run");
         assert_eq!(lesson.run(&typical).complaints, []);

@@ -8,8 +8,10 @@
 
 use super::{NodeId, Ring, World};
 use patternscope::lesson::{
-    Alternative, AnyLesson, Detail, Entry, Link, Operator, Progress, Reading, Table, Trace, Tree,
+    Alternative, AnyLesson, Detail, Entry, Operator, Progress, Reading, Table, Tree,
 };
+use patternscope::link::Link;
+use patternscope::run::Trace;
 use patternscope::session::alternatives;
 use patternscope::sim::Protocol;
 use patternscope::view::{Shape, tree::rows};

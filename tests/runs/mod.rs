@@ -11,7 +11,6 @@ mod chunks;
 mod coming_part;
 mod command;
 mod command_files;
-mod compat;
 mod controls;
 mod cuts;
 mod endings;

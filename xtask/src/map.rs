@@ -18,7 +18,7 @@ const PRODUCT: [&str; 4] = ["crates", "src", "page/src", "xtask/src"];
 const SOURCES: [&str; 3] = ["rs", "css", "js"];
 
 /// Folders that are listed only when the user names them.
-const SKIPPED: [&str; 3] = ["tests", "compat", "target"];
+const SKIPPED: [&str; 2] = ["tests", "target"];
 
 /// Prints the source files below `paths`, or an overview of all folders if `paths` is empty. Paths
 /// are relative to `root`.

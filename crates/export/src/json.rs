@@ -25,9 +25,6 @@ pub use super::questions::WithQuestions;
 pub use super::seed_line::SeedLine;
 pub use super::transcript::transcript;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::export_json::*;
-
 /// The JSON document of a run.
 #[derive(Serialize)]
 pub struct Document<'t> {

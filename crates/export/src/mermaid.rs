@@ -24,9 +24,6 @@ use crate::run::trace::{Ending, Message, MessageRole, PropertyStatus, RecordKind
 use crate::sim::time::NodeId;
 use std::fmt::Write;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::export_mermaid::*;
-
 /// Keywords of Mermaid's sequence diagrams, which are case-insensitive.
 const RESERVED: &[&str] = &[
     "acctitle",

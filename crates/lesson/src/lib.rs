@@ -4,7 +4,6 @@
 pub use sim;
 
 pub mod check;
-mod compat;
 pub mod draw;
 pub mod encoding;
 pub mod kit;

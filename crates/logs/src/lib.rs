@@ -15,8 +15,6 @@
 //! log could mislead the user with a wrong message arrow or a wrong event order. So every step
 //! reports what it guesses, drops or truncates, as a [`Note`].
 
-mod compat;
-
 use ::lesson::*;
 #[cfg(test)]
 use {patternscope::view, test_catalog as patterns};
@@ -72,9 +70,6 @@ pub use marks::Mark;
 pub use notes::Note;
 pub use read_text::{Input, guessed};
 pub use reader::{LogReader, Progress, Source};
-
-#[doc(hidden)]
-pub use crate::compat::renamed::logs::*;
 
 use limits::FIELDS_MAX;
 

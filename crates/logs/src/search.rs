@@ -3,9 +3,6 @@
 
 use super::Execution;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::logs_search::*;
-
 /// Returns the events that contain `text` in their text, host, time or any field, ignoring case.
 #[doc(hidden)]
 pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {

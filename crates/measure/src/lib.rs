@@ -15,7 +15,6 @@ use ::lesson::{kit, lesson, link, run, sim};
 use test_catalog as patterns;
 
 pub mod alternatives;
-mod compat;
 pub mod survey;
 pub mod time_left;
 pub mod variants;

@@ -84,7 +84,7 @@ impl Tables {
     /// Names the parts of an adaptive story that tell a crash. If a node crashes in the middle of a
     /// step that has no such part, the shared narrator tells the crash.
     pub const fn crash_parts(mut self, ids: &'static [&'static str]) -> Tables {
-        self.statements.crash_parts = Some(ids);
+        self.statements.crash_parts = ids;
         self
     }
 

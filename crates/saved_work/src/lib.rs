@@ -7,6 +7,5 @@
 
 use ::lesson::{link, live, sim};
 
-mod compat;
 pub mod ownership;
 pub mod progress;

@@ -20,9 +20,6 @@ use super::time::{NodeId, Time};
 use super::world::{Applied, Event, Status};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_checker::*;
-
 /// A protocol to model check, and the bounds of the search.
 #[derive(Clone, Debug)]
 pub struct Checker<P: Protocol> {

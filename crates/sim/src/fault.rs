@@ -5,9 +5,6 @@
 use super::protocol::Protocol;
 use super::time::{NodeId, Span, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_fault::*;
-
 /// A fault of nodes, network links, clocks or disks, or the repair of one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {

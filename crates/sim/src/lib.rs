@@ -11,8 +11,6 @@
 //! - `Checker` tries every enabled event. It explores all runs within bounds.
 //! - `TimedChecker` tries every event that may be due. It explores all runs with drifting clocks.
 
-mod compat;
-
 #[cfg(all(test, not(target_arch = "wasm32")))]
 use effort::property_test;
 
@@ -52,6 +50,3 @@ pub use time::{Clock, LocalTime, NodeId, Span, Time};
 pub use timed_checker::TimedChecker;
 pub use vector::{Dot, OrderedClock, VectorClock};
 pub use world::{Applied, Event, NodeSlot, Outcome, Status, World};
-
-#[doc(hidden)]
-pub use crate::compat::renamed::sim::*;

@@ -17,9 +17,6 @@ use super::sorted::SortedSet;
 use crate::sorted::sort_by_key;
 use std::collections::BTreeSet;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_linearizable::*;
-
 /// The sequential specification of an object.
 pub trait Model {
     /// The object's state.

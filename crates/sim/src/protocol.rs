@@ -17,9 +17,6 @@ use super::world::World;
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_protocol::*;
-
 /// A distributed protocol with its configuration. Handlers must depend only on their arguments.
 ///
 /// Protocol state must derive `Hash`, use only ordered collections ([`SortedMap`] and

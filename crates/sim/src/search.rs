@@ -43,9 +43,6 @@ use std::hash::Hash;
 #[doc(hidden)]
 pub use reduction::oracle::assert_symmetric;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_search::*;
-
 /// An initial state, with the moves that led to it.
 pub type Start<S> = (Vec<Move<<S as Space>::Protocol>>, State<S>);
 

@@ -15,9 +15,6 @@ mod run_end;
 
 pub use delivery::{DeliveryStatus, Envelope, Loss};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_simulation::*;
-
 use super::fault::{Disturbance, Fault, Intervention, MessageFault, MessageName};
 use super::network::Network;
 use super::protocol::{Effect, Protocol};

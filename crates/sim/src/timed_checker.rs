@@ -25,9 +25,6 @@ use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
 use super::world::{Applied, Event, Status, World};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_timed_checker::*;
-
 /// A protocol to model check in discrete time, and the bounds of the search.
 #[derive(Clone, Debug)]
 pub struct TimedChecker<P: Protocol> {

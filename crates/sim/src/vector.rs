@@ -15,9 +15,6 @@ use super::time::NodeId;
 use std::cmp::Ordering;
 use std::fmt::{self, Debug, Display};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_vector::*;
-
 /// A vector clock: one counter per participant. A missing entry counts as 0.
 ///
 /// Zero entries are never stored, so equality, order and hash depend only on the counters' values.

@@ -16,9 +16,6 @@ use super::time::{Clock, NodeId, Span, Time};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::sim_world::*;
-
 /// Whether a node is running, paused or crashed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Status {

@@ -12,9 +12,6 @@ use crate::sim::world::Status;
 pub use super::css_classes::{kind_class, look_class, mark_target, tone_class};
 pub use super::text_width::{Face, SMALL, fit, text_width};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::view_labels::*;
-
 /// Rounds `time` to three significant digits, for short labels.
 pub fn rounded(time: Time) -> Time {
     let mut unit = 1;

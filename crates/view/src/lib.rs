@@ -10,8 +10,6 @@
 //!
 //! Nothing here depends on a pattern or on the browser. [`shapes`] lists the CSS classes in use.
 
-mod compat;
-
 use ::lesson::*;
 #[cfg(test)]
 use test_catalog as patterns;
@@ -56,9 +54,6 @@ pub use {
     ring::{max_zoom, sides_of_line},
     svg::path::number,
 };
-
-#[doc(hidden)]
-pub use crate::compat::view::*;
 
 #[cfg(test)]
 mod tests;

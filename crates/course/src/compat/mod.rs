@@ -1,5 +1,3 @@
 //! Keeps the paths and names of earlier releases working. The project itself does not use them.
 
-mod methods;
-pub mod renamed;
 mod worksheet;

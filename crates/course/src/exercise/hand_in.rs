@@ -53,9 +53,6 @@ pub(crate) use judge::{Judge, Judgment};
 pub use list::HandIn;
 pub use result_row::{HEAD, Row, cell, csv};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::exercise_hand_in::*;
-
 /// Maximum number of hand-ins that are graded.
 pub const LINES_MAX: usize = 10_000;
 

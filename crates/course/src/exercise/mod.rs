@@ -41,9 +41,6 @@ pub use budget::{Allowed, Spent, Vocabulary, noun, plural_noun};
 pub use exercises_txt::{declared, has_practice_variants, named};
 pub use goal::{Goal, describe_goals};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::exercise::*;
-
 /// The name in links of the page that lists the exercises.
 #[doc(hidden)]
 pub const LIST_PAGE: &str = "exercises";

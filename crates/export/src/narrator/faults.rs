@@ -81,10 +81,7 @@ fn is_told(trace: &Trace, shown: &[NarratedPart], fault: Fault) -> bool {
 }
 
 fn tells_crash(trace: &Trace, part: &NarratedPart) -> bool {
-    match trace.statements().crash_parts {
-        Some(ids) => part.name == CRASH || ids.contains(&part.name),
-        None => crate::compat::is_crash_id(part.name),
-    }
+    part.name == CRASH || trace.statements().crash_parts.contains(&part.name)
 }
 
 /// Tells faults of one kind at consecutive events, at the last of them.
@@ -188,10 +185,10 @@ mod tests {
     use crate::patterns::catalog;
 
     #[test]
-    fn each_adaptive_story_declares_crash_parts_that_it_has() {
+    fn each_adaptive_story_has_the_crash_parts_that_it_declares() {
         for lesson in catalog().iter().filter(|it| !it.phrases().parts.is_empty()) {
             let name = lesson.about().name;
-            for id in lesson.statements().crash_parts.expect(name) {
+            for id in lesson.statements().crash_parts {
                 assert!(lesson.phrases().parts.iter().any(|part| part.id == *id), "{name}: {id}");
             }
         }

@@ -25,9 +25,6 @@ pub use result::{CheckResult, Checked, Counterexample};
 pub use spec::{Bounds, Check, Expected, Pace, Timers};
 pub use start::{begin, begin_timed};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::check::*;
-
 /// A running check.
 pub trait Checking {
     /// Continues the search for about `more` new states.

@@ -5,9 +5,6 @@
 pub use super::linearizability::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
 use std::hash::{Hash, Hasher};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::kit_history::*;
-
 /// A wrapper for display-only data. `Eq` and `Hash` ignore it, so the model checker treats states
 /// that differ only in this data as one.
 #[derive(Clone, Debug, Default)]

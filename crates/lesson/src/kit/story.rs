@@ -4,16 +4,8 @@
 //! Parts are declared by id, and their wording comes from the pattern's
 //! [`Phrases`](crate::lesson::Phrases).
 
-use crate::lesson::{Beat, Cue, Moment, Prediction};
+use crate::lesson::{Beat, Cue, Moment};
 use crate::sim::{Intervention, NodeId, Protocol, Span, Time};
-
-#[doc(hidden)]
-pub use crate::compat::predictions::add_predictions;
-#[doc(hidden)]
-pub use crate::compat::renamed::kit_story::*;
-
-/// A question and its answer options.
-pub type Question = (&'static str, &'static [&'static str]);
 
 /// Creates the story part `id`. It occurs at the first moment for which `when` returns a caption.
 pub fn part<P: Protocol>(id: &'static str, when: fn(&Moment<'_, P>) -> Option<String>) -> Beat<P> {
@@ -34,18 +26,4 @@ pub fn find_note<P: Protocol, T>(
 #[doc(hidden)]
 pub fn command_at<P: Protocol>(time: Span, node: NodeId, command: P::Command) -> Cue<P> {
     Cue::at(Time(time.0), Intervention::Command(node, command))
-}
-
-impl<P: Protocol> Beat<P> {
-    /// Adds a question that asks the learner to predict what happens next. It is asked only if
-    /// `premise` holds when this part occurs. `settle` is then called for each later step, until it
-    /// returns the index of the correct option.
-    pub fn asking(
-        self,
-        (question, options): Question,
-        premise: fn(&Moment<'_, P>) -> bool,
-        settle: fn(&Moment<'_, P>) -> Option<usize>,
-    ) -> Beat<P> {
-        Beat { predict: Some(Prediction { question, premise, options, settle }), ..self }
-    }
 }

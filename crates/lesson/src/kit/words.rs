@@ -4,9 +4,6 @@
 use crate::lesson::group_digits;
 pub use crate::lesson::text::{capitalize, pluralize};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::kit_words::*;
-
 /// Joins names as an English list: `A`, `A and B`, `A, B and C`.
 pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
     match names {

@@ -41,9 +41,6 @@ use crate::sim::lines::Lines;
 use crate::sim::sorted::sort_by_key;
 use std::fmt::Write;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lesson_algorithm::*;
-
 /// A marker bit for pseudocode that lists the same line in two handlers. A step reports it to
 /// highlight the second occurrence instead of the first. It has no id, so exports never show it.
 #[doc(hidden)]

@@ -7,9 +7,6 @@
 use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lesson_inspect::*;
-
 /// The semantic status of an element, which determines its border, color and symbol.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]

@@ -7,9 +7,6 @@ use crate::sim::OpId;
 use crate::sim::simulation::End;
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lesson_metric::*;
-
 /// One measurement of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Metric {

@@ -4,9 +4,6 @@
 //! Links, exports, exercises and tests use ids, which never change. Learners read the wording,
 //! which may change at any time.
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lesson_phrase::*;
-
 /// A stable id with its current wording.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Phrase {

@@ -25,9 +25,9 @@ pub struct Statements {
     /// The shared narrator's title for each fact, and a sentence that it adds, which may be empty.
     #[doc(hidden)]
     pub facts: &'static [Phrase],
-    /// The ids of the adaptive story's parts that tell a crash, if the pattern declares them.
+    /// The ids of the adaptive story's parts that tell a crash.
     #[doc(hidden)]
-    pub crash_parts: Option<&'static [&'static str]>,
+    pub crash_parts: &'static [&'static str],
 }
 
 /// The statements for the two outcomes of a guarantee: it was broken, or it was not.
@@ -153,7 +153,7 @@ impl Statements {
     /// Creates a pattern's statements. List the guarantees by importance: if several are broken,
     /// the first one is reported.
     pub const fn new(guarantees: &'static [Statement], metrics: &'static [Quantity]) -> Statements {
-        Statements { guarantees, metrics, facts: &[], crash_parts: None }
+        Statements { guarantees, metrics, facts: &[], crash_parts: &[] }
     }
 
     /// Returns the index of a guarantee in `guarantees`. A lower index means more important.

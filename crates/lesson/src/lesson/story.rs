@@ -10,9 +10,6 @@ use crate::sim::simulation::{Envelope, Step};
 use crate::sim::time::{NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, World};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lesson_story::*;
-
 /// The trigger condition of a script line.
 pub type Condition<P> = Box<dyn Fn(&Moment<'_, P>) -> bool>;
 

@@ -14,9 +14,6 @@
 
 use crate::link::Link;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lesson_sweep::*;
-
 /// The scale of an axis.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum Spacing {

@@ -13,9 +13,6 @@ use crate::sim::protocol::Protocol;
 use crate::sim::time::{NodeId, Percent, Span};
 use std::fmt::Display;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lesson_text::*;
-
 // Events.
 
 /// The caption of the first event of every run.
@@ -161,7 +158,7 @@ pub fn describe_intervention<P: Protocol>(
 ) -> String {
     match intervention {
         Intervention::Command(node, command) => describe_command(*node, command, cast),
-        Intervention::Fault(fault) => describe_fault_on(P::devices(), fault, cast),
+        Intervention::Fault(fault) => describe_fault(P::devices(), fault, cast),
         Intervention::Fate(message, fate) => describe_message_fault(*message, *fate, cast),
     }
 }
@@ -201,14 +198,8 @@ fn message_fault(
     }
 }
 
-/// Describes a node or network fault.
-pub fn describe_fault(fault: &Fault, cast: &[Actor]) -> String {
-    let actor = fault.node().map(|node| &cast[node.index()]);
-    describe_fault_on(actor.map_or(&[], crate::compat::devices::guess), fault, cast)
-}
-
 /// Describes a fault in a pattern whose people have these `devices`.
-pub(crate) fn describe_fault_on(devices: Devices, fault: &Fault, cast: &[Actor]) -> String {
+pub(crate) fn describe_fault(devices: Devices, fault: &Fault, cast: &[Actor]) -> String {
     let name = |id: &NodeId| cast[id.index()].name.as_str();
     let machine = |id: &NodeId| cast[id.index()].machine(devices);
     match fault {

@@ -10,9 +10,6 @@
 
 use crate::sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::run_clocks::*;
-
 /// A node's new clock setting, with the event and the time at which it took effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct ClockChange {

@@ -23,9 +23,6 @@
 use super::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::run_cut::*;
-
 /// A cut: for each node, the event index up to which that node's events are inside.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cut {

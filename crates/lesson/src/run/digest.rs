@@ -32,9 +32,6 @@ use crate::sim::fingerprint::{Fingerprint, fingerprint, fingerprints};
 use crate::sim::search::FastHasher;
 use crate::sim::time::{NodeId, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::run_digest::*;
-
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const CHECKPOINTS: u32 = 64;
 const RUN_HASH_LEN: usize = 4;

@@ -22,9 +22,6 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::Status;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::run_imported::*;
-
 /// The placeholder pattern name of an imported trace.
 pub const NAME: &str = "your-log";
 

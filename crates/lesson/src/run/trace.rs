@@ -29,9 +29,6 @@ use crate::sim::vector::VectorClock;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::run_trace::*;
-
 /// The kind of an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecordKind {

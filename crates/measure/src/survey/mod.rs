@@ -27,9 +27,6 @@ use crate::sim::sorted::{SortedMap, sort_by_key};
 pub use tally::Tally;
 use tally::seeded;
 
-#[doc(hidden)]
-pub use crate::compat::survey::*;
-
 /// Maximum number of runs per row.
 pub const RUNS_MAX: u32 = 10_000;
 /// Maximum number of values that are picked from the range of a number parameter.

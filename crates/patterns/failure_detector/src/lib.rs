@@ -33,7 +33,6 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
-mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;
@@ -47,8 +46,6 @@ mod text;
 
 #[doc(hidden)]
 pub use checks::{guarantees, history};
-#[doc(hidden)]
-pub use compat::*;
 #[doc(hidden)]
 pub use engine::{algorithm, dispatcher, gaps, monitor, protocol, service, swim};
 pub use engine::{message, phi, suspicion_level, watch};
@@ -182,8 +179,8 @@ impl Lesson for FailureDetector {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         match self.detector {
-            Detector::Phi => compat::with_predictions(story::adaptive::parts()),
-            Detector::Swim => compat::swim::with_predictions(story::adaptive::swim::parts()),
+            Detector::Phi => story::adaptive::parts(),
+            Detector::Swim => story::adaptive::swim::parts(),
         }
     }
 
@@ -244,7 +241,7 @@ impl Lesson for FailureDetector {
                 moment.notes().any(|(_, note)| matches!(note, Note::SetForward { .. }))
                     || engine::monitor_pause::reads_backlog(moment)
             }
-            Detector::Swim => compat::corrections::is_corrected(moment),
+            Detector::Swim => engine::corrections::is_corrected(moment),
         }
     }
 

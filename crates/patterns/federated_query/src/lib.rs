@@ -50,7 +50,6 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
-mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;
@@ -63,8 +62,6 @@ mod text;
 
 #[doc(hidden)]
 pub use checks::guarantees;
-#[doc(hidden)]
-pub use compat::*;
 #[doc(hidden)]
 pub use engine::{algorithm, protocol, queries};
 pub use engine::{data, plan, relation, sql};
@@ -93,7 +90,6 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
-    .crash_parts(&[])
     .parts(story::adaptive::wording::PARTS)
     .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
 
@@ -212,7 +208,7 @@ impl Lesson for Federation {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(self, story::adaptive::parts(self))
+        story::adaptive::parts(self)
     }
 
     fn narration(&self) -> Narration<Self> {
@@ -240,7 +236,7 @@ impl Lesson for Federation {
     }
 
     fn is_corrected(&self, moment: &story::adaptive::Now<'_>) -> bool {
-        compat::corrections::is_corrected(moment)
+        engine::corrections::is_corrected(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {

@@ -33,7 +33,6 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
-mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;
@@ -47,8 +46,6 @@ mod text;
 
 #[doc(hidden)]
 pub use checks::{guarantees, history};
-#[doc(hidden)]
-pub use compat::*;
 #[doc(hidden)]
 pub use engine::{algorithm, client, coordinator, message, protocol, roles, store, trader};
 pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
@@ -187,7 +184,7 @@ impl Lesson for Lease {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::adaptive::parts())
+        story::adaptive::parts()
     }
 
     fn narration(&self) -> Narration<Self> {

@@ -26,7 +26,6 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
-mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;
@@ -39,8 +38,6 @@ mod tests;
 mod text;
 
 pub use checks::{guarantees, history, measures};
-#[doc(hidden)]
-pub use compat::*;
 #[doc(hidden)]
 pub use engine::protocol;
 pub use engine::{algorithm, coordinator, message, record, replica};
@@ -169,7 +166,7 @@ impl Lesson for Quorum {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::adaptive::parts(self))
+        story::adaptive::parts(self)
     }
 
     fn narration(&self) -> Narration<Self> {

@@ -57,7 +57,6 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     // These model checks have no ids, and so no phrases.
     .checks(ModelChecks { checks: checks::model_checks::CHECKS, phrases: &[] })
     .quantities(checks::measures::QUANTITIES)
-    .crash_parts(&[])
     .parts(story::adaptive::wording::PARTS);
 
 impl Lesson for Sharding {

@@ -46,8 +46,6 @@ mod text;
 #[doc(hidden)]
 pub use checks::{calls, deliveries, guarantees, history, measures, paper, timings};
 #[doc(hidden)]
-pub use compat::*;
-#[doc(hidden)]
 pub use engine::{algorithm, lease, log, machine, message, protocol, rules, state, voters};
 
 use crate::draw::{Item, Room, Scene};
@@ -185,7 +183,7 @@ impl Lesson for Raft {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::adaptive::parts(self))
+        story::adaptive::parts(self)
     }
 
     fn narration(&self) -> Narration<Self> {
@@ -238,11 +236,11 @@ impl Lesson for Raft {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        compat::corrections::is_corrected(moment)
+        engine::corrections::is_corrected(moment)
     }
 
     fn corrected_in(&self, moment: &Moment<'_, Self>) -> run::digest::Release {
-        compat::corrections::corrected_in(moment)
+        engine::corrections::corrected_in(moment)
     }
 
     /// A request begins when its client sends it, and completes when the client receives the reply.

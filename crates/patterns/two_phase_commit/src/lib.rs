@@ -32,7 +32,6 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
-mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;
@@ -46,8 +45,6 @@ mod text;
 
 #[doc(hidden)]
 pub use checks::{abort_reasons, guarantees, history};
-#[doc(hidden)]
-pub use compat::*;
 #[doc(hidden)]
 pub use engine::{
     algorithm, coordinator, message, nodes, participant, protocol, record, replicas, termination,
@@ -172,7 +169,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::adaptive::parts(self))
+        story::adaptive::parts(self)
     }
 
     fn narration(&self) -> Narration<Self> {
@@ -217,7 +214,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
-        compat::corrections::is_corrected(moment)
+        engine::corrections::is_corrected(moment)
     }
 
     /// Marks the start and the end of each transaction. A transaction ends when the coordinator may

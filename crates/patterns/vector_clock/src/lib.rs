@@ -24,7 +24,6 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
-mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;
@@ -38,8 +37,6 @@ mod text;
 
 #[doc(hidden)]
 pub use checks::{guarantees, history};
-#[doc(hidden)]
-pub use compat::*;
 pub use engine::crdt;
 #[doc(hidden)]
 pub use engine::{algorithm, feed, likes, message, protocol, server, slot};
@@ -64,7 +61,6 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
-    .crash_parts(&[])
     .parts(story::adaptive::wording::PARTS)
     .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
 
@@ -159,7 +155,7 @@ impl Lesson for VectorClocks {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::adaptive::parts(self))
+        story::adaptive::parts(self)
     }
 
     fn narration(&self) -> Narration<Self> {

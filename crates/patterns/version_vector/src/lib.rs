@@ -34,7 +34,6 @@ use ::lesson::*;
 
 mod activities;
 mod checks;
-mod compat;
 mod engine;
 #[doc(hidden)]
 pub mod guide;
@@ -48,8 +47,6 @@ mod text;
 
 #[doc(hidden)]
 pub use checks::{guarantees, history};
-#[doc(hidden)]
-pub use compat::*;
 #[doc(hidden)]
 pub use engine::{
     algorithm, clerk, dvvset, message, protocol, record, resolve, vectors, version, warehouse,
@@ -75,7 +72,6 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
-    .crash_parts(&[])
     .parts(story::adaptive::wording::PARTS)
     .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
 
@@ -159,7 +155,7 @@ impl Lesson for VersionVectors {
     }
 
     fn beats(&self) -> Vec<Beat<Self>> {
-        compat::with_predictions(story::adaptive::parts())
+        story::adaptive::parts()
     }
 
     fn narration(&self) -> Narration<Self> {

@@ -7,9 +7,6 @@ use crate::Session;
 use crate::lesson::text::capitalize;
 use crate::run::trace::{PropertyStatus, Verdict};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::session_verdict::*;
-
 /// The status icon beside a guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Sign {

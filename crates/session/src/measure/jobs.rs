@@ -24,9 +24,6 @@ use measure::variants::Outcome;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::session_jobs::*;
-
 /// Number of states that a model check explores before it asks whether its time slice is over.
 const STATES_PER_STEP: u32 = 50;
 

@@ -14,9 +14,6 @@ use crate::{Guess, Session};
 
 pub use super::panel::{GradedAnswer, Page};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::session_tour::*;
-
 /// A stop of the tour: one or more story parts at the same event.
 #[derive(Clone, Debug)]
 pub struct Stop<'s> {

@@ -12,9 +12,6 @@
 use crate::link::Complaint;
 use crate::{Reason, Session};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::session_notes::*;
-
 /// Maximum number of notes in a link.
 pub const NOTES_MAX: usize = 20;
 /// Maximum number of characters in a note.

@@ -14,9 +14,6 @@ use crate::shapes::Point;
 use crate::sim::time::{LocalTime, Span, TRUE_RATE_PPM};
 use std::f64::consts::{PI, TAU};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::view_diagram_dial::*;
-
 /// The angle from the top to either end of the rate ring.
 const RING_HALF_ANGLE: f64 = 0.75 * PI;
 /// The minimum and maximum clock rate, in parts per million.

@@ -6,9 +6,6 @@ use crate::chart::{self, ChartOptions};
 use crate::run::trace::Trace;
 use crate::shapes::{Group, Point, Scene, Shape};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::view_diagram_export::*;
-
 /// The height of a chart.
 const CHART_HEIGHT: f64 = 220.0;
 /// The gap above each chart.

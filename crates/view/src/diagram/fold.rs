@@ -22,9 +22,6 @@ use crate::shapes::{Anchor, Group, Point, Shape};
 use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::time::NodeId;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::view_diagram_fold::*;
-
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
 /// A cluster of up to this many nodes is never folded to save room, however little height there is.

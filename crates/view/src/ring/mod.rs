@@ -38,9 +38,6 @@ use node_frame::node;
 pub use node_frame::border;
 pub use zoom::max_zoom;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::view_ring::*;
-
 /// Options for drawing the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TopologyOptions {

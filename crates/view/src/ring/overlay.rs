@@ -8,9 +8,6 @@ use crate::run::trace::Trace;
 use crate::shapes::Point;
 use crate::sim::time::NodeId;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::view_ring_overlay::*;
-
 /// A position for a panel.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Side {

@@ -25,9 +25,6 @@ use crate::shapes::{Anchor, Group, Point, Scene, Shape};
 use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::view_ring_thumbnail::*;
-
 /// Maximum number of nodes in a thumbnail.
 pub const MOST: usize = 5;
 const GAP: f64 = 10.0;

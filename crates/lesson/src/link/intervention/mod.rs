@@ -31,7 +31,6 @@ mod command;
 mod lenient;
 mod strict;
 
-pub use crate::compat::intervention::*;
 #[doc(hidden)]
 pub use act::{Act, Target};
 #[doc(hidden)]

@@ -145,7 +145,7 @@ impl<'m> StepSummary<'m> {
                 text::with_effect(describe_cut(pairs, cuts, cast), why)
             }
             StepKind::Fault(fault) => {
-                text::with_effect(text::describe_fault_on(devices, fault, cast), why)
+                text::with_effect(text::describe_fault(devices, fault, cast), why)
             }
             StepKind::MessageFault(message, fate) if self.message.is_none() => {
                 text::with_effect(text::describe_future_message_fault(message, fate, cast), why)

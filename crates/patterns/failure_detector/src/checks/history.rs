@@ -12,9 +12,6 @@ use crate::engine::service::Process;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::history::*;
-
 /// A crash of a service's process or machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Failure {

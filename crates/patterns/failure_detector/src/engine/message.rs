@@ -7,9 +7,6 @@ use super::swim;
 use crate::lesson::MessageRole;
 use crate::sim::{NodeId, Span};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::message::*;
-
 /// The condition of a service's network connection. Messages carry it only so that the simulated
 /// network can choose their delay. No node reads it.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

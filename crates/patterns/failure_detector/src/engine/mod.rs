@@ -25,6 +25,7 @@
 pub(crate) mod adaptive_timeout;
 pub mod algorithm;
 pub(crate) mod commands;
+pub(crate) mod corrections;
 pub mod dispatcher;
 pub(crate) mod fingerprint;
 pub mod gaps;

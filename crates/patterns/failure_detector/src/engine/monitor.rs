@@ -19,9 +19,6 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use crate::{FailureDetector, Model};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::monitor::*;
-
 /// The progress of replacing one suspected service. The dispatcher (`dispatcher.rs`) keeps it
 /// across crashes of the monitor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

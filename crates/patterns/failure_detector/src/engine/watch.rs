@@ -38,9 +38,6 @@ use super::message::{GapHandling, Level, SilenceStart};
 use crate::FailureDetector;
 use crate::sim::{LocalTime, Span};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::watch::*;
-
 /// The detector state for one service. It is lost when the monitor crashes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watch {

@@ -14,9 +14,6 @@ use crate::sim::{LocalTime, NodeId, Span, World};
 use crate::{Federation, Known, Moment};
 use pieces::{Guarantee, Guarantees, guarantees};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::guarantees::*;
-
 /// The main guarantee: a result equals that of a single database with the same data.
 pub const EQUAL: &str = "equal";
 /// Provenance: every row names its source and the time of its data.

@@ -7,11 +7,11 @@ use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Message, Note, Timer};
 use crate::engine::plan::{Mistake, Options};
 use crate::engine::split::SplitQuery;
+use crate::lesson::Moment;
 use crate::sim::Event;
-use crate::story::adaptive::Now;
 
 /// Whether a bug fix makes this step behave differently than in an earlier release.
-pub(crate) fn is_corrected(now: &Now<'_>) -> bool {
+pub(crate) fn is_corrected(now: &Moment<'_, Federation>) -> bool {
     let lesson = now.protocol;
     if resumes_workload(now) || ignores_rows_for_other_keys(now) {
         return true;
@@ -30,7 +30,7 @@ pub(crate) fn is_corrected(now: &Now<'_>) -> bool {
 }
 
 /// Whether no result has been sent before this step.
-fn is_first_plan(now: &Now<'_>) -> bool {
+fn is_first_plan(now: &Moment<'_, Federation>) -> bool {
     let mut earlier = now.flights.iter().filter(|envelope| envelope.sent_by < now.step.index);
     !earlier.any(|envelope| matches!(envelope.message, Message::Answer(_)))
 }
@@ -44,7 +44,7 @@ fn had_another_plan(lesson: &Federation) -> bool {
 }
 
 /// A manager that had restarted used to send no further query of the `probe` workload.
-fn resumes_workload(now: &Now<'_>) -> bool {
+fn resumes_workload(now: &Moment<'_, Federation>) -> bool {
     let Node::Manager(manager) = now.world.node(MANAGER) else { return false };
     matches!(now.step.event, Some(Event::Timer { timer: Timer::Begin, .. }))
         && now.protocol.workload == crate::Workload::Probe
@@ -53,7 +53,7 @@ fn resumes_workload(now: &Now<'_>) -> bool {
 }
 
 /// The engine used to accept rows from an earlier execution of a query, whatever their keys.
-fn ignores_rows_for_other_keys(now: &Now<'_>) -> bool {
+fn ignores_rows_for_other_keys(now: &Moment<'_, Federation>) -> bool {
     let Some((_, _, Message::Rows { id, rows, .. })) = now.arrived() else { return false };
     let running = now.world.node(ENGINE).engine().and_then(|it| it.running.get(&id.query));
     running.and_then(|it| it.sub_queries.get(usize::from(id.sub_query))).is_some_and(|sub| {

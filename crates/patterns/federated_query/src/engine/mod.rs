@@ -26,6 +26,7 @@ pub(crate) mod cache;
 pub(crate) mod cast;
 pub(crate) mod central_copy;
 pub(crate) mod commands;
+pub(crate) mod corrections;
 pub mod data;
 pub(crate) mod evaluation_cache;
 pub(crate) mod failover;

@@ -7,15 +7,13 @@ use super::manager::Manager;
 use super::message::{Command, Message, Note, Timer};
 use super::query_engine::Engine;
 use super::source::Source;
+use crate::Federation;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::{History, INITIAL_TICK};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{self, Context, Fault, Lines, NodeId, PendingActivity, Protocol, Role, Time};
 use crate::text;
 use std::rc::Rc;
-
-#[doc(hidden)]
-pub use crate::compat::renamed::protocol::*;
 
 impl Protocol for Federation {
     type Node = Node;

@@ -52,7 +52,6 @@ pub(crate) static STORY: Story<Federation> =
             ("behind-again", 9..26, "the first query runs as before"),
             ("behind-again", 33..43, "the replica of Feed B misses more updates"),
         ])
-        .released_fast_forwards(crate::compat::FAST_FORWARDS)
         .key_moments(KEY_MOMENTS)
         .suggested(&["fail-over", "changed-unit", "pushdown"])
         .layout_cues(&[CLOSE_UP, FEED, RESULT]);

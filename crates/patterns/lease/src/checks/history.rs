@@ -13,9 +13,6 @@ use crate::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, OpId, Span, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::history::*;
-
 /// The recorded history of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {

@@ -19,9 +19,6 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId};
 use crate::{Keeping, Lease};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::coordinator::*;
-
 /// A coordinator's record of the lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum LeaseRecord {

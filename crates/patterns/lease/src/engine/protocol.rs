@@ -6,10 +6,9 @@ use super::algorithm::{Line, switched_off};
 use super::client::{CachedPrice, Client};
 use super::coordinator::Coordinator;
 use super::message::{Command, Message, Note, Timer};
-use super::roles::{Boot, Node};
+use super::roles::{Boot, FIRST_PRICE, FIRST_TOKEN, Node};
 use super::store::Store;
 use super::trader::Trader;
-use crate::Coordination;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
 use crate::kit::names::letter;
@@ -19,9 +18,7 @@ use crate::sim::{
     Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, World,
 };
 use crate::text::role;
-
-#[doc(hidden)]
-pub use crate::compat::renamed::protocol::*;
+use crate::{Coordination, Lease};
 
 impl Protocol for Lease {
     type Node = Node;

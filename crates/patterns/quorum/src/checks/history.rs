@@ -11,9 +11,6 @@ use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use crate::sim::{NodeId, OpId, Span, Time};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::history::*;
-
 /// The outcome of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {

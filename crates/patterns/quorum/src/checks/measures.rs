@@ -10,8 +10,6 @@ use crate::sim::sorted::sort_by_key;
 use crate::{Quorum, text};
 
 pub use super::theory::{Means, Wars, miss_probability, wars, wars_means};
-#[doc(hidden)]
-pub use crate::compat::renamed::measures::*;
 
 /// The sentences with which exercises report a metric.
 pub(crate) const QUANTITIES: &[Quantity] = &[

@@ -7,9 +7,6 @@ use super::record::{Copy, Version};
 use crate::lesson::MessageRole;
 use crate::sim::{NodeId, OpId};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::message::*;
-
 pub use super::note::Note;
 
 /// A message between clinics. `near` marks a message to or from the one replica that has short

@@ -8,15 +8,12 @@
 use super::algorithm::{Line, switched_off};
 use super::message::{Command, Message, Note, Timer};
 use super::record::{Copy, clinic, letter};
-use super::replica::FALLBACK_NODES;
-use crate::Handoff;
+use super::replica::{Clinic, FALLBACK_NODES};
 use crate::checks::history::History;
 use crate::checks::{guarantees, symmetry};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Symmetry, Time};
-
-#[doc(hidden)]
-pub use crate::compat::renamed::protocol::*;
+use crate::{Handoff, Quorum};
 
 impl Protocol for Quorum {
     type Node = Clinic;

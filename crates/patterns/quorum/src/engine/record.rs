@@ -12,9 +12,6 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::record::*;
-
 /// The version of a value. Last-writer-wins orders versions by time, then by counter, then by
 /// clinic.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

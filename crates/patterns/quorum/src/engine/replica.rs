@@ -17,9 +17,6 @@ use crate::Quorum;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, LocalTime, NodeId};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::replica::*;
-
 /// Number of fallback nodes that are added when the quorum is sloppy.
 pub const FALLBACK_NODES: u16 = 2;
 

@@ -22,9 +22,6 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Fault, NodeId, OpId, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::history::*;
-
 /// The recorded facts against which guarantees are checked.
 ///
 /// The model checker merges states that are equal, including their histories. Equality and hashing

@@ -7,9 +7,6 @@ use crate::kit::history::DisplayOnly;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Span, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::timings::*;
-
 /// Election and commit timings of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Timings {

@@ -38,9 +38,6 @@ pub use crate::checks::lease_runs::{
     SLOW_LEADER_ALLOWED, SLOW_LEADER_MISTAKE,
 };
 
-#[doc(hidden)]
-pub use crate::compat::renamed::lease::*;
-
 /// A leader's lease state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lease {

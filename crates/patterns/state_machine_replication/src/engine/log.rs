@@ -18,9 +18,6 @@ use crate::kit::history::DisplayOnly;
 use crate::sim::NodeId;
 use std::fmt;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::log::*;
-
 /// The term and 1-based index of a log entry. Positions are ordered by term, then by index, which
 /// is the "at least as up-to-date" relation (Ongaro and Ousterhout 2014, 5.4.1).
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -11,9 +11,6 @@ use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
 use crate::text;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::machine::*;
-
 /// The machine's operating state.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Status {

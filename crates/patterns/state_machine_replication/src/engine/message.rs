@@ -11,9 +11,6 @@ use crate::lesson::MessageRole;
 use crate::sim::{NodeId, OpId, Span};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::message::*;
-
 /// A snapshot of the state machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Snapshot {

@@ -28,6 +28,7 @@ pub mod algorithm;
 pub(crate) mod cast;
 pub(crate) mod client;
 pub(crate) mod commands;
+pub(crate) mod corrections;
 pub(crate) mod disk;
 pub(crate) mod election;
 pub(crate) mod fingerprint;

@@ -11,9 +11,6 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{LocalTime, NodeId};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::state::*;
-
 /// Whether the log disk is readable.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Health {

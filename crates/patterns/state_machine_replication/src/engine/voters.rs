@@ -10,9 +10,6 @@ use super::rules::majority;
 use crate::sim::{LocalTime, NodeId};
 use std::hash::{Hash, Hasher};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::voters::*;
-
 /// A configuration: the set of voters, as a bit set over the first 16 node ids.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Voters(pub(crate) u16);

@@ -48,7 +48,6 @@ pub(crate) static STORY: Story<Raft> =
             ("all-is-well", 0..79, "Node C is elected, and commits a reading"),
             ("heals", 210..307, "the larger side commits a reading"),
         ])
-        .released_fast_forwards(crate::compat::FAST_FORWARDS)
         .key_moments(KEY_MOMENTS)
         .suggested(&["leader-crashes", "majority", "false-alert"])
         .layout_cues(&[GUIDED, TIMER]);

@@ -22,9 +22,6 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Tx};
 use crate::sim::NodeId;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::abort_reasons::*;
-
 /// An abort without a valid reason.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct UnjustifiedAbort {

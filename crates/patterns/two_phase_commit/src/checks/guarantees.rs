@@ -24,9 +24,6 @@ use pieces::{Guarantee, Guarantees, guarantees};
 
 pub use super::balances::total_money;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::guarantees::*;
-
 /// All nodes reach the same decision.
 pub const AGREEMENT: &str = "agreement";
 /// A transaction commits only if every participant voted yes.

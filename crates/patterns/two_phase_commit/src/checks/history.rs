@@ -10,9 +10,6 @@ use crate::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Renaming, Span, Time};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::history::*;
-
 /// The time that a node has spent in a state, summed over all intervals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct TimeInState {

@@ -16,9 +16,6 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 use crate::{TwoPhaseCommit, Variant};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::coordinator::*;
-
 /// The coordinator's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Coordinator {

@@ -6,21 +6,22 @@
 //! the page does not report a mismatch. The page reports instead that the link is from an earlier
 //! version.
 
+use crate::TwoPhaseCommit;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
 use crate::engine::participant::Since;
-use crate::story::adaptive::Now;
+use crate::lesson::Moment;
 use crate::{Mistake, Variant};
 
 /// Whether a bug fix makes this step behave differently than in the earlier release.
-pub(crate) fn is_corrected(now: &Now) -> bool {
+pub(crate) fn is_corrected(now: &Moment<'_, TwoPhaseCommit>) -> bool {
     sends_early_in_three_phases(now)
         || promises_after_higher_ballot(now)
         || takes_over_while_asked(now)
 }
 
 /// The questions of a restarted peer used to postpone a takeover in three-phase commit forever.
-fn takes_over_while_asked(now: &Now) -> bool {
+fn takes_over_while_asked(now: &Moment<'_, TwoPhaseCommit>) -> bool {
     now.notes().any(|(me, note)| {
         let Note::TakesOver { tx } = note else { return false };
         let peers = now.world.nodes().filter(|(id, _)| *id != me);
@@ -30,7 +31,7 @@ fn takes_over_while_asked(now: &Now) -> bool {
 }
 
 /// `mistake=send-early` used to be ignored in three-phase commit.
-fn sends_early_in_three_phases(now: &Now) -> bool {
+fn sends_early_in_three_phases(now: &Moment<'_, TwoPhaseCommit>) -> bool {
     let (lesson, line) = (now.protocol, Line::CommitPoint.into());
     (lesson.variant, lesson.mistake) == (Variant::ThreePhase, Mistake::SendEarly)
         && !lesson.off.meets(line)
@@ -40,7 +41,7 @@ fn sends_early_in_three_phases(now: &Now) -> bool {
 /// A Paxos promise must report the last proposal that the node accepted under a lower ballot. The
 /// earlier release omitted that proposal if the node accepted a higher ballot while the promise was
 /// being written. The digest differs once the promise arrives.
-fn promises_after_higher_ballot(now: &Now) -> bool {
+fn promises_after_higher_ballot(now: &Moment<'_, TwoPhaseCommit>) -> bool {
     let Some((from, _, &Message::Promise { tx, ballot, had: Some(_) })) = now.arrived() else {
         return false;
     };

@@ -28,6 +28,7 @@
 pub mod algorithm;
 pub(crate) mod commands;
 pub mod coordinator;
+pub(crate) mod corrections;
 mod fingerprint;
 pub mod message;
 mod no_protocol;

@@ -20,9 +20,6 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 use crate::{TwoPhaseCommit, Variant};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::participant::*;
-
 /// The state of a participant, which holds one account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Bank {

@@ -5,6 +5,7 @@
 use super::algorithm::switched_off;
 use super::coordinator::Coordinator;
 use super::message::{Command, Message, Note, Timer};
+use super::nodes::{Boot, Node};
 use super::record::Log;
 use super::replicas::Backup;
 use crate::checks::history::History;
@@ -15,10 +16,7 @@ use crate::sim::{
     Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry,
     Time, World,
 };
-use crate::{Variant, text};
-
-#[doc(hidden)]
-pub use crate::compat::renamed::protocol::*;
+use crate::{TwoPhaseCommit, Variant, text};
 
 impl Protocol for TwoPhaseCommit {
     type Node = Node;

@@ -25,9 +25,6 @@ use std::fmt;
 pub use crate::kit::words::dollars as money;
 pub use crate::text::{account, node, signed};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::record::*;
-
 /// A transaction id.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tx(pub u32);

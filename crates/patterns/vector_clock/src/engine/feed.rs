@@ -11,9 +11,6 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Lines, OrderedClock, VectorClock};
 use std::cmp::Ordering;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::feed::*;
-
 /// The likes of the post, with their version vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Post {

@@ -16,9 +16,6 @@ use crate::{Disk, Merge};
 
 pub use crate::text::{dotted, named, servers};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::message::*;
-
 /// A message between servers. Every message carries its sender's vector clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {

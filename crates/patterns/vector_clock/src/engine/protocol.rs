@@ -6,8 +6,8 @@ use super::algorithm::{Line, switched_off};
 use super::causal_broadcast::HoldBackQueue;
 use super::feed::Feed;
 use super::message::{Body, Command, Message, Note, Revision, Timer};
+use super::server::{Round, Server};
 use super::slot::{Slot, code, server};
-use crate::Disk;
 use crate::checks::guarantees;
 use crate::checks::history::History;
 use crate::sim::fingerprint::fingerprint;
@@ -15,9 +15,7 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{
     Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, VectorClock,
 };
-
-#[doc(hidden)]
-pub use crate::compat::renamed::protocol::*;
+use crate::{Disk, VectorClocks};
 
 impl Protocol for VectorClocks {
     type Node = Server;

@@ -11,9 +11,6 @@ use super::version::{Value, Vector, Version, Writer};
 use crate::lesson::{MessageRole, Milestone};
 use crate::sim::{Dot, NodeId, OpId};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::message::*;
-
 /// Identifies one state of a warehouse by its restart count and its change count.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Revision {

@@ -6,13 +6,12 @@ use super::clerk::Clerk;
 use super::message::{Command, Message, Note, Revision, Timer};
 use super::record::Record;
 use super::version::{Writer, letter, warehouse};
+use super::warehouse::{Node, Round, Warehouse};
+use crate::VersionVectors;
 use crate::checks::guarantees;
 use crate::checks::history::History;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Time};
-
-#[doc(hidden)]
-pub use crate::compat::renamed::protocol::*;
 
 impl Protocol for VersionVectors {
     type Node = Node;

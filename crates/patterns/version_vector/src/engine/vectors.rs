@@ -18,9 +18,6 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, Span, VectorClock};
 use std::cmp::Ordering;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::vectors::*;
-
 /// The causal relation of one version vector to another.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CausalOrder {

@@ -12,9 +12,6 @@ use crate::engine::algorithm::Line;
 use crate::sim::NodeId;
 use crate::sim::sorted::{SortedMap, sort_by_key};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::swim_gossip::*;
-
 /// Maximum number of updates piggybacked on one message.
 pub const MAX_PIGGYBACKED: usize = 6;
 

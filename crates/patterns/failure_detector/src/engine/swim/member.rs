@@ -9,9 +9,6 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{LocalTime, NodeId, Span};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::swim_member::*;
-
 /// A member's progress in joining the group.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {

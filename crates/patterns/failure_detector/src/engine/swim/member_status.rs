@@ -34,9 +34,6 @@
 
 use std::cmp::Ordering;
 
-#[doc(hidden)]
-pub use crate::compat::renamed::swim_member_status::*;
-
 /// A member's instance number and incarnation number. Only the member itself increments them.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Incarnation {

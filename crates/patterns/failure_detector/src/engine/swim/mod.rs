@@ -50,9 +50,6 @@ pub(crate) use commands::commands;
 pub(crate) use message::{bytes, fact, message_role};
 pub(crate) use protocol::{boot, cast, step};
 
-#[doc(hidden)]
-pub use crate::compat::swim::*;
-
 use crate::FailureDetector;
 use crate::sim::Span;
 

@@ -31,9 +31,6 @@ use crate::engine::algorithm::Line;
 use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Span};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::swim_suspicion::*;
-
 /// Ratio of the maximum timeout to the minimum timeout.
 pub const MAX_TIMEOUT_MULTIPLIER: u64 = 6;
 

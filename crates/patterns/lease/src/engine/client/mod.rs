@@ -28,9 +28,6 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use crate::{Coordination, Lease};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::client::*;
-
 /// A request to acquire or renew the lease that has not yet been granted or rejected by enough
 /// coordinators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

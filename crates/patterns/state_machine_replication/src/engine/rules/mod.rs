@@ -59,9 +59,6 @@ pub use voting::{
     Answer, Candidacy, LeaderContact, Refusal, Round, Tally, Voter, tally, up_to_date, vote,
 };
 
-#[doc(hidden)]
-pub use crate::compat::renamed::rules::*;
-
 /// Returns the size of a majority of `voters`.
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1

@@ -43,9 +43,6 @@ use crate::TwoPhaseCommit;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, World};
 
-#[doc(hidden)]
-pub use crate::compat::renamed::replicas::*;
-
 /// The state of a backup coordinator, which replicates the coordinator's decisions and can take
 /// over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

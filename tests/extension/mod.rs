@@ -1,12 +1,11 @@
-//! The guide for adding a pattern: a ninth one, outside the crate, with public API only.
+//! A pattern outside the lab's crates, which uses only the paths of the crate `patternscope`.
 //!
 //! ```text
 //! A ── TOKEN 1 ──▶ B ── TOKEN 2 ──▶ C ── TOKEN 3 ──▶ A …      whoever has the token works
 //! ```
 //!
-//! A pattern is two implementations. [`Protocol`] is what happens: state, messages, one pure
-//! `step`. [`Lesson`] is how it is taught: parameters, story, cards. One [`Entry`] in a [`Catalog`]
-//! then gives it links, a page, faults, drawings and the checker; nothing else has to know of it.
+//! It implements the optional methods of `Lesson` that few built-in patterns use, and the modules
+//! test what each of them gives it: charts, trees, log strips, sweeps and a large cluster.
 
 mod charts;
 mod crowd;
@@ -17,13 +16,13 @@ mod trees;
 
 use patternscope::lesson::{
     About, Arg, Beat, Card, Chart, CommandSpec, Cue, Detail, Distribution, Group, Lasting, Lesson,
-    Level, Line, Look, Metric, Moment, Param, Params, Preset, Row, Run, Shade, Sweep, Theory, Tone,
-    Tree, Value, Values, choice,
+    Level, Line, MessageRole, Metric, Moment, Param, Params, Preset, Row, Run, Shade, Sweep,
+    Theory, Tone, Tree, Value, Values, choice,
 };
 use patternscope::sim::protocol::{judged, promised};
 use patternscope::sim::{
-    Act, Delay, Event, Input, Io, LocalTime, Network, NodeId, Property, Protocol, Role, Scope,
-    Span, Time, When, World,
+    Context, Delay, Event, Input, Intervention, LocalTime, Network, NodeId, Property, Protocol,
+    Role, Scope, Span, Time, When, World,
 };
 use std::fmt;
 
@@ -112,7 +111,7 @@ impl Protocol for Ring {
         Node { worked: before.worked, log, ..Node::default() }
     }
 
-    fn step(&self, node: &mut Node, input: Input<Ring>, io: &mut Io<'_, Ring>) {
+    fn step(&self, node: &mut Node, input: Input<Ring>, io: &mut Context<'_, Ring>) {
         match input {
             Input::Command(_) => self.work(node, 1, io),
             Input::Message { message: Token(number), .. } => self.work(node, number, io),
@@ -142,7 +141,7 @@ impl Protocol for Ring {
 }
 
 impl Ring {
-    fn work(&self, node: &mut Node, number: u32, io: &mut Io<'_, Ring>) {
+    fn work(&self, node: &mut Node, number: u32, io: &mut Context<'_, Ring>) {
         node.waits.push(io.now().since(node.since));
         node.since = io.now();
         node.holds = Some(number);
@@ -152,7 +151,7 @@ impl Ring {
         io.arm(Word::Done, self.work);
     }
 
-    fn pass_on(&self, node: &mut Node, io: &mut Io<'_, Ring>) {
+    fn pass_on(&self, node: &mut Node, io: &mut Context<'_, Ring>) {
         let Some(number) = node.holds else { return };
         if !self.copies_token {
             node.holds = None;
@@ -213,7 +212,7 @@ impl Lesson for Ring {
     }
 
     fn script(&self) -> Vec<Cue<Ring>> {
-        vec![Cue::at(sweeps::BEGIN, Act::Command(NodeId(0), Word::Begin))]
+        vec![Cue::at(sweeps::BEGIN, Intervention::Command(NodeId(0), Word::Begin))]
     }
 
     fn beats(&self) -> Vec<Beat<Ring>> {
@@ -233,8 +232,8 @@ impl Lesson for Ring {
         Ok(Word::Begin)
     }
 
-    fn look(_: &Token) -> Look {
-        Look::Request
+    fn look(_: &Token) -> MessageRole {
+        MessageRole::Request
     }
 
     fn bytes(_: &Token) -> u64 {
@@ -271,7 +270,7 @@ impl Lesson for Ring {
     }
 
     fn sample(&self, _: &str, line: usize, world: &World<Ring>, now: Time) -> Option<f64> {
-        let seat = world.seat(NodeId(line as u16));
+        let seat = world.slot(NodeId(line as u16));
         let worked = seat.node.worked > 0;
         worked.then(|| seat.clock.local(now).since(seat.node.since).as_ms())
     }

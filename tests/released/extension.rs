@@ -1,5 +1,0 @@
-//! The pattern of `tests/extension`, which says names that are deprecated by now.
-#![allow(deprecated)]
-
-#[path = "../extension/main.rs"]
-mod extension;

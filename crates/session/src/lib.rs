@@ -83,7 +83,6 @@ pub use reducer::action::{Action, Guess, Kind};
 pub use story::{experiments::link_to as experiment_link, passages::Passage, stops, what_if};
 
 #[doc(hidden)]
-pub use crate::compat::rounds;
 #[doc(hidden)]
 pub use acting::tasks::{Authors, Credit};
 #[doc(hidden)]

@@ -3,4 +3,3 @@
 mod fast_forward;
 pub(crate) mod pace;
 pub(crate) mod placement;
-pub mod rounds;

@@ -52,11 +52,8 @@ fn change_each_setting(session: &Session) {
         assert!(change.title.contains(label.trim_end_matches(", $")), "{what}: {}", change.title);
         let lesson = catalog().get(&next.link.pattern).unwrap();
         let chapter = session.chapter().map(|(index, _)| index);
-        let script = |index| match lesson.story() {
-            Some(story) => {
-                story.scripts((index, None), &next.declared.values).into_iter().next()?
-            }
-            None => lesson.chapter_script(index, &next.declared.values),
+        let script = |index| {
+            lesson.story()?.scripts((index, None), &next.declared.values).into_iter().next()?
         };
         if chapter.and_then(script).is_none() {
             assert_eq!(next.link.acts, session.link.acts, "{what}");

@@ -86,7 +86,7 @@ fn a_fault_gets_its_part_only_from_the_writers() {
     let title = FaultTexts { story: lesson().story().expect("a story"), trace: &trace }
         .title(&edits.faults[0]);
     for writers in [None, Some(PartWriters::ALL)] {
-        let telling = tell(lesson(), CHAPTER, &trace, &edits, writers).expect("a telling");
+        let telling = tell(lesson().story().expect("a story"), CHAPTER, &trace, &edits, writers);
         assert_eq!(telling.lacks_outcomes, writers.is_none());
         assert_eq!(telling.parts.iter().any(|part| part.title == title), writers.is_some());
     }

@@ -79,7 +79,7 @@ fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<Step> {
     let (storyboard, mut all) = (lesson.storyboard().unwrap(), Vec::new());
     let layout = |session: &Session| {
         let mut cues = session.direction().cues;
-        cues.retain(|cue| lesson.retellings().layout_cues.contains(cue));
+        cues.retain(|cue| lesson.story().unwrap().layout_cues().contains(cue));
         cues
     };
     for (index, chapter) in storyboard.chapters.iter().enumerate() {

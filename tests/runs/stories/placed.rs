@@ -1,4 +1,4 @@
-//! Checks a changed chapter as the page shows it, and the patterns' retellings.
+//! Checks a changed chapter as the page shows it.
 
 use super::kept_place::words;
 use super::oracle::Oracle;
@@ -235,16 +235,4 @@ fn a_result_without_rows_is_not_said_to_include_new_prices() {
     };
     assert!(tells_prices("federated-query?replicas=1&seed=66"));
     assert!(!tells_prices("federated-query?replicas=1&seed=66&do=1.6s.crash.P1"));
-}
-
-#[test]
-fn a_written_story_answers_the_released_retellings_by_swapping_whole_texts() {
-    let (lesson, changed) = (catalog().get("quorum").unwrap(), "quorum?r=4&note=chapter.2");
-    let (retell, told) = (lesson.retellings().retell, part_of(changed, "newest-wins").unwrap());
-    let trace = lesson.run(&Link::parse(changed));
-    let written = lesson.storyboard().unwrap().chapters[1].parts[5];
-    let swaps = retell(told.id, &trace, told.event).unwrap().swaps;
-    assert_eq!(swaps, [(written.text, told.text.to_string())]);
-    assert!(retell(told.id, &trace, told.event - 1).is_none());
-    assert!(retell(written.id, &lesson.run(&Link::of("quorum")), 20).unwrap().swaps.is_empty());
 }

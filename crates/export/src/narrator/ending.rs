@@ -22,7 +22,7 @@ pub(super) fn ending(trace: &Trace) -> NarratedPart {
 
 /// Returns sentences about the requests that were not served, earliest first.
 #[doc(hidden)]
-pub fn failures(trace: &Trace) -> Vec<String> {
+fn failures(trace: &Trace) -> Vec<String> {
     let mut all = trace.stage().failed_outcomes(trace);
     let nodes = (0..).map(NodeId).take(trace.cast.len());
     all.extend(nodes.filter_map(|node| missed_requests(trace, node)));

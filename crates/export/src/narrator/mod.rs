@@ -14,7 +14,6 @@ use unrepaired::UNREPAIRED;
 
 #[doc(hidden)]
 pub use counterexample::{Cause, counterexample};
-pub use ending::failures;
 pub use faults::faults;
 pub use outcomes::outcomes;
 

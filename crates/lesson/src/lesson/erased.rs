@@ -9,7 +9,6 @@ use super::interface::Lesson;
 use super::metric::{Measured, Theory};
 use super::phrase::{Phrase, Phrases, find};
 use super::preset::Preset;
-use super::retelling::Retellings;
 use super::setting_change::Scope;
 use super::statement::Statements;
 use super::storyboard::Storyboard;
@@ -69,16 +68,6 @@ pub trait AnyLesson: Sync {
     #[doc(hidden)]
     fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
         &[]
-    }
-    /// Returns a [chapter's script for these settings](Lesson::chapter_script).
-    #[doc(hidden)]
-    fn chapter_script(&self, _chapter: usize, _values: &Values) -> Option<String> {
-        None
-    }
-    /// Returns the [retellings of the chapters' parts](Lesson::retellings).
-    #[doc(hidden)]
-    fn retellings(&self) -> Retellings {
-        Retellings::NONE
     }
     /// Returns the nodes, commands and script lines that a link with these settings may name.
     #[doc(hidden)]
@@ -314,14 +303,6 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
     fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
         L::part_lines()
-    }
-
-    fn chapter_script(&self, chapter: usize, values: &Values) -> Option<String> {
-        L::chapter_script(chapter, values)
-    }
-
-    fn retellings(&self) -> Retellings {
-        L::retellings()
     }
 
     fn scope(&self, values: &Values) -> Option<Scope> {

@@ -11,7 +11,6 @@ use super::narration_table::NarrationTable;
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases};
 use super::preset::Preset;
-use super::retelling::Retellings;
 use super::shot::Shot;
 use super::statement::Statements;
 use super::story::{Beat, Cue, Moment};
@@ -266,19 +265,6 @@ pub trait Lesson: Protocol {
         Narration::default()
     }
 
-    /// Returns the `do=` and `skip=` that the chapter with this index needs to make its point under
-    /// these settings, or `None` to keep its own. A change of a setting writes them into the link.
-    #[doc(hidden)]
-    fn chapter_script(_chapter: usize, _values: &Values) -> Option<String> {
-        None
-    }
-
-    /// Returns the declarations that keep the texts of static chapters under other settings. A new
-    /// pattern implements [`story`](Self::story) instead.
-    fn retellings() -> Retellings {
-        Self::story().map_or(Retellings::NONE, Story::retellings)
-    }
-
     /// Explains why `verb` is not among the [commands](Self::commands), if other settings have it.
     #[doc(hidden)]
     fn why_unavailable(&self, _verb: &str) -> Option<&'static str> {
@@ -344,13 +330,14 @@ pub trait Lesson: Protocol {
 
     // Scene
 
-    /// Returns the chapters of a pattern that draws a [`scene`](Self::scene).
+    /// Returns the chapters of a pattern that draws a [`scene`](Self::scene). Only a lesson without
+    /// chapters overrides it.
     fn storyboard() -> Option<&'static Storyboard> {
         Self::story().map(Story::storyboard)
     }
 
     /// Returns the chapters as functions of their runs, from which
-    /// [`storyboard`](Self::storyboard) and [`retellings`](Self::retellings) then follow.
+    /// [`storyboard`](Self::storyboard) then follows.
     fn story() -> Option<&'static Story<Self>> {
         None
     }

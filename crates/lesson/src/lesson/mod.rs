@@ -23,7 +23,6 @@ pub(crate) mod number_format;
 pub mod outline;
 pub mod phrase;
 mod preset;
-pub mod retelling;
 #[doc(hidden)]
 pub mod setting_change;
 mod shot;

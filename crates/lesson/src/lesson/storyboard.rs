@@ -1,4 +1,4 @@
-//! The chapters of a story as static data, for patterns that draw their own scene. A chapter has a
+//! The unchanged chapters of a story, as a [`Story`](telling::Story) derives them. A chapter has a
 //! link, a narration and questions.
 //!
 //! A chapter is one fixed link, so its run is always the same. Each step of its narration, called a
@@ -116,58 +116,6 @@ pub struct Quiz {
 }
 
 impl Part {
-    /// Creates a part with a text and nothing else.
-    pub const fn new(
-        id: &'static str,
-        event: u32,
-        title: &'static str,
-        text: &'static str,
-    ) -> Part {
-        Part {
-            id,
-            event,
-            title,
-            text,
-            focus: &[],
-            cues: &[],
-            is_lasting: false,
-            quiz: None,
-            detail: "",
-            runs: &[],
-        }
-    }
-
-    /// Sets the items to highlight.
-    pub const fn with_focus(self, focus: &'static [&'static str]) -> Part {
-        Part { focus, ..self }
-    }
-
-    /// Sets the part's cues.
-    pub const fn with_cues(self, cues: &'static [&'static str]) -> Part {
-        Part { cues, ..self }
-    }
-
-    /// Keeps the part's cues set until the next part. Use it if a cue shows a panel that should
-    /// stay visible for as long as the part's text.
-    pub const fn lasting(self) -> Part {
-        Part { is_lasting: true, ..self }
-    }
-
-    /// Sets the part's question.
-    pub const fn with_quiz(self, quiz: Quiz) -> Part {
-        Part { quiz: Some(quiz), ..self }
-    }
-
-    /// Sets the text behind "More detail".
-    pub const fn with_detail(self, detail: &'static str) -> Part {
-        Part { detail, ..self }
-    }
-
-    /// Sets the other runs to offer.
-    pub const fn with_runs(self, runs: &'static [(&'static str, &'static str)]) -> Part {
-        Part { runs, ..self }
-    }
-
     /// Whether the chapter's own run shows the part. Numbers in links count only these parts.
     #[doc(hidden)]
     pub fn has_place(&self) -> bool {

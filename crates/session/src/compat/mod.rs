@@ -2,4 +2,3 @@
 
 mod fast_forward;
 pub(crate) mod pace;
-pub(crate) mod placement;

@@ -7,7 +7,6 @@ use super::numbered_part::has_part;
 use super::page_names::is_page;
 use super::short_link;
 use crate::compat::pace::Pace;
-use crate::compat::placement::Placed;
 use crate::lesson::AnyLesson;
 use crate::lesson::telling::Telling;
 use crate::link::{Complaint, Link};
@@ -195,21 +194,20 @@ fn tell_chapter(
     let is_changed = Origin::Chapter(index, part).is_changed_in(lesson, link);
     let story = lesson.story().filter(|_| is_changed);
     let edits = story.and_then(|_| Edits::find(lesson, (index, part), link, trace, baselines));
-    let told = is_changed.then(|| tell_changed(lesson, (index, part), link, trace, edits.as_ref()));
-    let told = told.flatten();
+    let told = story.zip(edits.as_ref()).map(|(story, edits)| {
+        let writers = can_narrate(lesson).then(|| narration().part_writers);
+        what_if::tell(story, (index, part), trace, edits, writers)
+    });
     let further = part.and_then(|part| {
         let (_, own_event) = written.parts[part].further_run(&link.pattern)?;
-        let event = told.as_ref().map_or(own_event, |it| it.telling.parts[part].event);
+        let event = told.as_ref().map_or(own_event, |it| it.parts[part].event);
         Some(FurtherRun::new(lesson, written, (part, event), trace))
     });
-    let Placed { telling, narrated } = told.unwrap_or_else(|| {
-        let telling = Telling::from(written);
-        let narrated =
-            further.map_or_else(|| telling.narrated(), |run| run.narrated(written, &telling));
-        Placed { telling, narrated }
-    });
-    trace.beats = narrated;
-    let telling = Rc::new(telling);
+    let telling = Rc::new(told.unwrap_or_else(|| Telling::from(written)));
+    trace.beats = match further {
+        Some(run) if !is_changed => run.narrated(written, &telling),
+        _ => telling.narrated(),
+    };
     let edits = edits.map(Rc::new);
     Some(match further {
         Some(run) if is_changed => StoryPlace::ChangedFurther { index, telling, run, edits },
@@ -222,21 +220,4 @@ fn tell_chapter(
             StoryPlace::Chapter(ToldChapter { index, telling, changed_run, edits })
         }
     })
-}
-
-fn tell_changed(
-    lesson: &'static dyn AnyLesson,
-    origin: (usize, Option<usize>),
-    link: &Link,
-    trace: &mut Trace,
-    edits: Option<&Edits>,
-) -> Option<Placed> {
-    let writers = can_narrate(lesson).then(|| narration().part_writers);
-    let Some(telling) = edits.and_then(|it| what_if::tell(lesson, origin, trace, it, writers))
-    else {
-        (narration().add_narrator)(trace);
-        return (on_demand::later().place)(lesson, origin, link, trace);
-    };
-    let narrated = telling.narrated();
-    Some(Placed { telling, narrated })
 }

@@ -2,14 +2,11 @@
 //! story never calls them, so a release page keeps that code in the chunk `later`. The page loads
 //! it before it opens a link or applies an action that needs it.
 //!
-//! The session's released methods cannot report a missing chunk, so [`later`] panics then. Call it
-//! only with an exercise, a live run, a static chapter or such an action at hand.
-//! `tests/any_action/` checks that.
+//! The session's methods cannot report a missing chunk, so [`later`] panics then. Call it only with
+//! an exercise, a live run or such an action at hand. `tests/any_action/` checks that.
 
 use crate::chunk;
-use crate::compat::placement::{Placed, place};
 use crate::draw::Scene;
-use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::live::is_live;
 use crate::opening::numbered_part::has_part;
@@ -22,7 +19,6 @@ use crate::teaching::notes::is_reserved;
 use crate::{Action, Session, Time, Viewing};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
-use what_if::scripts::Place;
 
 impl Session {
     /// Returns the names of the chunks that computing the run of `link` needs. An alias must be
@@ -45,9 +41,6 @@ impl Session {
     pub fn story_chunks_for(catalog: &Catalog, link: &Link) -> Vec<String> {
         let Some(lesson) = catalog.get(&link.pattern) else { return Vec::new() };
         let adaptive = Session::adaptive_chunk(&link.pattern);
-        if lesson.story().is_none() {
-            return vec![adaptive, LATER.name()];
-        }
         let link = &Session::expanded_link(catalog, link.clone());
         let is_chapter =
             |link: &Link| matches!(Origin::of(lesson, link), Some(Origin::Chapter(..)));
@@ -154,7 +147,6 @@ pub(crate) struct Later {
     pub live_until_now: fn(&Session) -> Link,
     pub challenge_name: fn(&Link) -> &'static str,
     pub open_at_part: fn(&Catalog, Link) -> Option<Session>,
-    pub place: fn(&'static dyn AnyLesson, Place, &Link, &Trace) -> Option<Placed>,
 }
 
 const LATER: Chunk<Later> = chunk!(
@@ -178,7 +170,6 @@ const LATER: Chunk<Later> = chunk!(
         live_until_now: |session| session.live_until(session.cursor),
         challenge_name: |link| challenges::challenge_of(link).name(),
         open_at_part: Session::open_at_part,
-        place,
     }
 );
 

@@ -53,7 +53,7 @@ impl Session {
     pub(crate) fn coming_direction(&self) -> Option<Direction> {
         let mut direction = self.direction_at(self.next_stop(), self.coming_part()?);
         let present = self.direction_at(self.cursor, self.beat_now().map_or("", |part| part.name));
-        let layouts = self.lesson?.retellings().layout_cues;
+        let layouts = self.lesson?.story()?.layout_cues();
         direction.cues.retain(|cue| layouts.contains(cue) || present.cues.contains(cue));
         Some(direction)
     }

@@ -17,7 +17,6 @@ use what_if::PartWriters;
 
 /// The session's functions in the chunk `narration`.
 pub(crate) struct Narration {
-    pub add_narrator: fn(&mut Trace),
     pub outside: fn(&dyn AnyLesson, &Link, &mut Trace) -> StoryPlace,
     pub experiment: fn(&dyn AnyLesson, &'static Preset, &Link, &mut Trace) -> StoryPlace,
     pub part_writers: PartWriters,
@@ -28,7 +27,6 @@ const NARRATION: Chunk<Narration> = chunk!(
     "narration",
     Narration,
     Narration {
-        add_narrator,
         outside,
         experiment,
         part_writers: PartWriters::ALL,

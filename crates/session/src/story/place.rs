@@ -42,7 +42,7 @@ pub(crate) struct ToldChapter {
     pub telling: Rc<Telling>,
     /// The link of that run, if the reader has changed it.
     pub changed_run: Option<Rc<Link>>,
-    /// The changes in that run, unless the chapter is static.
+    /// The changes in that run.
     pub edits: Option<Rc<Edits>>,
 }
 

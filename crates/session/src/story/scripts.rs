@@ -55,10 +55,7 @@ impl Session {
         match Origin::of(lesson, old) {
             Some(Origin::Chapter(index, part)) => {
                 let script = script_in(lesson, (index, part), old);
-                let is_separable = lesson.story().is_some();
-                let script = script
-                    .filter(|it| it.skips == old.skips && (is_separable || it.acts == old.acts));
-                if let Some(script) = script {
+                if let Some(script) = script.filter(|it| it.skips == old.skips) {
                     return Some(((index, part), script));
                 }
             }

@@ -32,15 +32,11 @@ pub fn scripted(lesson: &dyn AnyLesson, place: Place, values: &Values) -> Vec<Li
 
 /// Like [`scripted`], but keeps the interventions that do not apply under `values`.
 pub fn as_written(lesson: &dyn AnyLesson, (index, part): Place, values: &Values) -> Vec<Link> {
-    let Some(own) = own_link(lesson, (index, part)) else { return Vec::new() };
-    let scripts = match (lesson.story(), part) {
-        (Some(story), _) => {
-            let further = part.map(|part| story.chapters()[index].parts[part].id);
-            [story.scripts((index, further), values), vec![None]].concat()
-        }
-        (None, Some(_)) => vec![None],
-        (None, None) => vec![lesson.chapter_script(index, values)],
+    let Some((own, story)) = own_link(lesson, (index, part)).zip(lesson.story()) else {
+        return Vec::new();
     };
+    let further = part.map(|part| story.chapters()[index].parts[part].id);
+    let scripts = [story.scripts((index, further), values), vec![None]].concat();
     let with_script = |script: Option<String>| {
         let Some(script) = script else { return own.clone() };
         let Link { acts, skips, .. } = Link::parse(&format!("{}?{script}", own.pattern));
@@ -58,7 +54,7 @@ pub fn script_in(lesson: &dyn AnyLesson, place: Place, link: &Link) -> Option<Li
 }
 
 /// Returns `scripted` with the settings `names` as `link` has them, and those that moved with them.
-pub fn with_settings_of(
+pub(super) fn with_settings_of(
     lesson: &dyn AnyLesson,
     names: &[&str],
     scripted: Link,

@@ -12,7 +12,6 @@ mod script_parts;
 
 use crate::edits::Edits;
 use crate::edits::scripts::Place;
-use crate::lesson::AnyLesson;
 use crate::lesson::algorithm::Rule;
 use crate::lesson::storyboard::{Chapter, Part};
 use crate::lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
@@ -40,7 +39,6 @@ impl PartWriters {
 
 struct Teller<'t> {
     story: &'t dyn AnyStory,
-    layout_cues: &'static [&'static str],
     trace: &'t Trace,
     edits: &'t Edits,
     /// The parts of the run without the reader's additions, if there are any.
@@ -48,29 +46,26 @@ struct Teller<'t> {
     writers: Option<PartWriters>,
 }
 
-/// Tells `trace`, a run with `edits`, as the chapter or the further run at `place`. Returns `None`
-/// if the pattern's chapters are static. Without `writers`, the result [lacks the parts about
-/// outcomes](Telling::lacks_outcomes).
+/// Tells `trace`, a run with `edits`, as the chapter or the further run at `place`. Without
+/// `writers`, the result [lacks the parts about outcomes](Telling::lacks_outcomes).
 pub fn tell(
-    lesson: &'static dyn AnyLesson,
+    story: &dyn AnyStory,
     place: Place,
     trace: &Trace,
     edits: &Edits,
     writers: Option<PartWriters>,
-) -> Option<Telling> {
-    let (story, storyboard) = (lesson.story()?, lesson.storyboard()?);
+) -> Telling {
     let (index, further) = place;
-    let chapter = &storyboard.chapters[index];
+    let chapter = &story.chapters()[index];
     let written = chapter.parts;
     let function = (index, further.map(|part| written[part].id));
     let mut telling = story.tell(function, trace);
     telling.has_what_if = edits.has_what_if();
     if !telling.fits || edits.baseline.is_some() {
         telling.lacks_outcomes = writers.is_none();
-        let layout_cues = lesson.retellings().layout_cues;
         let baseline = edits.baseline.as_ref().filter(|_| edits.onset() > 0);
         let usual = baseline.map(|it| story.tell(function, it).parts).unwrap_or_default();
-        let teller = Teller { story, layout_cues, trace, edits, usual_parts: &usual, writers };
+        let teller = Teller { story, trace, edits, usual_parts: &usual, writers };
         // A further run's function may give up after it has begun its last part.
         if let Some(part) = further.filter(|_| !telling.fits) {
             let id = written[chapter.last_of_run(part)].id;
@@ -92,7 +87,7 @@ pub fn tell(
         Some(part) => list_other_parts(&mut telling, chapter, part),
         None => list_offered_runs(&mut telling, chapter, &usual_offers(story, index, edits)),
     }
-    Some(telling)
+    telling
 }
 
 fn elsewhere(written: &[Part], index: usize) -> ToldPart {
@@ -256,6 +251,6 @@ impl Teller<'_> {
     }
 
     fn layout_of(&self, cues: &[&'static str]) -> &'static [&'static str] {
-        labels(cues.iter().filter(|cue| self.layout_cues.contains(cue)))
+        labels(cues.iter().filter(|cue| self.story.layout_cues().contains(cue)))
     }
 }

@@ -35,7 +35,7 @@ impl<L: Lesson> Further<L> {
     }
 
     /// Creates a further run without a place in the chapter's own run. It can be added to a
-    /// released chapter without moving a stored link.
+    /// chapter without moving a stored link.
     #[doc(hidden)]
     pub const fn unplaced(
         id: &'static str,

@@ -1,4 +1,4 @@
-//! Interns the texts that released types hold as `&'static str`.
+//! Interns the texts that a story's parts hold as `&'static str`.
 
 use std::cell::RefCell;
 use std::thread::LocalKey;

@@ -154,13 +154,16 @@ impl ToldPart {
             reason: label(reason),
         };
         Part {
+            id: self.id,
+            event: self.event,
+            title: self.title,
+            text: label(self.text),
             focus: self.focus,
             cues: self.cues,
             is_lasting: self.is_lasting,
             quiz: self.quiz.map(quiz),
             detail: label(self.detail),
             runs: self.runs.leak(),
-            ..Part::new(self.id, self.event, self.title, label(self.text))
         }
     }
 }

@@ -3,7 +3,6 @@
 use super::{
     ChangeOrder, Disturbance, Further, KeyMoment, Outcome, RuleOff, Run, Telling, ToldPart,
 };
-use crate::lesson::retelling::{Retellings, Retold};
 use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
 use crate::lesson::{Lesson, Params, Values};
 use crate::link::Link;
@@ -273,27 +272,6 @@ impl<L: Lesson> Story<L> {
         let last = chapter.last_of_run(chapter.parts.iter().position(|part| part.id == id)?);
         self.plots[index].further.iter().find(|further| further.id == chapter.parts[last].id)
     }
-
-    /// Answers the released [`Lesson::retellings`], by swapping whole texts.
-    pub(in crate::lesson) fn retellings(&self) -> Retellings {
-        let retell = |id: &str, trace: &Trace, event: u32| retell(L::story()?, id, trace, event);
-        Retellings { retell, self_placed: &[], layout_cues: self.layout_cues }
-    }
-}
-
-fn retell(story: &dyn AnyStory, id: &str, trace: &Trace, event: u32) -> Option<Retold> {
-    let mut chapters = story.chapters().iter().enumerate();
-    let (index, written) = chapters
-        .find_map(|(index, it)| Some((index, it.parts.iter().find(|part| part.id == id)?)))?;
-    let telling = story.tell((index, written.further_run("").map(|_| written.id)), trace);
-    let part = telling.parts.iter().find(|part| part.id == id && part.event == event)?;
-    let retold = Retold::new()
-        .swap_if(part.title != written.title, written.title, part.title)
-        .swap_if(part.text != written.text, written.text, &part.text)
-        .quiz_if(part.quiz == ToldPart::from(written).quiz)
-        .detail_if(part.detail == written.detail)
-        .cues_if(part.cues == written.cues);
-    Some(retold)
 }
 
 /// The index of a chapter, and the id of a part if its further run is meant.
@@ -315,6 +293,8 @@ pub trait AnyStory: Sync {
     fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)>;
     /// Returns the [noun](Story::nouns) for the node with this name, if it needs one.
     fn noun_of(&self, name: &str) -> Option<&'static str>;
+    /// Returns the cues that [only choose a layout](Story::layout_cues).
+    fn layout_cues(&self) -> &'static [&'static str];
     /// Returns the events that playback [fast-forwards](Story::fast_forwarding).
     fn repetitions(&self) -> &'static [Repetition];
     /// Returns the events that the [released actions](Story::released_fast_forwards) fast-forward.
@@ -358,6 +338,10 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn noun_of(&self, name: &str) -> Option<&'static str> {
         self.nouns.iter().find(|(own, _)| *own == name).map(|(_, noun)| *noun)
+    }
+
+    fn layout_cues(&self) -> Texts {
+        self.layout_cues
     }
 
     fn repetitions(&self) -> &'static [Repetition] {

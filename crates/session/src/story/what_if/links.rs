@@ -19,8 +19,7 @@ impl Session {
     /// Whether a fault stays in this run's story, and gets a **What if** card.
     #[doc(hidden)]
     pub fn keeps_faults(&self) -> bool {
-        let has_story = self.lesson.is_some_and(|lesson| lesson.story().is_some());
-        has_story && self.follows() && self.place.is_in_chapter()
+        self.follows() && self.place.is_in_chapter()
     }
 
     /// Whether `act` is a fault or a repair that stays in this run's story.

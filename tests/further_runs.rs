@@ -2,6 +2,7 @@
 //! leads into it and out of it.
 
 use crate::guide::facts::false_facts;
+use crate::scenes::scenes_on_the_way;
 use patternscope::draw::Room;
 use patternscope::lesson::storyboard::Chapter;
 use patternscope::lesson::telling::ToldPart;
@@ -9,6 +10,7 @@ use patternscope::link::Link;
 use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Session};
 use test_catalog::{catalog, is_example};
+use testing::page::{play_out, send};
 
 /// For each part of a built-in pattern that has a further run: its id, the
 /// [facts](crate::guide::facts) at the event of its picture, and the texts that the picture shows.
@@ -193,17 +195,19 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
         let mut session = by_next;
         assert!(session.playing && session.previous.is_none(), "{id}");
         assert_eq!(session.offered_runs(part), &part.runs[1..]);
+        let scenes = scenes_on_the_way(&session);
+        assert_eq!(scenes.len(), (case.event - session.cursor) as usize * Room::ALL.len(), "{id}");
+        for (event, scene) in scenes {
+            assert_eq!(scene.layout_problems(), [""; 0], "{id} at {event} ({:?})", scene.room);
+        }
         while session.playing {
             assert_eq!(session.page().number, case.index + 1, "{id}");
             assert_eq!(session.starts_over(), case.starts_its_run(), "{id}");
             assert_eq!(session.page().parts[0].name, id);
             assert_eq!(session.listed_stops().len(), case.chapter.parts.len());
-            for room in Room::ALL {
-                let problems = session.scene(room).expect("a scene").layout_problems();
-                assert_eq!(problems, [""; 0], "{} ({room:?})", session.link);
-            }
-            session = session.update(&catalog, Action::Tick);
+            session = send(&catalog, &session, Action::Tick);
         }
+        let session = play_out(&catalog, session);
         assert_eq!(session.cursor, case.event, "{id}");
         assert_eq!(session.place_in_story(), old_link.place_in_story(), "{id}");
         let first = session.link_to_part(case.chapter.parts[0].id).expect("a link");

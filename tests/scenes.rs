@@ -94,12 +94,26 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
     let mut stops = vec![open(chapter.link(pattern))];
     while stops.len() < chapter.parts.len() {
         let mut session = stops[stops.len() - 1].update(&catalog, Action::Onward);
-        while session.playing {
-            session = session.update(&catalog, Action::Tick);
+        // A second press skips the playback.
+        if session.playing {
+            session = session.update(&catalog, Action::Onward);
         }
         stops.push(session);
     }
     stops
+}
+
+/// Returns the scenes of each event from that of `playing` until its next stop, under the direction
+/// that the story gives them during playback.
+pub fn scenes_on_the_way(playing: &Session) -> Vec<(u32, Scene)> {
+    let (catalog, mut all) = (catalog(), Vec::new());
+    for event in playing.cursor..playing.next_stop() {
+        let there = playing.update(&catalog, Action::Go(event));
+        let direction = there.update(&catalog, Action::TogglePlay).direction();
+        let scene = |room| Some((event, stage::scene(&there.trace, event, room, &direction)?));
+        all.extend(Room::ALL.into_iter().filter_map(scene));
+    }
+    all
 }
 
 /// Whether `session` is at the run and the event that `part` is about.

@@ -12,7 +12,7 @@
 //! 1. `App` reads the address and passes the session, as an `Rc<Session>`, to the panels and to the
 //!    player. The player animates playback in a single animation frame loop.
 //! 2. The panels send back an `Action` for what the user does. The player sends a `Tick` action
-//!    whenever it reaches the next event.
+//!    whenever a clip has ended.
 //! 3. `App` applies each action with `Session::update` and writes the result to the address.
 #![cfg(target_arch = "wasm32")]
 

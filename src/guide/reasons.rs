@@ -137,11 +137,9 @@ mod tests {
         let link = explanation("partition").and_then(|it| it.runs().next()).expect("a run");
         let (catalog, opened) = (catalog(), open(&link));
         assert_eq!((opened.cursor, opened.complaints().count()), (0, 0));
-        let mut session = opened.update(&catalog, Action::TogglePlay);
+        let session = opened.update(&catalog, Action::TogglePlay);
         assert_eq!(session.update(&catalog, Action::Onward).cursor, 14);
-        while session.playing {
-            session = session.update(&catalog, Action::Tick);
-        }
+        let session = testing::page::play_out(&catalog, session);
         assert_eq!(session.cursor, 14);
         assert_eq!(open(&session.share().address()).guide_reason(), opened.guide_reason());
 

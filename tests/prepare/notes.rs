@@ -6,6 +6,7 @@ use patternscope::session::draft::Drafts;
 use patternscope::session::notes::{CHARS_MAX, NOTES_MAX};
 use patternscope::session::{Action, Session};
 use test_catalog::catalog;
+use testing::page::{play_out, send};
 
 fn events(session: &Session) -> Vec<u32> {
     session.notes().iter().map(|note| note.at).collect()
@@ -15,10 +16,7 @@ fn events(session: &Session) -> Vec<u32> {
 fn stops(mut session: Session) -> Vec<u32> {
     let (catalog, mut stops) = (catalog(), Vec::new());
     while session.cursor < session.trace.last() {
-        session = session.update(&catalog, Action::Onward);
-        while session.playing {
-            session = session.update(&catalog, Action::Tick);
-        }
+        session = play_out(&catalog, send(&catalog, &session, Action::Onward));
         stops.push(session.cursor);
     }
     stops

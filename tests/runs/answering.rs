@@ -4,16 +4,14 @@ use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::session::{Action, Guess, Session};
 use test_catalog::catalog;
+use testing::page::{play_out, send};
 
 /// Answers the open question, and waits until playback stops.
 fn answered(catalog: &Catalog, mut session: Session) -> Session {
     for action in session.answer_actions(0) {
-        session = session.update(catalog, action);
+        session = send(catalog, &session, action);
     }
-    while session.playing {
-        session = session.update(catalog, Action::Tick);
-    }
-    session
+    play_out(catalog, session)
 }
 
 /// Returns the session at each stop of `link` that has an open question.

@@ -1,11 +1,11 @@
 //! Checks what the story shows while **Next part** plays: the part that it leads to, unless that
 //! would give away an answer.
 
-use crate::scenes::Problems;
-use patternscope::draw::Room;
+use crate::scenes::{Problems, scenes_on_the_way};
 use patternscope::link::Link;
 use patternscope::session::{Action, Guess, Session};
 use test_catalog::catalog;
+use testing::page::{play_out, send};
 
 fn open(link: Link) -> Session {
     Session::open(&catalog(), link).unwrap()
@@ -15,15 +15,15 @@ fn texts(session: &Session) -> Vec<String> {
     session.page().parts.iter().map(|part| part.text.clone()).collect()
 }
 
-/// Presses Next. Returns the session at each event of the playback, and then on arrival.
+/// Presses Next. Returns the session at its start and in each clip on the way, and then at rest.
 fn play(start: &Session) -> (Vec<Session>, Session) {
     let (catalog, mut frames) = (catalog(), Vec::new());
     let mut session = start.update(&catalog, Action::Onward);
     while session.playing {
-        let next = session.update(&catalog, Action::Tick);
+        let next = send(&catalog, &session, Action::Tick);
         frames.push(std::mem::replace(&mut session, next));
     }
-    (frames, session)
+    (frames, play_out(&catalog, session))
 }
 
 #[test]
@@ -47,9 +47,9 @@ fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
                     assert_eq!(frame.part().unwrap().id, shown.part().unwrap().id, "{place}");
                     assert_eq!(frame.direction().focus, shown.direction().focus, "{place}");
                     assert_eq!(frame.page().question.map(|it| it.told.name), asking, "{place}");
-                    for scene in Room::ALL.into_iter().filter_map(|room| frame.scene(room)) {
-                        layout.check(&scene, &frame.trace, &place);
-                    }
+                }
+                for (event, scene) in frames.first().map(scenes_on_the_way).unwrap_or_default() {
+                    layout.check(&scene, &session.trace, &format!("{} at {event}", session.link));
                 }
                 announced += usize::from(asking.is_none() && !frames.is_empty());
                 held_back += usize::from(asking.is_some() && !frames.is_empty());
@@ -67,7 +67,8 @@ fn a_pause_keeps_the_coming_part_and_a_step_does_not() {
     for link in ["quorum?r=1&w=1&read_repair=off&seed=2", "quorum?seed=1&at=12"] {
         let start = open(Link::parse(link));
         let (frames, arrived) = play(&start);
-        let paused = frames[1].update(&catalog, Action::TogglePlay);
+        let midway = frames[0].update(&catalog, Action::Step(1)).update(&catalog, Action::Onward);
+        let paused = midway.update(&catalog, Action::TogglePlay);
         assert!(!paused.playing, "{link}");
         assert_eq!(texts(&paused), texts(&arrived), "{link}");
         assert_ne!(texts(&start), texts(&arrived), "{link}");

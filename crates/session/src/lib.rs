@@ -10,7 +10,6 @@
 //! of the other folders adds the methods for one job.
 
 mod acting;
-mod compat;
 #[doc(hidden)]
 pub mod evidence;
 mod inspection;
@@ -37,7 +36,6 @@ use crate::run::Trace;
 use crate::run::cut::Cut;
 use crate::run::digest::{self, DigestMatch};
 use crate::sim::sorted::SortedMap;
-use compat::pace::Pace;
 use course::exercise::Exercise;
 use std::rc::Rc;
 use story::place::StoryPlace;
@@ -179,7 +177,6 @@ pub struct Session {
     notes: Vec<Note>,
     answered: story::answers::Answers,
     complaints: Vec<Complaint>,
-    pace: Pace,
     pacing: playback::paced::Pacing,
     /// The pattern. An imported log has none.
     lesson: Option<&'static dyn AnyLesson>,
@@ -258,7 +255,6 @@ impl PartialEq for Session {
             notes: _,
             answered: _,
             complaints: _,
-            pace: _,
             lesson: _,
             storyboard: _,
             part_lines: _,

@@ -1,5 +1,5 @@
-//! Sends actions as the page does. `Session::update` alone keeps its released behavior, which has
-//! neither the page's pace nor the links that keep a fault in its chapter.
+//! Sends actions as the page does. `Session::update` alone has neither the page's pace nor the
+//! links that keep a fault in its chapter.
 
 use crate::draw::Room;
 use course::catalog::Catalog;
@@ -18,4 +18,12 @@ pub fn send(catalog: &Catalog, session: &Session, action: Action) -> Session {
 /// Like [`send`], in another window. These are the reducers of `page/src/app/history.rs`.
 pub fn send_in(viewing: Viewing, catalog: &Catalog, session: &Session, action: Action) -> Session {
     session.update_paced(catalog, action, viewing, Session::update_keeping_chapter)
+}
+
+/// Lets the playback of `session` run, as the page's player does, until it comes to rest.
+pub fn play_out(catalog: &Catalog, mut session: Session) -> Session {
+    while session.is_running() {
+        session = send(catalog, &session, session.action_after_clip());
+    }
+    session
 }

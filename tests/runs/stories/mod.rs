@@ -8,7 +8,6 @@ mod coincidences;
 mod cold_opening;
 mod design_choices;
 mod failure_detector;
-mod fast_forward;
 mod fate;
 mod federated_query;
 mod idempotency;

@@ -7,6 +7,7 @@ use patternscope::link::Link;
 use patternscope::session::progress::Progress;
 use patternscope::session::{Action, Guess, Session};
 use test_catalog::{catalog, has_quotas};
+use testing::page::{play_out, send};
 
 fn at(link: &str) -> Session {
     open(Link::parse(link))
@@ -20,11 +21,8 @@ fn id(session: &Session) -> &'static str {
     session.part().unwrap().id
 }
 
-fn arrived(mut session: Session) -> Session {
-    while session.playing {
-        session = after(&session, Action::Tick);
-    }
-    session
+fn arrived(session: Session) -> Session {
+    play_out(&catalog(), session)
 }
 
 fn next_part(session: &Session) -> Session {
@@ -94,7 +92,7 @@ fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
         assert_eq!((changed.page().number, end.page().number), (number, number), "{}", end.link);
         assert_eq!(end.origin_of(number - 1), part, "{}", end.link);
     }
-    let playing = after(&after(&at("failure-detector"), Action::Onward), Action::Tick);
+    let playing = after(&after(&at("failure-detector"), Action::Step(1)), Action::Onward);
     for phi in ["0.5", "3", "16"] {
         let changed = set(&playing, "phi", phi);
         assert_eq!((changed.page().number, changed.playing), (2, true), "φ = {phi}");
@@ -110,7 +108,7 @@ fn a_link_that_is_shared_in_mid_animation_opens_the_part_and_the_event_that_were
             assert_eq!((id(&opened), opened.cursor), (id(&playing), playing.cursor), "{start}");
             assert_eq!((opened.complaints().count(), opened.playing), (0, false), "{start}");
             assert_eq!(id(&next_part(&opened)), id(&playing), "{start}");
-            playing = after(&playing, Action::Tick);
+            playing = send(&catalog(), &playing, Action::Tick);
         }
     }
 }

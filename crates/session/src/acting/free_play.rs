@@ -77,10 +77,6 @@ impl Session {
             Action::TogglePlay | Action::Onward => {
                 Session { playing: !self.playing && !self.is_full(), ..self.clone() }
             }
-            Action::Tick if self.playing => {
-                let next = self.clone().with_cursor(self.cursor + 1);
-                Session { playing: next.cursor > self.cursor, ..next }
-            }
             Action::Beat(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
             Action::AddAct(text) => Session { cue: None, ..self.acted(catalog, clock, text) },
             _ => return None,

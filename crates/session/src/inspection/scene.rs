@@ -26,11 +26,7 @@ impl Session {
 
     fn recorded_scene(&self, room: Room) -> Option<Scene> {
         if !self.pacing.is_on {
-            let mut scene = stage::scene(&self.trace, self.cursor, room, &self.direction())?;
-            if self.is_fast_forwarding() {
-                scene.capsules.clear();
-            }
-            return Some(scene);
+            return stage::scene(&self.trace, self.cursor, room, &self.direction());
         }
         let planned = self.clip().and_then(|clip| clip.end()).filter(|scene| scene.room == room);
         if let Some(scene) = planned {

@@ -1,7 +1,6 @@
 //! The session for a run that was imported from a log ("Your own log"). It opens at the first
 //! event, and allows only actions that change the view.
 
-use crate::compat::pace::Pace;
 use crate::lesson::{About, Params, Study, Values};
 use crate::link::Link;
 use crate::run::Trace;
@@ -83,7 +82,6 @@ impl Session {
             notes: Vec::new(),
             answered: Default::default(),
             complaints: Vec::new(),
-            pace: Pace::of(&trace),
             trace,
             link,
         }

@@ -6,7 +6,6 @@ use super::canonical_link::canonical_link;
 use super::numbered_part::has_part;
 use super::page_names::is_page;
 use super::short_link;
-use crate::compat::pace::Pace;
 use crate::lesson::AnyLesson;
 use crate::lesson::telling::Telling;
 use crate::link::{Complaint, Link};
@@ -77,7 +76,6 @@ impl Session {
         let mut trace = catalog.run(&link)?;
         let digest = link.run.as_deref().filter(|_| trace.live().is_none());
         let shared = digest.map(|run| digest::compare(run, &trace));
-        let pace = Pace::of(&trace);
         let commands = lesson.commands(&values);
         let link = canonical_link(&params, &commands, &trace, link);
         let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
@@ -115,7 +113,7 @@ impl Session {
             playing: false,
             is_paused_midway: false,
             pacing: Default::default(),
-            speed: if trace.live().is_some() { 100 } else { pace.speed(&trace) },
+            speed: 100,
             selected: None,
             hovered: None,
             guesses: SortedMap::new(),
@@ -133,7 +131,6 @@ impl Session {
             notes: Vec::new(),
             answered: Default::default(),
             complaints: Vec::new(),
-            pace,
             lesson: Some(lesson),
             storyboard,
             part_lines: lesson.part_lines(),

@@ -97,8 +97,7 @@ impl Session {
     /// Returns the speed that a film starts with, which is normal unless the reader has chosen one.
     #[doc(hidden)]
     pub fn film_speed(&self) -> u16 {
-        let is_usual = self.live.is_none() && self.speed == self.usual_speed();
-        if is_usual || !SPEEDS.contains(&self.speed) { 100 } else { self.speed }
+        if SPEEDS.contains(&self.speed) { self.speed } else { 100 }
     }
 
     /// Returns this session at rest, without the reader's answers and the clock of free play.

@@ -81,7 +81,7 @@ impl Session {
         self
     }
 
-    pub(crate) fn played_to(mut self, next: u32) -> Session {
+    fn played_to(mut self, next: u32) -> Session {
         self = self.with_cursor(next).at_first_part();
         if self.cursor == self.trace.last()
             || self.follows() && self.stops_at(self.cursor)
@@ -92,19 +92,9 @@ impl Session {
         self
     }
 
-    /// Returns the speed for the run `next`: the user's choice if there is one, or else that run's
-    /// default.
+    /// Returns the speed for the run `next`. Free play's clock and recorded runs do not share one.
     pub(crate) fn speed_for(&self, next: &Session) -> u16 {
-        let chosen = match (self.live, next.live) {
-            (None, None) => self.speed != self.usual_speed(),
-            (before, after) => before.is_some() && after.is_some(),
-        };
-        if chosen { self.speed } else { next.speed }
-    }
-
-    /// Returns the speed unless the reader chooses one. A paced run shortens its ways instead.
-    fn usual_speed(&self) -> u16 {
-        if self.pacing.is_on && self.lesson.is_some() { 100 } else { self.pace.speed(&self.trace) }
+        if self.live.is_some() == next.live.is_some() { self.speed } else { next.speed }
     }
 
     /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the link

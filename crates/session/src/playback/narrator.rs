@@ -155,12 +155,6 @@ impl Session {
     /// Returns the label to show while playback fast-forwards.
     #[doc(hidden)]
     pub fn fast_forward_label(&self) -> Option<String> {
-        if !self.pacing.is_on {
-            return Some(match self.fast_forward()?.summary {
-                Some(summary) => format!("Fast forward: {summary}"),
-                None => "Fast forward to the next part".to_string(),
-            });
-        }
         let clip = self.clip().filter(|clip| clip.kind == Kind::FastForward)?;
         clip.subtitle.as_deref().map(str::to_string)
     }

@@ -3,7 +3,7 @@
 //! question.
 //!
 //! The page sends [`Session::action_after_clip`] whenever a clip has ended. `Session::update` alone
-//! keeps its released behavior, with one event for each step and tick.
+//! plays no clips, and steps through single events.
 
 use super::clip::{Clip, Kind};
 use super::displayed_run::{Cache, Viewing};
@@ -61,11 +61,7 @@ impl Session {
         if self.live.is_some() {
             return self;
         }
-        let has_usual_speed = self.speed == self.usual_speed();
         self.pacing.is_on = true;
-        if has_usual_speed {
-            self.speed = self.usual_speed();
-        }
         self.is_paused_midway |= !self.playing && self.is_between_parts();
         self
     }

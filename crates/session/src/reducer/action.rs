@@ -43,10 +43,9 @@ pub enum Action {
     TogglePlay,
     /// Play until the next story part. If already playing, jump there.
     Onward,
-    /// Advance to the next event during playback.
+    /// End the clip that is playing, and start the next. Only [`crate::Session::update_paced`]
+    /// plays clips.
     Tick,
-    /// Advance to the end of the events that playback is fast-forwarding.
-    Jump,
     /// Play at this speed, in percent.
     Speed(u16),
     /// Set or clear the selection.

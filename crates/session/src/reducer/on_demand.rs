@@ -106,7 +106,6 @@ impl Action {
                 | Action::TogglePlay
                 | Action::Onward
                 | Action::Tick
-                | Action::Jump
                 | Action::Speed(_)
                 | Action::Select(_)
                 | Action::Hover(_)

@@ -58,8 +58,6 @@ impl Session {
             Action::Onward if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
             Action::Onward if self.has_told_run() => self.clone().closed(),
             Action::Onward => self.clone().toggle_play(),
-            Action::Tick => self.clone().tick(),
-            Action::Jump => self.clone().jump(),
             Action::Speed(speed) => Session { speed, ..self.clone() },
             Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
             Action::Hover(hovered) => Session { hovered, ..self.clone() },
@@ -92,7 +90,9 @@ impl Session {
                 Session { shown_values, ..self.clone().with_showing(None) }
             }
             Action::ShowValues(shown_values) => Session { shown_values, ..self.clone() },
-            Action::Advance(_) | Action::Seek(_) | Action::Present(_) => self.clone(),
+            Action::Tick | Action::Advance(_) | Action::Seek(_) | Action::Present(_) => {
+                self.clone()
+            }
             Action::Cue(cue) => Session { cue: Some(cue), ..self.clone().with_selection(None) },
             Action::Open(link) => self.visited(catalog, catalog.normalize(*link)),
             _ => (on_demand::later().explore)(self, catalog, &action),

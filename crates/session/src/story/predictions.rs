@@ -184,6 +184,15 @@ mod tests {
         session
     }
 
+    /// Applies `action`. A tick ends a clip as in the page, and at a stop the picture settles.
+    fn navigated(catalog: &Catalog, session: &Session, action: Action) -> Session {
+        if action != Action::Tick {
+            return session.update(catalog, action);
+        }
+        let next = crate::tests::send(session, action);
+        if next.playing { next } else { next.at_rest() }
+    }
+
     /// A navigation method: its name, and a function that picks the next action.
     type Navigation = (&'static str, fn(&Session) -> Action);
 
@@ -206,7 +215,7 @@ mod tests {
                 let mut session = answered(catalog, open(catalog, link));
                 let guess_count = |session: &Session| session.guesses.iter().count();
                 while session.cursor < session.trace.last() {
-                    session = answered(catalog, session.update(catalog, next(&session)));
+                    session = answered(catalog, navigated(catalog, &session, next(&session)));
                     let shown = session.predictions();
                     let graded = shown.judged.iter().chain(&shown.now);
                     let graded = graded.filter(|question| question.verdict().is_some()).count();

@@ -1,7 +1,7 @@
 //! Tests of acting on a story, which branches off into free play, and of the playback around an
 //! intervention.
 
-use super::{after, open};
+use super::{after, open, play_out};
 use crate::link::Link;
 use crate::patterns::catalog;
 use crate::{Action, NodeId, Session, Time};
@@ -102,11 +102,9 @@ fn a_menu_holds_the_playback_of_a_story() {
 
 #[test]
 fn an_exercise_plays_an_intervention_until_its_result() {
-    let mut session = after("quorum?exercise=stale-read", &[Action::AddAct("read.B".into())]);
+    let session = after("quorum?exercise=stale-read", &[Action::AddAct("read.B".into())]);
     assert!(session.playing && session.awaits_result());
-    while session.playing {
-        session = session.update(&catalog(), Action::Tick);
-    }
+    let session = play_out(session);
     assert!(!session.awaits_result() && !session.is_before_result());
     assert!(!open("quorum?exercise=stale-read&do=40ms.read.B").awaits_result(), "a hand-in");
 }

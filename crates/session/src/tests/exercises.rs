@@ -119,12 +119,8 @@ fn notes_appear_at_their_events() {
     let at = |event| session.update(&catalog, Action::Go(event)).notes_now().to_vec();
     assert_eq!((at(3).len(), at(9)[0].text.as_str()), (0, "Why? +1"));
     // Playback stops at event 9, but not at the non-stopping note at event 4.
-    let mut playing =
-        session.update(&catalog, Action::Explore).update(&catalog, Action::TogglePlay);
-    while playing.playing {
-        playing = playing.update(&catalog, Action::Tick);
-    }
-    assert_eq!(playing.cursor, 9);
+    let playing = send(&send(&session, Action::Explore), Action::TogglePlay);
+    assert_eq!(play_out(playing).cursor, 9);
     let many = vec![Note { at: 1, text: "x".repeat(999), stops: true }; 99];
     let written = session.update(&catalog, Action::Notes(many));
     assert_eq!(written.notes().len(), NOTES_MAX);

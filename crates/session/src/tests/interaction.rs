@@ -187,9 +187,9 @@ fn free_play_asks_nothing_and_leads_back() {
     let mut free = [Action::Explore, crash, Action::TogglePlay]
         .into_iter()
         .fold(tour.clone(), |session, action| session.update(&catalog, action));
-    for _ in 0..=free.trace.last() {
+    while free.is_running() {
         assert!(free.question().is_none());
-        free = free.update(&catalog, Action::Tick);
+        free = send(&free, Action::Tick);
     }
     assert_eq!(free.cursor, free.trace.last(), "nothing stopped it");
     let back = free.update(&catalog, Action::BackToStory);

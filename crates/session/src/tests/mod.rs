@@ -28,6 +28,20 @@ fn after(text: &str, actions: &[Action]) -> Session {
     actions.iter().fold(first, |session, action| session.update(&catalog, action.clone()))
 }
 
+/// Applies `action` as the page does. The crate `testing` has another build of `Session`.
+pub(crate) fn send(session: &Session, action: Action) -> Session {
+    let viewing = Viewing { room: Some(draw::Room::Wide), ..Viewing::default() };
+    session.update_paced(&catalog(), action, viewing, Session::update_keeping_chapter)
+}
+
+/// Lets the playback of `session` run until it comes to rest.
+fn play_out(mut session: Session) -> Session {
+    while session.is_running() {
+        session = send(&session, session.action_after_clip());
+    }
+    session
+}
+
 #[test]
 fn an_unknown_pattern_leads_home_with_a_complaint() {
     match Route::open(&catalog(), Link::parse("#/nothing?n=3")) {
@@ -174,8 +188,8 @@ fn the_player_stops_at_story_parts_and_at_the_end() {
     let expected = session.stops().iter().filter(|stop| (1..last).contains(&stop.at)).count();
     let mut stops = 0;
     for _ in 0..2 * session.trace.last() {
-        session = session.update(&catalog, Action::Tick);
-        if !session.playing && session.cursor < session.trace.last() {
+        session = play_out(session);
+        if session.cursor < session.trace.last() {
             assert!(session.trace.beats.iter().any(|part| part.at == Some(session.cursor)));
             stops += 1;
             session = session.update(&catalog, Action::TogglePlay);
@@ -226,21 +240,4 @@ fn a_guarantee_does_not_reveal_its_final_verdict_early() {
     }
     let broken = end.trace.verdicts.iter().filter(|v| end.guarantee_status(v).sign == Sign::Broken);
     assert!(broken.count() > 0, "a stale read breaks something");
-}
-
-#[test]
-fn gaps_on_the_screen_are_bounded() {
-    let catalog = catalog();
-    let mut session = open("quorum?latency=yammer&workload=busy&timeout=2s");
-    for at in 0..session.trace.last().min(300) {
-        session = session.update(&catalog, Action::Go(at));
-        let has_part = session.trace.beats.iter().any(|part| part.at == Some(at));
-        let reads = !has_part && !session.trace.record(at).notes.is_empty();
-        let most = if reads { 4_200.0 } else { 1_200.0 };
-        assert!((120.0..=most).contains(&session.gap_ms()), "event {at}");
-        let free = session.update(&catalog, Action::Explore);
-        assert_eq!(free.gap_ms() < session.gap_ms(), reads, "event {at}: time to read");
-    }
-    let fast = session.update(&catalog, Action::Speed(400));
-    assert!(fast.gap_ms() < session.gap_ms());
 }

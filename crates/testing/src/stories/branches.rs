@@ -143,7 +143,7 @@ impl Subject {
         }
         let recorded = self.recorded();
         assert!(recorded == *text, "{} differs: run with UPDATE=1, and read it", path.display());
-        // `tests/runs/stories/fast_forward.rs` checks that playback reaches these labels.
+        // `tests/runs/stories/playback/narration.rs` checks that playback reaches these labels.
         let story = self.lesson().story().expect("a story");
         let mut labels: Vec<&str> = story.repetitions().iter().map(|(.., label)| *label).collect();
         // `tests/runs/stories/playback/ways.rs` checks that every further run shows its opening.

@@ -71,6 +71,11 @@ fn the_subtitles_of_every_chapter_are_golden_and_few_say_that_something_is_recei
                 }
             }
         }
+        for (id, _, label) in lesson.story().unwrap().repetitions() {
+            if !text.contains(&format!("Fast forward: {label}\n")) {
+                faults.push(format!("{} {id}: never fast-forwards", lesson.about().name));
+            }
+        }
         let name = format!("{}/subtitles.txt", lesson.about().name);
         faults.extend(golden::check(&name, &text).err());
         faults

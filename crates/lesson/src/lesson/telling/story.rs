@@ -123,7 +123,6 @@ pub struct Story<L: Lesson> {
     storyboard: Storyboard,
     layout_cues: Texts,
     repetitions: &'static [Repetition],
-    released_repetitions: Option<&'static [Repetition]>,
     key_moments: &'static [KeyMoment],
     change_order: ChangeOrder,
     chapters: OnceLock<Storyboard>,
@@ -156,7 +155,6 @@ impl<L: Lesson> Story<L> {
             storyboard,
             layout_cues: &[],
             repetitions: &[],
-            released_repetitions: None,
             key_moments: &[],
             change_order: ChangeOrder { causes: "", effects: "" },
             chapters: OnceLock::new(),
@@ -235,14 +233,6 @@ impl<L: Lesson> Story<L> {
         self
     }
 
-    /// Sets the events that the released `Action::Tick` fast-forwards, if those of
-    /// [`fast_forwarding`](Self::fast_forwarding) have changed since.
-    #[doc(hidden)]
-    pub const fn released_fast_forwards(mut self, repetitions: &'static [Repetition]) -> Self {
-        self.released_repetitions = Some(repetitions);
-        self
-    }
-
     /// Sets the parts whose pictures are built up in order.
     #[doc(hidden)]
     pub const fn key_moments(mut self, key_moments: &'static [KeyMoment]) -> Self {
@@ -297,8 +287,6 @@ pub trait AnyStory: Sync {
     fn layout_cues(&self) -> &'static [&'static str];
     /// Returns the events that playback [fast-forwards](Story::fast_forwarding).
     fn repetitions(&self) -> &'static [Repetition];
-    /// Returns the events that the [released actions](Story::released_fast_forwards) fast-forward.
-    fn released_repetitions(&self) -> &'static [Repetition];
     /// Returns the [key moments](Story::key_moments) of all chapters.
     fn all_key_moments(&self) -> &'static [KeyMoment];
     /// Returns the [order](Story::changing_in) in which the items of a move change.
@@ -346,10 +334,6 @@ impl<L: Lesson> AnyStory for Story<L> {
 
     fn repetitions(&self) -> &'static [Repetition] {
         self.repetitions
-    }
-
-    fn released_repetitions(&self) -> &'static [Repetition] {
-        self.released_repetitions.unwrap_or(self.repetitions)
     }
 
     fn all_key_moments(&self) -> &'static [KeyMoment] {

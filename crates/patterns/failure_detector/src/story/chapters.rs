@@ -61,11 +61,6 @@ pub(crate) static STORY: Story<FailureDetector> =
             ("no-right-threshold", 37..43, "Service 2 counts as dead, as before"),
             ("plan-for-false-alarms", 34..42, "the suspicion spreads"),
         ])
-        .released_fast_forwards(&[
-            ("learn-normal", 12..26, "the heartbeats keep coming"),
-            ("real-crash", 43..73, "the heartbeats keep coming"),
-            ("crash-and-pause", 4..29, "the heartbeats keep coming"),
-        ])
         .key_moments(KEY_MOMENTS)
         .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
         .layout_cues(&[CLOSE_UP, CURVE, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);

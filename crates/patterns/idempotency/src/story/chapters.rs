@@ -29,7 +29,6 @@ pub(crate) static STORY: Story<Idempotency> =
             ("keys-expire", 0..8, "Ana is charged, but her phone pauses"),
             ("keys-expire", 9..12, "the phone resumes and retries"),
         ])
-        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["still-running", "two-writes", "storm"]);
 

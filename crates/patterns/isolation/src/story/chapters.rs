@@ -37,6 +37,5 @@ pub(crate) static STORY: Story<Isolation> =
             ("locks-instead", 1..3, "Ana counts, and locks the rows"),
             ("new-rows", 1..10, "Ana locks the rows, and Ben waits"),
         ])
-        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["read-skew", "phantom", "deadlock"]);

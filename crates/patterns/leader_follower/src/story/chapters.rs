@@ -36,7 +36,6 @@ pub(crate) static STORY: Story<LeaderFollower> =
             ("second-copy", 8..22, "a follower takes over, and Ana reloads"),
             ("consistent-or-available", 0..5, "the leader still confirms Elm St"),
         ])
-        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["wait-for-all", "safe-failover", "stay-available"])
         .layout_cues(&[LOSS_AFTER_RELOAD, NO_POSITIONS]);

@@ -45,7 +45,6 @@ pub(crate) static STORY: Story<Lease> =
             ("worst-pause", 0..7, "Node A gets the lease"),
             ("others-move-on", 12..17, "Node B prepares a write"),
         ])
-        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["two-writers", "paused", "slow-clock"])
         .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);

@@ -22,7 +22,6 @@ pub(crate) static STORY: Story<MessageQueue> =
         .value_names(&[("after", "after work"), ("before", "before work")])
         .words(WORDS)
         .fast_forwarding(&[("bad-address", 58..74, "the packers poll and send heartbeats")])
-        .released_fast_forwards(&[("bad-address", 60..69, "the packers poll and send heartbeats")])
         .key_moments(KEY_MOMENTS)
         .suggested(&["commit-first", "third-packer", "no-keys"]);
 

@@ -31,7 +31,6 @@ pub(crate) static STORY: Story<Paxos> =
             ("with-backoff", 25..37, "a promise reports purple, so Mia's robot adopts it"),
             ("two-colors", 16..25, "B and C report no color, so Tom's purple is accepted"),
         ])
-        .released_fast_forwards(crate::compat::FAST_FORWARDS)
         .value_names(&[
             ("protocol=paxos", "Paxos"),
             ("protocol=latest", "latest color wins"),

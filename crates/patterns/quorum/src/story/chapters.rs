@@ -55,7 +55,6 @@ pub(crate) static STORY: Story<Quorum> =
             ("disappears-again", 28..36, "a second read begins"),
             ("write-back-first", 43..65, "the second read writes back too"),
         ])
-        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .suggested(&["add-at-once", "three-down", "new-then-old"])
         .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

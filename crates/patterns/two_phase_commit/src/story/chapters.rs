@@ -25,7 +25,6 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
             ("abort", 12..20, "more questions are lost"),
             ("remedies", 2..15, "the coordinator crashes, as before"),
         ])
-        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .changing_in(CHANGE_ORDER)
         .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);

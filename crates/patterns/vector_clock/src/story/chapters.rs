@@ -30,7 +30,6 @@ pub(crate) static STORY: Story<VectorClocks> =
         ])
         .words(WORDS)
         .fast_forwarding(&[("safe-merge", 0..6, "the same three likes, and the same syncs")])
-        .released_fast_forwards(&[])
         .key_moments(KEY_MOMENTS)
         .changing_in(CHANGE_ORDER)
         .suggested(&["add", "split", "reply-waits"]);

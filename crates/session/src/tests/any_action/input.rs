@@ -36,7 +36,7 @@ impl Input<'_> {
             Go(self.event()),
             Step(self.offset()),
             Beat(self.offset()),
-            Home, End, TogglePlay, Onward, Tick, Jump,
+            Home, End, TogglePlay, Onward, Tick,
             Speed(self.any(&[0, 25, 100, u16::MAX])),
             Select(self.maybe(Self::target)),
             Hover(self.maybe(Self::target)),

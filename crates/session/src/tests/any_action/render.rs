@@ -50,7 +50,7 @@ fn story(session: &Session) {
     let _ =
         (session.before_chapter(), session.own_settings_note(), session.has_next_part_elsewhere());
     let _ = (session.change(), session.own_settings());
-    let _ = (session.experiment_result(), session.attempt(), session.hint(), session.gap_ms());
+    let _ = (session.experiment_result(), session.attempt(), session.hint(), session.clip_ms());
     let _ = (session.shown_handler(), session.handler_heading(), session.share());
     let _ = (session.feed(30), session.news(), session.previous_stop());
     for verdict in &session.trace.verdicts {

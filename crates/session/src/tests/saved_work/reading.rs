@@ -4,6 +4,7 @@
 use super::Memory;
 use crate::link::Link;
 use crate::patterns::catalog;
+use crate::tests::send;
 use crate::{Action, Session};
 use course::worksheet::{Item, Kind, Sheet};
 use saved_work::ownership::Tab;
@@ -44,7 +45,7 @@ impl Reader {
 
     /// Applies `action`, checks that the item is still assigned, and saves any answer.
     fn act(&mut self, action: Action) {
-        self.session = self.session.update(&catalog(), action);
+        self.session = send(&self.session, action);
         let Reader { tab, sheet, session, at } = &*self;
         let opened = tab.position().and_then(|(_, item)| item);
         assert_eq!(session.worksheet_item(sheet, STUDENT, opened), Some(*at), "{}", session.link);
@@ -62,7 +63,7 @@ impl Reader {
     /// Presses **Next part**, and lets the run play to its next stop.
     fn next_part(&mut self) {
         self.act(Action::Onward);
-        while self.session.playing {
+        while self.session.is_running() {
             self.act(Action::Tick);
         }
     }

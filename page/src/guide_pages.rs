@@ -61,7 +61,7 @@ pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) ->
         Some(Page::Log) => {
             html! { <Lazy key="log" view={LazyView::Log(context.clone(), link.clone())} /> }
         }
-        Some(Page::WORKSHEET) => {
+        Some(Page::Worksheet) => {
             let lazy_view = LazyView::Worksheet(context.clone(), View::Page(link.clone()));
             html! { <Lazy key="worksheet" view={lazy_view} /> }
         }
@@ -106,7 +106,7 @@ pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
     let Some(page) = page else { return html! { <Home ..context.clone() /> } };
     match page {
         Page::Interview => html! { <Practice context={context.clone()} link={link.clone()} /> },
-        Page::CHALLENGES => html! { <Ladder /> },
+        Page::Challenges => html! { <Ladder /> },
         Page::Exercises => html! { <AllExercises /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();

@@ -137,9 +137,9 @@ pub(super) fn home_card(standings: &Standings) -> Markup {
     html! {
         section.answers data-width="1" {
             h2 { "Can you build one?" }
-            a.entry href=(UrlContext::Lab.page(Page::CHALLENGES.name())) data-test="challenges" {
+            a.entry href=(UrlContext::Lab.page(Page::Challenges.name())) data-test="challenges" {
                 span.poster { (snippet()) }
-                strong { (Page::CHALLENGES.title()) }
+                strong { (Page::Challenges.title()) }
                 span.hook { "Write a server in JavaScript, and see if it survives 1,000 runs." }
                 span.standing { (standings.pips()) span { (standings.summary()) } }
             }
@@ -150,7 +150,7 @@ pub(super) fn home_card(standings: &Standings) -> Markup {
 /// Renders every challenge with its summary, for the static page.
 pub(super) fn list(context: UrlContext) -> Markup {
     html! {
-        p.lead { (Page::CHALLENGES.description()) }
+        p.lead { (Page::Challenges.description()) }
         @for (heading, cards) in groups() {
             section.card.questions {
                 h2 { (heading) }

@@ -21,25 +21,20 @@ pub enum Page {
     Log,
     /// The glossary.
     Glossary,
-    /// The page with this id: a comparison, [`Page::WORKSHEET`], the list of challenges, or a
-    /// lesson that is not a pattern.
+    /// The worksheet builder, which also opens worksheets and their hand-ins.
+    Worksheet,
+    /// The list of the challenges of "Write it yourself".
+    Challenges,
+    /// The page with this id: a comparison, or a lesson that is not a pattern.
     Comparison(&'static str),
 }
 
 impl Page {
-    /// The worksheet builder, which also opens worksheets and their hand-ins. This is a constant,
-    /// because a new variant would break programs that match on this released enum.
-    pub const WORKSHEET: Page = Page::Comparison(crate::worksheet::NAME);
-
-    /// The list of the challenges of "Write it yourself".
-    #[doc(hidden)]
-    pub const CHALLENGES: Page = Page::Comparison(page_names::CHALLENGES);
-
     /// Returns every page, in display order.
     pub fn all() -> Vec<Page> {
         let others = [Page::Which, Page::Interview, Page::Exercises, Page::Mark];
-        let others = others.into_iter().chain([Page::WORKSHEET, Page::Log, Page::Glossary]);
-        let others = others.chain([Page::CHALLENGES]);
+        let others = others.into_iter().chain([Page::Worksheet, Page::Log, Page::Glossary]);
+        let others = others.chain([Page::Challenges]);
         let ids = COMPARISON_IDS.iter().chain(text_lessons::NAMES);
         others.chain(ids.map(|id| Page::Comparison(id))).collect()
     }
@@ -58,6 +53,8 @@ impl Page {
             Page::Mark => page_names::MARK,
             Page::Log => crate::run::imported::NAME,
             Page::Glossary => page_names::GLOSSARY,
+            Page::Worksheet => crate::worksheet::NAME,
+            Page::Challenges => page_names::CHALLENGES,
             Page::Comparison(id) => id,
         }
     }
@@ -69,8 +66,8 @@ impl Page {
             Page::Interview => "Practice for an interview",
             Page::Exercises => "Exercises",
             Page::Mark => "Mark hand-ins",
-            Page::WORKSHEET => "Build a worksheet",
-            Page::CHALLENGES => "Write it yourself",
+            Page::Worksheet => "Build a worksheet",
+            Page::Challenges => "Write it yourself",
             Page::Log => "Open your own log",
             Page::Glossary => "Glossary",
             Page::Comparison(id) => {
@@ -102,11 +99,11 @@ impl Page {
                 "Paste the links that your students sent you. Each run is replayed, and you get \
                  one row per student for your gradebook. The list never leaves your browser."
             }
-            Page::WORKSHEET => {
+            Page::Worksheet => {
                 "Put chapters, runs, exercises and your own questions into one link. Students work \
                  through it in their browser and hand in once."
             }
-            Page::CHALLENGES => {
+            Page::Challenges => {
                 "Write a server in JavaScript. The lab tests it in 1,000 runs with faults and \
                  shows you what breaks."
             }

@@ -23,12 +23,12 @@ pub fn page(page: Page, catalog: &Catalog, context: UrlContext) -> Markup {
                 Page::Which => { (pattern_chooser(context)) }
                 Page::Interview => { (interview(catalog, context)) }
                 Page::Exercises => { (exercises(catalog, context)) }
-                Page::Mark | Page::WORKSHEET | Page::Log => {
+                Page::Mark | Page::Worksheet | Page::Log => {
                     p.lead { (page.description()) }
                     p { a.button.primary href=(context.run(page.name())) { (page.title()) } }
                 }
                 Page::Glossary => { (glossary(context)) }
-                Page::CHALLENGES => { (challenges::list(context)) }
+                Page::Challenges => { (challenges::list(context)) }
                 Page::Comparison(id) if text_lessons::NAMES.contains(&id) => {
                     p.lead { (page.description()) }
                     p { a.button.primary href=(context.run(id)) { "Play the lesson" } }
@@ -92,7 +92,7 @@ fn exercises(catalog: &Catalog, context: UrlContext) -> Markup {
     html! {
         p.lead { (Page::Exercises.description()) }
         p {
-            a href=(context.page(Page::CHALLENGES.name())) { (Page::CHALLENGES.title()) }
+            a href=(context.page(Page::Challenges.name())) { (Page::Challenges.title()) }
             ": program a server in JavaScript, and the lab tests it with faults."
         }
         @for entry in entries() {

@@ -250,7 +250,7 @@ fn break_it() -> Entry {
 fn challenge(card: &Card) -> Entry {
     let task = task(card.name).map_or("", |task| task.text).replace('`', "");
     Entry {
-        place: Page::CHALLENGES.title().to_string(),
+        place: Page::Challenges.title().to_string(),
         passages: vec![card.summary.to_string(), task],
         ..Entry::new("challenge", card.title, &super::challenges::link(card))
     }

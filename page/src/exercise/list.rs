@@ -46,7 +46,7 @@ fn for_a_course(panel: &Panel) -> Html {
         <details class="assign">
             <summary data-test="course-links">{ "For a course" }</summary>
             <ul class="links">
-                <li>{ page_link(Page::WORKSHEET) }</li>
+                <li>{ page_link(Page::Worksheet) }</li>
                 <li><a href={href(&offered_links::grading(&panel.session))} data-test="to-marking">
                     { Page::Mark.title() }
                 </a></li>
@@ -59,7 +59,7 @@ fn for_a_course(panel: &Panel) -> Html {
 
 fn to_challenges() -> Html {
     html! {
-        <p class="to-challenges" data-test="to-challenges">{ page_link(Page::CHALLENGES) }
+        <p class="to-challenges" data-test="to-challenges">{ page_link(Page::Challenges) }
             { ": program a server in JavaScript, and the lab tests it with faults." }</p>
     }
 }
@@ -131,7 +131,7 @@ pub fn AllExercises() -> Html {
                 <h1>{ Page::Exercises.title() }</h1>
                 <p class="lead">{ Page::Exercises.description() }</p>
                 { to_challenges() }
-                <p data-test="for-a-course">{ "For a course: " }{ page_link(Page::WORKSHEET) }
+                <p data-test="for-a-course">{ "For a course: " }{ page_link(Page::Worksheet) }
                     { " · " }{ page_link(Page::Mark) }</p>
                 <p class="soft">{ format!("{done} of {count} solved") }</p>
                 <div class="problems">

@@ -26,14 +26,14 @@ pub fn invitation(pattern: &str) -> Html {
         <section class="invitation" data-test="invitation">
             { snippet_of(card).map(|code| raw(code.into_string())) }
             <div>
-                <p class="eyebrow">{ Page::CHALLENGES.title() }</p>
+                <p class="eyebrow">{ Page::Challenges.title() }</p>
                 <h2>{ card.invitation }</h2>
                 <p>{ card.summary }{ " The lab tests your code in 1,000 runs with faults." }</p>
             </div>
             <nav aria-label="Challenges">
                 { open_button(card, format!("{verb} “{}”", card.title)) }
                 { for others.map(|it| html! { <a href={href(it)}>{ it.title }</a> }) }
-                <a href={UrlContext::Lab.page(Page::CHALLENGES.name())}>
+                <a href={UrlContext::Lab.page(Page::Challenges.name())}>
                     { format!("All {} challenges", CARDS.len()) }
                 </a>
             </nav>

@@ -57,8 +57,8 @@ pub fn Ladder() -> Html {
     html! {
         <main class="ladder" data-test="ladder">
             <div class="ladder-top">
-                <h1>{ Page::CHALLENGES.title() }</h1>
-                <p>{ Page::CHALLENGES.description() }</p>
+                <h1>{ Page::Challenges.title() }</h1>
+                <p>{ Page::Challenges.description() }</p>
                 <div class="ladder-count" data-test="passed">
                     <b>{ standings.summary() }</b>{ raw(standings.pips().into_string()) }
                 </div>

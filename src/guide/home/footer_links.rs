@@ -68,8 +68,8 @@ fn teachers_features() -> [Feature; 4] {
             test_id: "to-present",
         },
         Feature {
-            link: Link::of(Page::WORKSHEET.name()),
-            title: Page::WORKSHEET.title(),
+            link: Link::of(Page::Worksheet.name()),
+            title: Page::Worksheet.title(),
             text: "Put chapters, exercises and your own questions into one link.".to_string(),
             icon: "M-7-9H7V9H-7zM-3-4H3M-3 0H3M-3 4H1",
             test_id: "to-worksheet",

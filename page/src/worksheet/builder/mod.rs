@@ -75,7 +75,7 @@ impl Component for Builder {
     type Properties = AppContext;
 
     fn create(ctx: &Context<Self>) -> Builder {
-        set_title(&format!("{} · patternscope", Page::WORKSHEET.title()));
+        set_title(&format!("{} · patternscope", Page::Worksheet.title()));
         tab().open_builder();
         Builder {
             sheet: tab().builder_draft(),
@@ -132,8 +132,8 @@ impl Component for Builder {
         let row = |at: usize| item::row(self, at, &problems, &send);
         html! {
             <article class="guide worksheet builder" data-test="builder">
-                <h1>{ Page::WORKSHEET.title() }</h1>
-                <p class="lead">{ Page::WORKSHEET.description() }</p>
+                <h1>{ Page::Worksheet.title() }</h1>
+                <p class="lead">{ Page::Worksheet.description() }</p>
                 { unreadable_warning(&send) }
                 { storage_warning("Save the file before you close this tab.") }
                 <div class="columns">

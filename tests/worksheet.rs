@@ -7,7 +7,7 @@ use patternscope::link::{Link, encode};
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::Session;
 use patternscope::worksheet::limits::{FILE_MAX, ITEMS_MAX, TEXT_MAX};
-use patternscope::worksheet::{Answer, Item, Kind, Sheet, Submission, Worksheet};
+use patternscope::worksheet::{Answer, Item, Kind, Submission, Worksheet};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -217,7 +217,7 @@ fn limits_are_inclusive_and_a_draft_over_them_is_kept() {
     assert_eq!(reads(&with(ITEMS_MAX, "é".repeat(TEXT_MAX))), [false; 2]);
     let long = with(1, "é".repeat(TEXT_MAX + 1));
     assert_eq!(reads(&long), [false; 2]);
-    assert_eq!(Sheet::from_draft(&long.to_file()).as_deref(), Ok(&long));
+    assert_eq!(Worksheet::from_draft(&long.to_file()).as_ref(), Ok(&long));
     assert!(Worksheet::from_file(&format!("{FILE}{}", "\n".repeat(FILE_MAX))).is_err());
 
     let mut work = submission();
@@ -274,58 +274,27 @@ fn the_id_label_is_in_the_file_and_the_link_but_not_in_the_fingerprint() {
 
 #[test]
 fn being_assessed_is_in_the_file_and_under_the_checksum_but_not_in_the_fingerprint() {
-    let with = |line: &str| Sheet::from_file(&FILE.replace("title Week 3", line));
+    let with = |line: &str| Worksheet::from_file(&FILE.replace("title Week 3", line));
     let assessed = with("Assessed:\ntitle Week 3").expect("a worksheet");
-    assert!(assessed.is_assessed() && assessed.without_keys().is_assessed());
-    assert_eq!(*assessed, sheet());
+    assert!(assessed.is_assessed && assessed.without_keys().is_assessed);
+    assert_eq!(assessed, Worksheet { is_assessed: true, ..sheet() });
     assert_eq!(assessed.fingerprint(), sheet().fingerprint());
-    assert_eq!(Sheet::from_file(&assessed.to_file()).as_ref(), Ok(&assessed));
-    assert_eq!(Sheet::from_link(&assessed.to_link()), Ok(assessed.without_keys()));
+    assert_eq!(Worksheet::from_file(&assessed.to_file()).as_ref(), Ok(&assessed));
+    assert_eq!(Worksheet::from_link(&assessed.to_link()), Ok(assessed.without_keys()));
     assert_eq!(assessed.to_file().replace("assessed yes\n", ""), sheet().to_file());
-    assert!(Sheet::from_link(&assessed.to_link().replace("&assessed=yes", "")).is_err());
-    assert_eq!(with("title Week 3\nassessed no"), Sheet::from_file(FILE));
+    assert!(Worksheet::from_link(&assessed.to_link().replace("&assessed=yes", "")).is_err());
+    assert_eq!(with("title Week 3\nassessed no"), Worksheet::from_file(FILE));
     assert!(with("title Week 3\nassessed maybe").is_err());
-    assert!(Sheet::from_file(&format!("{FILE}assessed yes")).is_err());
-}
-
-/// The first line of the introduction of an assessed `Worksheet`.
-const NOTICE: &str =
-    "This worksheet is assessed, so its exercises and challenges give no hints or explanations.";
-
-fn with_intro(intro: &str) -> Sheet {
-    let mut sheet = Sheet::from_file(FILE).expect("a valid file");
-    sheet.intro = intro.to_string();
-    sheet
-}
-
-#[test]
-fn the_released_type_keeps_a_worksheet_assessed() {
-    let longest = "x".repeat(TEXT_MAX);
-    for (own, intro) in [("", NOTICE.to_string()), (&longest, format!("{NOTICE}\n{longest}"))] {
-        let mut assessed = with_intro(own);
-        assessed.toggle_assessed();
-        let released = Worksheet::from_file(&assessed.to_file()).expect("a valid file");
-        assert_eq!(released.intro, intro);
-        assert_eq!(released.problems(), []);
-        assert_eq!(released.to_file(), assessed.to_file());
-        assert_eq!(released.to_link(), assessed.to_link());
-        assert_eq!(Worksheet::from_link(&assessed.to_link()), Ok(released.without_keys()));
-        assessed.toggle_assessed();
-        assert_eq!(assessed, with_intro(own));
-    }
+    assert!(Worksheet::from_file(&format!("{FILE}assessed yes")).is_err());
 }
 
 #[test]
 fn the_introduction_does_not_decide_whether_a_sheet_is_assessed() {
-    for intro in [NOTICE.to_string(), format!("{NOTICE}\nGood luck.")] {
-        let mut sheet = with_intro(&intro);
+    for intro in ["", "This worksheet is assessed.\nGood luck.", &"x".repeat(TEXT_MAX)] {
         for is_assessed in [false, true] {
-            let sent = Sheet::from_link(&sheet.to_link()).expect("a valid link");
-            assert_eq!((sent.is_assessed(), &sent.intro), (is_assessed, &intro));
-            assert_eq!(Sheet::from_file(&sheet.to_file()).as_ref(), Ok(&sheet));
-            let released = Worksheet::from_file(&sheet.to_file()).expect("a valid file");
-            assert_eq!(released.intro, intro);
-            sheet.toggle_assessed();
+            let sheet = Worksheet { intro: intro.to_string(), is_assessed, ..sheet() };
+            assert_eq!(Worksheet::from_link(&sheet.to_link()), Ok(sheet.without_keys()));
+            assert_eq!(Worksheet::from_file(&sheet.to_file()), Ok(sheet));
         }
     }
 }

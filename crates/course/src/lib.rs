@@ -4,7 +4,6 @@
 pub mod catalog;
 #[doc(hidden)]
 pub mod challenge;
-mod compat;
 pub mod exercise;
 #[doc(hidden)]
 pub mod unknown_fields;

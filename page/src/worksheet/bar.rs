@@ -15,7 +15,7 @@ use challenges::check::Version;
 use patternscope::guide::text_lessons::worksheet::shown_title;
 use patternscope::link::Link;
 use patternscope::session::ownership::{Recorded, lab_link};
-use patternscope::worksheet::{Sheet, Submission};
+use patternscope::worksheet::{Submission, Worksheet};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +28,7 @@ pub struct Props {
 /// only when the run changes.
 pub struct Bar {
     /// `None` if the browser's storage was cleared.
-    sheet: Option<Sheet>,
+    sheet: Option<Worksheet>,
     /// The worksheet's `href`.
     worksheet_href: String,
     /// The work of this tab's student, unless the tab has left the worksheet or has no student.
@@ -84,7 +84,7 @@ impl Component for Bar {
         }
         // Decide whether the item may have just been finished. Moving the cursor cannot solve an
         // exercise. It can only finish an item that is to be watched to its end.
-        let is_unread = |(sheet, at): (&Sheet, usize)| {
+        let is_unread = |(sheet, at): (&Worksheet, usize)| {
             let is_blank = self.work.as_ref().is_some_and(|work| work.answers[at].is_blank());
             !sheet.items[at].kind.is_graded() && is_blank
         };
@@ -200,7 +200,7 @@ impl Bar {
     }
 
     /// Returns the worksheet, the student's work and the index of the current item.
-    fn item(&self) -> Option<(&Sheet, &Submission, usize)> {
+    fn item(&self) -> Option<(&Worksheet, &Submission, usize)> {
         Some((self.sheet.as_ref()?, self.work.as_ref()?, self.shown?))
     }
 

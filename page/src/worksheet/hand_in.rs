@@ -11,14 +11,14 @@ use crate::browser::{find, focus};
 use crate::save::save_text;
 use crate::storage_warning::STORAGE_WARNING;
 use patternscope::session::ownership::PracticeCode;
-use patternscope::worksheet::{Sheet, Submission};
+use patternscope::worksheet::{Submission, Worksheet};
 use std::rc::Rc;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub sheet: Rc<Sheet>,
+    pub sheet: Rc<Worksheet>,
     pub submission: Submission,
     /// The indices of the challenges for which the browser has practice code.
     pub practiced: Vec<usize>,
@@ -98,7 +98,11 @@ fn reveal_delete() {
 }
 
 /// The checkbox that makes "Delete my answers" remove practice code too.
-fn practice_choice(sheet: &Sheet, items: &[usize], choice: &UseStateHandle<PracticeCode>) -> Html {
+fn practice_choice(
+    sheet: &Worksheet,
+    items: &[usize],
+    choice: &UseStateHandle<PracticeCode>,
+) -> Html {
     let titles: Vec<String> =
         items.iter().map(|at| format!("“{}”", sheet.items[*at].title)).collect();
     let is_checked = **choice == PracticeCode::Delete;
@@ -113,7 +117,7 @@ fn practice_choice(sheet: &Sheet, items: &[usize], choice: &UseStateHandle<Pract
     }
 }
 
-fn unanswered_items(sheet: &Sheet, submission: &Submission) -> Html {
+fn unanswered_items(sheet: &Worksheet, submission: &Submission) -> Html {
     let unanswered: Vec<usize> =
         (0..sheet.items.len()).filter(|at| !submission.has_answered(sheet, *at)).collect();
     if unanswered.is_empty() {

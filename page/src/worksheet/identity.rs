@@ -4,7 +4,7 @@
 use super::controls::{sentence, text_field};
 use crate::browser::focus;
 use crate::owner::tab;
-use patternscope::worksheet::{Item, Sheet, Submission};
+use patternscope::worksheet::{Item, Submission, Worksheet};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ const NAME_FIELD: &str = "[data-test=student-name]";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub sheet: Rc<Sheet>,
+    pub sheet: Rc<Worksheet>,
     /// The work of this tab's student, once there is one.
     pub work: Option<Submission>,
     pub set_name: Callback<String>,

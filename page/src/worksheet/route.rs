@@ -5,7 +5,7 @@ use super::{builder, controls, review, student};
 use crate::browser::hash;
 use crate::context::AppContext;
 use patternscope::link::Link;
-use patternscope::worksheet::{Sheet, Submission, Worksheet};
+use patternscope::worksheet::{Submission, Worksheet};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ pub(super) fn Route(RouteProps { context, link }: &RouteProps) -> Html {
     let shown = if Submission::is_link(key) {
         Submission::from_link(key).map(|submission| html! { <review::Review {key} {submission} /> })
     } else if Worksheet::is_link(key) || link.param("v").is_some() {
-        Sheet::from_link(key)
+        Worksheet::from_link(key)
             .map(|sheet| html! { <student::Student {key} sheet={Rc::new(sheet)} /> })
     } else {
         Ok(html! { <builder::Builder ..context.clone() /> })

@@ -15,13 +15,13 @@ use patternscope::guide::text_lessons::worksheet::{shown_title, unknown_target};
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::ownership::{PracticeCode, lab_link};
 use patternscope::worksheet::limits::TEXT_MAX;
-use patternscope::worksheet::{Answer, Item, Kind, NAME, Sheet, Submission};
+use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission, Worksheet};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub sheet: Rc<Sheet>,
+    pub sheet: Rc<Worksheet>,
 }
 
 pub enum Msg {
@@ -122,7 +122,7 @@ impl Component for Student {
                 }
                 <h1 dir="auto">{ &sheet.title }</h1>
                 { user_text(&sheet.intro) }
-                if sheet.is_assessed() {
+                if sheet.is_assessed {
                     <p class="notice assessed" data-test="assessed">{ "This worksheet is assessed, \
                         so its exercises and challenges give no hints or explanations." }</p>
                 }
@@ -147,7 +147,7 @@ impl Component for Student {
 }
 
 impl Student {
-    fn reload(&mut self, sheet: &Sheet) {
+    fn reload(&mut self, sheet: &Worksheet) {
         let saved = tab().submission(sheet);
         if saved.as_ref().map(Submission::to_link) != self.work.as_ref().map(Submission::to_link) {
             self.work = saved;

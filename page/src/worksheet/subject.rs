@@ -7,7 +7,7 @@ use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::session::code_grading::challenge_name;
-use patternscope::worksheet::{Answer, Item, Sheet};
+use patternscope::worksheet::{Answer, Item, Worksheet};
 use std::rc::Rc;
 
 #[derive(Clone, PartialEq)]
@@ -30,7 +30,7 @@ impl Subject {
     /// Returns the index of the item that it shows. If several fit, it prefers `opened`.
     pub(super) fn item(
         &self,
-        sheet: &Sheet,
+        sheet: &Worksheet,
         student: &str,
         opened: Option<usize>,
     ) -> Option<usize> {

@@ -16,7 +16,7 @@
 
 use super::item::unsolved;
 use super::limits::{ITEMS_MAX, OPTIONS_MAX, POINTS_MAX};
-use super::{Item, Kind, Sheet, VERSION};
+use super::{Item, Kind, VERSION, Worksheet};
 use crate::link::Link;
 
 /// The names of all fields.
@@ -59,7 +59,7 @@ pub(super) fn link_text(link: &Link) -> String {
 }
 
 /// Returns the fields of `sheet` in groups: first its own, then one group for each item.
-pub(super) fn groups(sheet: &Sheet) -> Vec<Vec<Field>> {
+pub(super) fn groups(sheet: &Worksheet) -> Vec<Vec<Field>> {
     let heading = optional("title", &sheet.title).chain(optional("text", &sheet.intro));
     let assessed = sheet.is_assessed.then(|| ("assessed", "yes".to_string()));
     let heading = heading.chain(optional("id-label", &sheet.id_label)).chain(assessed).collect();
@@ -98,7 +98,7 @@ fn item_fields(item: &Item) -> Vec<Field> {
 
 /// Adds one parsed field to `sheet`. Some fields start a new item. Any other field belongs to the
 /// last item. If there are no items yet, it belongs to the worksheet itself.
-pub(super) fn apply(sheet: &mut Sheet, name: &str, value: &str) -> Result<(), String> {
+pub(super) fn apply(sheet: &mut Worksheet, name: &str, value: &str) -> Result<(), String> {
     let value = clean(value);
     if let Some(item) = new_item(name, &value) {
         if sheet.items.len() == ITEMS_MAX {
@@ -117,7 +117,7 @@ pub(super) fn apply(sheet: &mut Sheet, name: &str, value: &str) -> Result<(), St
     }
 }
 
-fn set_assessed(sheet: &mut Sheet, value: &str) -> Result<(), String> {
+fn set_assessed(sheet: &mut Worksheet, value: &str) -> Result<(), String> {
     match value.to_lowercase().as_str() {
         "" | "yes" => sheet.is_assessed = true,
         "no" if sheet.is_assessed => return Err("“assessed” is given twice".to_string()),

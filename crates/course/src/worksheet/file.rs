@@ -18,7 +18,7 @@
 //! ```
 
 use super::fields::{NAMES, apply, check_version, groups};
-use super::{NAME, Sheet, VERSION};
+use super::{NAME, VERSION, Worksheet};
 
 /// Returns the lines that are neither blank nor comments, each with its 1-based line number. A
 /// line ends with LF, CRLF or CR.
@@ -41,14 +41,14 @@ pub(super) fn has_header(text: &str) -> bool {
     first.starts_with(NAME) || lines.next().is_some_and(|line| NAMES.contains(&&*split(line).0))
 }
 
-pub(super) fn read(text: &str) -> Result<Sheet, String> {
+pub(super) fn read(text: &str) -> Result<Worksheet, String> {
     let mut lines = lines(text).peekable();
     let header = lines.next().map(|(_, line)| split(line));
     let Some((_, version)) = header.filter(|(name, _)| name == NAME) else {
         return Err(format!("this is not a worksheet file, which starts with “{NAME} {VERSION}”"));
     };
     check_version(version)?;
-    let mut sheet = Sheet::default();
+    let mut sheet = Worksheet::default();
     // The number of the item whose points were given last.
     let mut item_with_points = None;
     while let Some((number, line)) = lines.next() {
@@ -67,7 +67,7 @@ pub(super) fn read(text: &str) -> Result<Sheet, String> {
     Ok(sheet)
 }
 
-pub(super) fn write(sheet: &Sheet) -> String {
+pub(super) fn write(sheet: &Worksheet) -> String {
     let mut out = format!("{NAME} {VERSION}\n");
     for (at, group) in groups(sheet).into_iter().enumerate() {
         if at > 0 {

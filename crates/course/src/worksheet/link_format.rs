@@ -21,7 +21,7 @@
 
 use super::fields::{Field, apply, check_version, groups};
 use super::limits::PASTED_MAX;
-use super::{NAME, Sheet, VERSION, short_hash};
+use super::{NAME, VERSION, Worksheet, short_hash};
 use crate::link::pasted::extract_link;
 use crate::link::{decode, encode};
 
@@ -93,20 +93,20 @@ fn checksum<'f>(fields: impl Iterator<Item = (&'f str, &'f str)>) -> String {
     short_hash(fields.map(|(name, value)| format!("{name}={value}")))
 }
 
-pub(super) fn write_worksheet(sheet: &Sheet) -> String {
+pub(super) fn write_worksheet(sheet: &Worksheet) -> String {
     let fields = groups(sheet).concat();
     let sum = checksum(fields.iter().map(|(name, value)| (*name, value.as_str())));
     write(WORKSHEET, &fields, &sum)
 }
 
-pub(super) fn read_worksheet(text: &str) -> Result<Sheet, String> {
+pub(super) fn read_worksheet(text: &str) -> Result<Worksheet, String> {
     check_size(text, "worksheet")?;
     let Query { fields, end } = read(text, WORKSHEET, "worksheet")?;
     let fields = fields.iter().map(|(name, value)| (name.as_str(), value.as_str()));
     if !end.starts_with(&checksum(fields.clone())) {
         return Err("the worksheet's link was damaged or edited after it was copied".to_string());
     }
-    let mut sheet = Sheet::default();
+    let mut sheet = Worksheet::default();
     for (name, value) in fields {
         apply(&mut sheet, name, value)?;
     }

@@ -32,7 +32,6 @@ mod file;
 mod item;
 pub mod limits;
 mod link_format;
-mod sheet;
 mod submission;
 mod validation;
 
@@ -40,8 +39,6 @@ use crate::run::digest::{CHAIN_START, chain};
 
 pub use item::{Item, Kind};
 pub use limits::Problem;
-#[doc(hidden)]
-pub use sheet::Sheet;
 pub use submission::{Answer, Submission};
 
 /// The name of the worksheet page in links.
@@ -55,16 +52,43 @@ const VERSION: u32 = 1;
 pub struct Worksheet {
     /// The title.
     pub title: String,
-    /// The text above the first item. May be empty. In an assessed worksheet, its first line is
-    /// the sentence that tells students so, which files and links store as the field `assessed`.
+    /// The text above the first item. May be empty.
     pub intro: String,
     /// The label of the field for the student ID, such as "University email". May be empty.
     pub id_label: String,
     /// The items, in order.
     pub items: Vec<Item>,
+    /// Whether the lab withholds hints and explanations from the students.
+    pub is_assessed: bool,
 }
 
 impl Worksheet {
+    /// Parses a worksheet's link, or a text that contains it, and checks it against the [`limits`].
+    pub fn from_link(text: &str) -> Result<Worksheet, String> {
+        link_format::read_worksheet(text)?.checked()
+    }
+
+    /// Returns the students' link, `/worksheet?v=1&…`, which never contains an answer key.
+    pub fn to_link(&self) -> String {
+        link_format::write_worksheet(&self.without_keys())
+    }
+
+    /// Parses a worksheet's file, and checks it against the [`limits`].
+    pub fn from_file(text: &str) -> Result<Worksheet, String> {
+        limits::check_file_size(text.len())?;
+        Worksheet::from_draft(text)?.checked()
+    }
+
+    /// Parses a file that may be unfinished or over the limits, so that it can be edited.
+    pub fn from_draft(text: &str) -> Result<Worksheet, String> {
+        file::read(text)
+    }
+
+    /// Returns the text of the lecturer's file, which contains the answer keys.
+    pub fn to_file(&self) -> String {
+        file::write(self)
+    }
+
     /// Whether `text` contains the start of a worksheet's link.
     pub fn is_link(text: &str) -> bool {
         link_format::starts_with_field(text, link_format::WORKSHEET)
@@ -92,6 +116,13 @@ impl Worksheet {
     pub fn fingerprint(&self) -> String {
         let asked = self.items.iter().flat_map(Item::identity);
         short_hash(std::iter::once(fields::clean(&self.title)).chain(asked))
+    }
+
+    fn checked(self) -> Result<Worksheet, String> {
+        match self.problems().first() {
+            Some(problem) => Err(problem.to_string()),
+            None => Ok(self),
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use super::fields::{clean, excerpt, link_text};
 use super::limits::{
     self, ITEMS_MAX, LINK_MAX, OPTION_MAX, OPTIONS_MAX, POINTS_MAX, TEXT_MAX, TITLE_MAX, too_large,
 };
-use super::{Item, Kind, Sheet};
+use super::{Item, Kind, Worksheet};
 use crate::catalog::Catalog;
 use crate::challenge;
 use crate::exercise::assignment::DEFAULT_ID_LABEL;
@@ -62,7 +62,7 @@ fn too_long(what: &str, text: &str, max: usize) -> Option<Problem> {
     limits::too_long(what, text, max).map(Problem::new)
 }
 
-impl Sheet {
+impl Worksheet {
     /// Returns the name of the ID field in messages, using the lecturer's label if there is one.
     pub fn id_label_in_messages(&self) -> String {
         match self.id_label.as_str() {

@@ -5,7 +5,7 @@ use super::Tab;
 use crate::link::Link;
 use course::challenge;
 use course::exercise::assignment::normalize_id;
-use course::worksheet::{Answer, Sheet, Submission};
+use course::worksheet::{Answer, Submission, Worksheet};
 
 /// The result of [`Tab::record`].
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -19,14 +19,14 @@ pub enum Recorded {
 
 /// Returns the link that opens the item at index `at`, or the student's solution or attempt.
 /// Returns `None` for a question.
-pub fn lab_link(sheet: &Sheet, work: &Submission, at: usize) -> Option<Link> {
+pub fn lab_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link> {
     let item = sheet.items.get(at)?;
     let is_solved = work.has_answered(sheet, at);
     match &work.answers[at] {
         // A challenge's own link opens the student's draft, which may be newer than the attempt.
         // It also keeps assessed code out of the address.
         Answer::Solution(link)
-            if challenge::name(link).is_some() && (sheet.is_assessed() || !is_solved) =>
+            if challenge::name(link).is_some() && (sheet.is_assessed || !is_solved) =>
         {
             item.link().cloned()
         }
@@ -46,7 +46,7 @@ impl Tab {
     }
 
     /// Saves the work on the screen as the answer to the item at index `at`.
-    pub fn record(&self, sheet: &Sheet, at: usize, answer: Answer) -> Recorded {
+    pub fn record(&self, sheet: &Worksheet, at: usize, answer: Answer) -> Recorded {
         let fingerprint = sheet.fingerprint();
         if self.student_sheet().as_ref() != Some(&fingerprint) || self.is_gone() {
             return Recorded::Ignored;

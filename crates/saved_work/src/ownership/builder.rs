@@ -1,22 +1,22 @@
 //! Saves the worksheet builder's draft, together with its backup.
 
 use super::{Slot, Tab};
-use course::worksheet::Sheet;
+use course::worksheet::Worksheet;
 
 impl Tab {
     /// Returns the builder's worksheet.
-    pub fn builder_draft(&self) -> Sheet {
-        self.get(Slot::Draft).and_then(|file| Sheet::from_draft(&file).ok()).unwrap_or_default()
+    pub fn builder_draft(&self) -> Worksheet {
+        self.get(Slot::Draft).and_then(|file| Worksheet::from_draft(&file).ok()).unwrap_or_default()
     }
 
     /// Returns the stored draft if it is damaged or from a newer version.
     pub fn unreadable_builder_draft(&self) -> Option<String> {
-        self.stored(Slot::Draft).filter(|file| Sheet::from_draft(file).is_err())
+        self.stored(Slot::Draft).filter(|file| Worksheet::from_draft(file).is_err())
     }
 
     /// Saves `sheet` as the draft, and the file `backup`, if any, as the previous draft. Both stay
     /// in this tab if either is refused, or if the stored draft is unreadable.
-    pub fn save_builder_draft(&self, sheet: &Sheet, backup: Option<String>) {
+    pub fn save_builder_draft(&self, sheet: &Worksheet, backup: Option<String>) {
         let backup = backup.or_else(|| self.get(Slot::PreviousDraft)).unwrap_or_default();
         let mut values = [(Slot::PreviousDraft, backup), (Slot::Draft, sheet.to_file())];
         // Restoring the backup over an empty draft clears it, which has to come last.

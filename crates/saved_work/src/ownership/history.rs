@@ -8,7 +8,7 @@ use super::{Slot, Tab};
 use crate::link::Link;
 use crate::live::is_live;
 use crate::progress::hash;
-use course::worksheet::{NAME, Sheet};
+use course::worksheet::{NAME, Worksheet};
 use course::{challenge, exercise};
 
 const PRACTICE: &str = "practice";
@@ -263,9 +263,9 @@ impl Tab {
     }
 
     /// Stores the tasks that `sheet` sets the student with this ID.
-    pub(super) fn publish(&self, sheet: &Sheet, student: &str) {
+    pub(super) fn publish(&self, sheet: &Worksheet, student: &str) {
         let fingerprint = sheet.fingerprint();
-        let mut tasks = String::from(if sheet.is_assessed() { ASSESSED } else { NAME });
+        let mut tasks = String::from(if sheet.is_assessed { ASSESSED } else { NAME });
         for item in &sheet.items {
             tasks.push('\n');
             tasks.extend(item.link_for(student).as_ref().map(task_of));
@@ -287,7 +287,7 @@ impl Tab {
     }
 
     /// Makes this tab work on `sheet`. `item` is the index of the current item.
-    pub fn activate(&self, sheet: &Sheet, item: Option<usize>) {
+    pub fn activate(&self, sheet: &Worksheet, item: Option<usize>) {
         let fingerprint = sheet.fingerprint();
         self.set(Slot::Sheet(&fingerprint), &sheet.to_link());
         self.publish(sheet, &self.current_answers(sheet).student);
@@ -299,7 +299,7 @@ impl Tab {
     }
 
     /// Prepares to follow a link to an item of `sheet`, even if its task is being practiced.
-    pub fn go_to_item(&self, sheet: &Sheet, item: Option<usize>) {
+    pub fn go_to_item(&self, sheet: &Worksheet, item: Option<usize>) {
         self.restore(&sheet.fingerprint());
         self.activate(sheet, item);
         self.next.borrow_mut().task.clear();
@@ -330,12 +330,12 @@ impl Tab {
 
     /// Whether `sheet` is the builder's draft, in a tab that came from the builder. Any other tab
     /// may be a student's, and gets no link to the model answers.
-    pub fn is_preview(&self, sheet: &Sheet) -> bool {
+    pub fn is_preview(&self, sheet: &Worksheet) -> bool {
         self.get(Slot::Author).is_some() && self.builder_draft().to_link() == sheet.to_link()
     }
 
     /// Returns the worksheet with this fingerprint, if it has been opened in this browser.
-    pub fn sheet(&self, fingerprint: &str) -> Option<Sheet> {
-        Sheet::from_link(&self.get(Slot::Sheet(fingerprint))?).ok()
+    pub fn sheet(&self, fingerprint: &str) -> Option<Worksheet> {
+        Worksheet::from_link(&self.get(Slot::Sheet(fingerprint))?).ok()
     }
 }

@@ -4,7 +4,7 @@ use super::Tab;
 use super::history::suffix_of;
 use super::students::{Student, add_drafts, code_of};
 use course::exercise::assignment::normalize_id;
-use course::worksheet::{Answer, Sheet, Submission};
+use course::worksheet::{Answer, Submission, Worksheet};
 
 const REFUSED: &str = "this browser’s storage is full or blocked, so the other answers stay apart";
 const UNREADABLE: &str = "this version cannot read some of the saved work, so nothing was added";
@@ -12,7 +12,7 @@ const UNREADABLE: &str = "this version cannot read some of the saved work, so no
 impl Tab {
     /// Returns work that this tab's student may have left behind: it has their name or their ID, or
     /// it has no ID, as versions up to 0.5.0 allowed. A similar ID is no such sign.
-    fn stray(&self, sheet: &Sheet) -> Option<Student> {
+    fn stray(&self, sheet: &Worksheet) -> Option<Student> {
         let own = self.submission(sheet)?;
         let name = own.name.to_lowercase();
         self.others(sheet).into_iter().find(|other| {
@@ -22,13 +22,13 @@ impl Tab {
     }
 
     /// Whether there is work for [`Tab::adopt_stray_work`].
-    pub fn has_stray_work(&self, sheet: &Sheet) -> bool {
+    pub fn has_stray_work(&self, sheet: &Worksheet) -> bool {
         self.stray(sheet).is_some()
     }
 
     /// Adds work to that of this tab's student, who has said that it is theirs. The original is
     /// erased only once the copy is stored.
-    pub fn adopt_stray_work(&self, sheet: &Sheet) -> Result<(), String> {
+    pub fn adopt_stray_work(&self, sheet: &Worksheet) -> Result<(), String> {
         let Some(stray) = self.stray(sheet) else { return Ok(()) };
         let Student { token, mut work } = self.current(sheet);
         let mut other = self.whole_progress_of(&suffix_of(&stray.token)).ok_or(UNREADABLE)?;
@@ -57,7 +57,7 @@ impl Tab {
 }
 
 /// Joins two texts, and otherwise takes the better answer. On a tie, `own` keeps its answer.
-fn merge_answers(sheet: &Sheet, own: &mut Submission, stray: &Submission) {
+fn merge_answers(sheet: &Worksheet, own: &mut Submission, stray: &Submission) {
     // An answer counts only for the variant of this student's ID.
     let other = Submission { student: own.student.clone(), ..stray.clone() };
     for (at, answer) in other.answers.iter().enumerate() {
@@ -81,7 +81,7 @@ fn merge_answers(sheet: &Sheet, own: &mut Submission, stray: &Submission) {
 
 /// Returns the finished answers for which `merged` has no place, such as the solution to another
 /// variant. They stay under their ID, without the name, so that they are not offered again.
-fn leftovers(sheet: &Sheet, merged: &Submission, stray: &Student) -> Option<Submission> {
+fn leftovers(sheet: &Worksheet, merged: &Submission, stray: &Student) -> Option<Submission> {
     if stray.has_id(&merged.student) || normalize_id(&stray.work.student).is_err() {
         return None;
     }

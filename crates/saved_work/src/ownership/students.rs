@@ -11,7 +11,7 @@ use crate::progress::{Attempt, Progress};
 use challenges::source_of;
 use course::challenge;
 use course::exercise::assignment::{normalize_id, normalize_labeled_id};
-use course::worksheet::{Answer, Item, Sheet, Submission};
+use course::worksheet::{Answer, Item, Submission, Worksheet};
 
 /// The fate of the practice code for a worksheet's challenges when the answers are deleted.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -137,7 +137,7 @@ impl Tab {
     }
 
     /// Returns the work of this tab's student, or `None` if the tab has to ask who is there.
-    pub fn submission(&self, sheet: &Sheet) -> Option<Submission> {
+    pub fn submission(&self, sheet: &Worksheet) -> Option<Submission> {
         self.readable_answers(sheet).filter(|work| self.is_signed_in(&work.worksheet))
     }
 
@@ -151,14 +151,14 @@ impl Tab {
     }
 
     /// Returns the current answers, or `None` if they are damaged or from a newer version.
-    fn readable_answers(&self, sheet: &Sheet) -> Option<Submission> {
+    fn readable_answers(&self, sheet: &Worksheet) -> Option<Submission> {
         match self.answers_text(&sheet.fingerprint()) {
             Some(link) => Submission::from_draft(&link).ok().filter(|work| work.is_for(sheet)),
             None => Some(Submission::new(sheet)),
         }
     }
 
-    pub(super) fn current_answers(&self, sheet: &Sheet) -> Submission {
+    pub(super) fn current_answers(&self, sheet: &Worksheet) -> Submission {
         self.readable_answers(sheet).unwrap_or_else(|| Submission::new(sheet))
     }
 
@@ -174,7 +174,7 @@ impl Tab {
 
     /// Applies `change` to the work of this tab's student. It is read from storage first, because
     /// another tab may have added answers.
-    pub fn edit_submission(&self, sheet: &Sheet, change: impl FnOnce(&mut Submission)) {
+    pub fn edit_submission(&self, sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
         self.restore(&sheet.fingerprint());
         let Some(mut work) = self.submission(sheet) else { return };
         change(&mut work);
@@ -183,7 +183,7 @@ impl Tab {
         self.back_up(&work.worksheet);
     }
 
-    pub(super) fn current(&self, sheet: &Sheet) -> Student {
+    pub(super) fn current(&self, sheet: &Worksheet) -> Student {
         let work = self.current_answers(sheet);
         if let Some(token) = self.get(Slot::Token(&work.worksheet)) {
             return Student { token, work };
@@ -195,7 +195,7 @@ impl Tab {
     }
 
     /// Returns the students who are put aside, the latest first.
-    pub(super) fn others(&self, sheet: &Sheet) -> Vec<Student> {
+    pub(super) fn others(&self, sheet: &Worksheet) -> Vec<Student> {
         let fingerprint = sheet.fingerprint();
         let current = self.get(Slot::Token(&fingerprint));
         let read = |line: &str| {
@@ -213,7 +213,7 @@ impl Tab {
             || self.progress_text_of(&suffix_of(&student.token)).is_some()
     }
 
-    fn new_student(&self, sheet: &Sheet, id: &str) -> Student {
+    fn new_student(&self, sheet: &Worksheet, id: &str) -> Student {
         let work = Submission { student: id.to_string(), ..Submission::new(sheet) };
         Student { token: self.storage.new_token(), work }
     }
@@ -230,18 +230,18 @@ impl Tab {
         }
     }
 
-    fn make_current(&self, sheet: &Sheet, student: &Student) {
+    fn make_current(&self, sheet: &Worksheet, student: &Student) {
         self.set_all(&self.roster_with(student).slots(&student.work.worksheet));
         self.begin_turn(sheet, student);
     }
 
-    fn begin_turn(&self, sheet: &Sheet, student: &Student) {
+    fn begin_turn(&self, sheet: &Worksheet, student: &Student) {
         self.publish(sheet, &student.work.student);
         self.backup.take();
     }
 
     /// Puts the current student aside, even if their answers are unreadable, for `next`.
-    fn switch_to(&self, sheet: &Sheet, next: &Student) -> Result<(), String> {
+    fn switch_to(&self, sheet: &Worksheet, next: &Student) -> Result<(), String> {
         let fingerprint = &next.work.worksheet;
         let current = self.current(sheet);
         let has_work = self.has_work(&current) || self.readable_answers(sheet).is_none();
@@ -269,7 +269,7 @@ impl Tab {
     }
 
     /// Makes the student with this ID the one who works in this tab, with any work saved under it.
-    pub fn sign_in(&self, sheet: &Sheet, id: &str) -> Result<(), String> {
+    pub fn sign_in(&self, sheet: &Worksheet, id: &str) -> Result<(), String> {
         normalize_labeled_id(id, &sheet.id_label_in_messages())?;
         let (fingerprint, current) = (sheet.fingerprint(), self.current(sheet));
         let known = self.others(sheet).into_iter().find(|other| other.has_id(id));
@@ -285,7 +285,7 @@ impl Tab {
     }
 
     /// Puts the work of this tab's student aside, so that every tab asks who is there.
-    pub fn sign_out(&self, sheet: &Sheet) -> Result<(), String> {
+    pub fn sign_out(&self, sheet: &Worksheet) -> Result<(), String> {
         self.drop_cleared_backup();
         if self.is_signed_in(&sheet.fingerprint()) {
             self.switch_to(sheet, &self.new_student(sheet, ""))?;
@@ -294,7 +294,7 @@ impl Tab {
     }
 
     /// Moves the work of this tab's student to another ID, unless that ID has work of its own.
-    pub fn correct_id(&self, sheet: &Sheet, id: &str) -> Result<(), String> {
+    pub fn correct_id(&self, sheet: &Worksheet, id: &str) -> Result<(), String> {
         normalize_labeled_id(id, &sheet.id_label_in_messages())?;
         if self.others(sheet).iter().any(|other| other.has_id(id)) {
             return Err("this browser has other work under that ID, so yours keeps its ID".into());
@@ -305,7 +305,7 @@ impl Tab {
     }
 
     /// Returns the indices of the challenges of `sheet` for which the browser has practice code.
-    pub fn practiced_items(&self, sheet: &Sheet) -> Vec<usize> {
+    pub fn practiced_items(&self, sheet: &Worksheet) -> Vec<usize> {
         let practice = self.progress_of("");
         let has_code = |name: &str| {
             practice.attempt(name).is_some() || self.get(Slot::UnsavedCode(name, "")).is_some()
@@ -315,7 +315,7 @@ impl Tab {
     }
 
     /// Deletes the ID, the name, the answers and all other work on `sheet` of this tab's student.
-    pub fn delete(&self, sheet: &Sheet, practice: PracticeCode) {
+    pub fn delete(&self, sheet: &Worksheet, practice: PracticeCode) {
         self.drop_cleared_backup();
         if !self.is_signed_in(&sheet.fingerprint()) {
             return;
@@ -351,7 +351,7 @@ impl Tab {
     }
 
     /// Gives this tab's student a draft for each answer with code that lacks one.
-    pub(super) fn add_missing_drafts(&self, sheet: &Sheet) {
+    pub(super) fn add_missing_drafts(&self, sheet: &Worksheet) {
         let Some(work) = self.submission(sheet) else { return };
         let suffix = suffix_of(&self.current(sheet).token);
         self.change_progress_of(&suffix, |progress| add_drafts(progress, &work));

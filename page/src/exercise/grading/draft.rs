@@ -3,12 +3,12 @@
 
 use super::{Grading, Msg, Question};
 use crate::owner::tab;
-use patternscope::worksheet::Sheet;
+use patternscope::worksheet::Worksheet;
 use yew::html::Scope;
 use yew::prelude::*;
 
 /// Returns the builder's draft, if it can be handed out and graded.
-pub(super) fn load() -> Option<Sheet> {
+pub(super) fn load() -> Option<Worksheet> {
     let sheet = tab().builder_draft();
     let has_tasks = sheet.items.iter().any(|item| item.kind.is_graded());
     (has_tasks && sheet.problems().is_empty()).then_some(sheet)
@@ -21,7 +21,9 @@ impl Grading {
 
     /// Puts the draft into the form, unless that has other tasks.
     pub(super) fn default_to_draft(&mut self) {
-        if let Some(file) = self.draft.as_ref().filter(|_| self.lacks_tasks()).map(Sheet::to_file) {
+        if let Some(file) =
+            self.draft.as_ref().filter(|_| self.lacks_tasks()).map(Worksheet::to_file)
+        {
             self.change(|inputs| inputs.tasks = file);
         }
     }
@@ -30,7 +32,7 @@ impl Grading {
     pub(super) fn draft_offer(&self, link: &Scope<Grading>) -> Html {
         let Some(draft) = &self.draft else { return Html::default() };
         let file = draft.to_file();
-        let assigned = Sheet::from_draft(&self.desk.marking.inputs.tasks).ok();
+        let assigned = Worksheet::from_draft(&self.desk.marking.inputs.tasks).ok();
         let title = &draft.title;
         let is_default = self.lacks_tasks();
         let text = match assigned {

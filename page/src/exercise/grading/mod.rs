@@ -37,7 +37,7 @@ use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::session::code_grading::Tested;
-use patternscope::worksheet::Sheet;
+use patternscope::worksheet::Worksheet;
 use results::Listing;
 use std::any::Any;
 use std::ops::Range;
@@ -159,7 +159,7 @@ pub struct Grading {
     /// The exercise that the user came from, if the form holds other work.
     offered: Option<String>,
     /// The worksheet builder's draft, if it can be graded.
-    draft: Option<Sheet>,
+    draft: Option<Worksheet>,
     /// Number of choices whose files are being read.
     reading: usize,
     /// The grader's sentences about files that it could not use.

@@ -8,7 +8,7 @@ use crate::storage_warning::STORAGE_WARNING;
 use crate::worksheet::controls::{file_name, sentence, url};
 use crate::worksheet::copy_link::CopyLink;
 use patternscope::guide::Page;
-use patternscope::worksheet::{Problem, Sheet};
+use patternscope::worksheet::{Problem, Worksheet};
 use yew::prelude::*;
 
 /// Maximum number of problems that are listed. Each item also shows its own.
@@ -18,7 +18,7 @@ const LONG_LINK: usize = 8_000;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub sheet: Sheet,
+    pub sheet: Worksheet,
     pub problems: Vec<Problem>,
     /// Whether to list the problems. `false` for a new worksheet, until the lecturer asks for its
     /// link.
@@ -97,7 +97,7 @@ pub fn HandOut(props: &Props) -> Html {
 
 /// A warning about the questions in which no option is marked as right. They do not block the link,
 /// because the lecturer can still mark the options after sending it out.
-fn missing_keys(sheet: &Sheet) -> Html {
+fn missing_keys(sheet: &Worksheet) -> Html {
     let numbered = (1..).zip(&sheet.items).filter(|(_, item)| item.lacks_key());
     let numbers: Vec<String> = numbered.map(|(number, _): (usize, _)| number.to_string()).collect();
     let noun = if numbers.len() == 1 { "item" } else { "items" };

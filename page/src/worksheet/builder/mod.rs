@@ -18,7 +18,7 @@ use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::ownership::Slot;
 use patternscope::worksheet::limits::ITEMS_MAX;
-use patternscope::worksheet::{Item, Kind, Problem, Sheet};
+use patternscope::worksheet::{Item, Kind, Problem, Worksheet};
 use yew::prelude::*;
 
 const UNNOTICED_COPIES: &str = "Grading cannot notice a copied option, a written answer that is \
@@ -38,7 +38,7 @@ pub enum Msg {
     Move(usize, usize),
     Remove(usize),
     /// Replace the draft with this worksheet, and show this status message.
-    Replace(Sheet, String),
+    Replace(Worksheet, String),
     /// Swap the draft with the previous one.
     Undo,
     /// The lecturer is handing the worksheet out, or trying to.
@@ -53,7 +53,7 @@ pub enum Msg {
 
 /// The builder.
 pub struct Builder {
-    sheet: Sheet,
+    sheet: Worksheet,
     /// The file that becomes the previous draft when this change is saved.
     backup: Option<String>,
     /// The catalog that lists every exercise without loading an engine.
@@ -93,7 +93,7 @@ impl Component for Builder {
         match msg {
             Msg::Title(text) => self.sheet.title = text,
             Msg::Intro(text) => self.sheet.intro = text,
-            Msg::ToggleAssessed => self.sheet.toggle_assessed(),
+            Msg::ToggleAssessed => self.sheet.is_assessed = !self.sheet.is_assessed,
             Msg::IdLabel(text) => self.sheet.id_label = text,
             Msg::Add(item) => self.add(item.with_latest_test()),
             Msg::Edit(at, item) => self.sheet.items[at] = item,
@@ -148,7 +148,7 @@ impl Component for Builder {
                             <p class="hint">{ "Name the ID that your class list uses, such as \
                                 “University email”. Otherwise the field says “Student ID”." }</p>
                             <label class="tick">
-                                <input type="checkbox" checked={sheet.is_assessed()}
+                                <input type="checkbox" checked={sheet.is_assessed}
                                     data-test="assess"
                                     onchange={link.callback(|_: Event| Msg::ToggleAssessed)} />
                                 { "Assessed: withhold hints and explanations" }
@@ -258,7 +258,7 @@ impl Builder {
         self.focus = Some(next.map_or("#items".to_string(), |at| item::selector(at, "toggle")));
     }
 
-    fn replace(&mut self, sheet: Sheet, status: String) {
+    fn replace(&mut self, sheet: Worksheet, status: String) {
         self.focus = Some("#items".to_string());
         if sheet.to_link() == self.sheet.to_link() && sheet == sheet.without_keys() {
             // The lecturer opened the students' link to this same draft. Keep the draft, because
@@ -273,7 +273,8 @@ impl Builder {
     }
 
     fn undo(&mut self) {
-        let previous = tab().get(Slot::PreviousDraft).and_then(|it| Sheet::from_draft(&it).ok());
+        let previous =
+            tab().get(Slot::PreviousDraft).and_then(|it| Worksheet::from_draft(&it).ok());
         let Some(previous) = previous else { return };
         self.backup = Some(String::new());
         self.back_up();
@@ -284,7 +285,7 @@ impl Builder {
 
     /// Backs up the draft for undo, before a change that discards text. Also closes the open form.
     fn back_up(&mut self) {
-        if self.sheet != Sheet::default() {
+        if self.sheet != Worksheet::default() {
             self.backup = Some(self.sheet.to_file());
         }
         self.expanded = None;
@@ -294,7 +295,7 @@ impl Builder {
         tab().set(Slot::Draft, "");
         tab().set(Slot::PreviousDraft, "");
         tab().set(Slot::HandedOut, "");
-        (self.sheet, self.expanded, self.is_checked) = (Sheet::default(), None, false);
+        (self.sheet, self.expanded, self.is_checked) = (Worksheet::default(), None, false);
         self.status = "Deleted the draft.".to_string();
         self.focus = Some("#items".to_string());
     }

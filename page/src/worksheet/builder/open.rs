@@ -5,7 +5,7 @@ use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};
 use patternscope::encoding::text_of;
 use patternscope::patterns::builtin_worksheets;
-use patternscope::worksheet::Sheet;
+use patternscope::worksheet::Worksheet;
 use patternscope::worksheet::limits::check_file_size;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// Replaces the draft with the given worksheet, and shows the given status message.
-    pub open: Callback<(Sheet, String)>,
+    pub open: Callback<(Worksheet, String)>,
 }
 
 pub enum Msg {
@@ -29,7 +29,7 @@ pub enum Msg {
 
 /// The panel that opens worksheets.
 pub struct OpenPanel {
-    ready: Vec<Sheet>,
+    ready: Vec<Worksheet>,
     selected: usize,
     typed: String,
     error: String,
@@ -40,7 +40,7 @@ impl Component for OpenPanel {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> OpenPanel {
-        let ready = builtin_worksheets().filter_map(|it| Sheet::from_draft(it).ok()).collect();
+        let ready = builtin_worksheets().filter_map(|it| Worksheet::from_draft(it).ok()).collect();
         OpenPanel { ready, selected: 0, typed: String::new(), error: String::new() }
     }
 
@@ -55,14 +55,14 @@ impl Component for OpenPanel {
                 return true;
             }
             Msg::OpenReady => Ok((self.ready[self.selected].clone(), "Opened a ready worksheet.")),
-            Msg::OpenLink => Sheet::from_link(&self.typed).map(|sheet| {
+            Msg::OpenLink => Worksheet::from_link(&self.typed).map(|sheet| {
                 self.typed.clear();
                 (sheet, "Opened the link. It holds no answers, so mark the right options again.")
             }),
             Msg::OpenFile(text) => {
-                text.and_then(|it| Sheet::from_draft(&it)).map(|it| (it, "Opened the file."))
+                text.and_then(|it| Worksheet::from_draft(&it)).map(|it| (it, "Opened the file."))
             }
-            Msg::OpenEmpty => Ok((Sheet::default(), "Started an empty worksheet.")),
+            Msg::OpenEmpty => Ok((Worksheet::default(), "Started an empty worksheet.")),
         };
         self.error.clear();
         match opened {
@@ -78,7 +78,7 @@ impl Component for OpenPanel {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             Msg::Select(index.max(0) as usize)
         });
-        let option = |(at, sheet): (usize, &Sheet)| {
+        let option = |(at, sheet): (usize, &Worksheet)| {
             html! { <option selected={at == self.selected}>{ &sheet.title }</option> }
         };
         let onsubmit = link.callback(|event: SubmitEvent| {

@@ -8,12 +8,12 @@ use crate::exercise::assignment::base_name;
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::exercise::hand_in::list::List;
 use crate::link::Link;
-use crate::worksheet::{Item, Kind, Sheet, Submission, Worksheet};
+use crate::worksheet::{Item, Kind, Submission, Worksheet};
 
 /// The tasks to grade.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    pub(super) sheet: Sheet,
+    pub(super) sheet: Worksheet,
     /// The hash by which hand-ins identify the worksheet, or `None` if the plan is a list of
     /// exercises.
     pub(super) fingerprint: Option<String>,
@@ -35,8 +35,11 @@ impl Plan {
                 if texts.len() > 1 {
                     return Err("a worksheet is graded by itself, without other exercises".into());
                 }
-                let read =
-                    if Worksheet::is_file(text) { Sheet::from_file } else { Sheet::from_link };
+                let read = if Worksheet::is_file(text) {
+                    Worksheet::from_file
+                } else {
+                    Worksheet::from_link
+                };
                 let sheet =
                     read(text).map_err(|why| format!("the worksheet cannot be read: {why}"))?;
                 return Ok(Plan { fingerprint: Some(sheet.fingerprint()), sheet });
@@ -62,7 +65,7 @@ impl Plan {
                 items.push(item);
             }
         }
-        Ok(Plan { sheet: Sheet::with_items(items), fingerprint: None })
+        Ok(Plan { sheet: Worksheet { items, ..Worksheet::default() }, fingerprint: None })
     }
 
     /// Whether `text` starts as a class list does, with a column of names or IDs.

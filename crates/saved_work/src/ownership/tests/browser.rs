@@ -4,7 +4,7 @@ use crate::link::Link;
 use crate::ownership::{Area, Change, Draft, Storage, Tab, lab_link};
 use challenges::{Challenge, challenge_of, opening_link, source_of};
 use course::challenge;
-use course::worksheet::{Answer, Sheet};
+use course::worksheet::{Answer, Worksheet};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -13,13 +13,13 @@ pub const CHALLENGE: &str = "#/write?challenge=charge-once";
 pub const EXERCISE: &str = "quorum?n=3&goal=break.fresh&may=read.1&task=Read";
 
 /// Returns a worksheet with a challenge, a question and an exercise. `heading` adds lines.
-pub fn sheet(heading: &str) -> Sheet {
+pub fn sheet(heading: &str) -> Worksheet {
     let file = format!(
         "worksheet 1\ntitle Lab\n{heading}\nexercise {}\ntitle Code\nquestion Why?\n\
          exercise {EXERCISE}\ntitle Read",
         &CHALLENGE[2..]
     );
-    Sheet::from_file(&file).expect("a worksheet")
+    Worksheet::from_file(&file).expect("a worksheet")
 }
 
 pub fn challenge() -> Challenge {
@@ -104,7 +104,7 @@ pub struct Entry {
 pub struct Window {
     pub tab: Tab,
     pub memory: Memory,
-    sheet: Sheet,
+    sheet: Worksheet,
     pub history: Vec<Entry>,
     at: usize,
     /// The draft and the running code, on the page of the challenge.
@@ -113,11 +113,11 @@ pub struct Window {
 
 impl Window {
     /// Opens the worksheet in a new tab of the browser that `memory` belongs to.
-    pub fn new(memory: &Memory, sheet: &Sheet) -> Window {
+    pub fn new(memory: &Memory, sheet: &Worksheet) -> Window {
         Window::at(memory, sheet, &format!("#{}", sheet.to_link()))
     }
 
-    pub fn at(memory: &Memory, sheet: &Sheet, address: &str) -> Window {
+    pub fn at(memory: &Memory, sheet: &Worksheet, address: &str) -> Window {
         let memory = Memory { tab: Values::default(), ..memory.clone() };
         let tab = Tab::new(Box::new(memory.clone()));
         let history = vec![Entry { address: address.into(), is_pasted: true, ..Entry::default() }];

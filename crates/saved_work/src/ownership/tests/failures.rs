@@ -4,24 +4,24 @@ use super::browser::{Memory, Window, sheet};
 use super::replies::{KEY, open, shown};
 use super::{start, store, stored_answers, stored_draft, work_as};
 use crate::ownership::{Area, PracticeCode, Slot, Storage};
-use course::worksheet::{Answer, Sheet};
+use course::worksheet::{Answer, Worksheet};
 
 /// Returns values for [`Memory::refusals`]: each single write, and all writes from each on.
 fn failures() -> impl Iterator<Item = u64> {
     (0..12).flat_map(|at| [1 << at, u64::MAX << at])
 }
 
-fn answer(window: &Window, sheet: &Sheet, text: &str) {
+fn answer(window: &Window, sheet: &Worksheet, text: &str) {
     window.tab.edit_submission(sheet, |work| work.answers[1] = Answer::Text(text.into()));
 }
 
-fn assert_answer(window: &Window, sheet: &Sheet, text: &str) {
+fn assert_answer(window: &Window, sheet: &Worksheet, text: &str) {
     let work = window.tab.submission(sheet).expect("a student");
     assert_eq!(work.answers[1], Answer::Text(text.into()));
 }
 
 /// Returns the tab of `ben`, who has worked after `ada` under the same name.
-fn two_students(memory: &Memory, sheet: &Sheet) -> Window {
+fn two_students(memory: &Memory, sheet: &Worksheet) -> Window {
     let [_, ben] = ["ada", "ben"].map(|id| {
         let mut window = work_as(memory, sheet, id);
         window.write(&format!("// {id}"));

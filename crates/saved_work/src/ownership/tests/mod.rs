@@ -11,27 +11,27 @@ use super::{Area, Change, PracticeCode, Recorded, Slot, Storage};
 use crate::link::Link;
 use crate::progress::{Attempt, Progress};
 use browser::{CHALLENGE, EXERCISE, Memory, Window, address_with, code_in, sheet};
-use course::worksheet::{Answer, Sheet, Submission};
+use course::worksheet::{Answer, Submission, Worksheet};
 
-fn start() -> (Memory, Sheet) {
+fn start() -> (Memory, Worksheet) {
     (Memory::default(), sheet("assessed"))
 }
 
 /// Opens a new tab, enters the ID and opens the challenge.
-fn work_as(memory: &Memory, sheet: &Sheet, id: &str) -> Window {
+fn work_as(memory: &Memory, sheet: &Worksheet, id: &str) -> Window {
     let mut window = Window::new(memory, sheet);
     window.tab.sign_in(sheet, id).expect("a valid ID");
     window.open_item();
     window
 }
 
-fn handed_in(window: &Window, sheet: &Sheet) -> Option<String> {
+fn handed_in(window: &Window, sheet: &Worksheet) -> Option<String> {
     code_in(&window.tab.submission(sheet)?.answers[0])
 }
 
 #[test]
 fn every_way_to_practice_keeps_a_way_back_and_hands_in_nothing() {
-    let ways: [fn(&mut Window, &Sheet); 3] = [
+    let ways: [fn(&mut Window, &Worksheet); 3] = [
         |window, _| window.leave(),
         |window, _| ["#/challenges", CHALLENGE].iter().for_each(|it| window.visit(it)),
         |window, sheet| *window = Window::at(&window.memory, sheet, CHALLENGE),
@@ -195,7 +195,7 @@ fn a_full_storage_loses_neither_new_code_nor_the_previous_student() {
 }
 
 /// Returns the answers of `id` as earlier versions stored them.
-fn stored_answers(sheet: &Sheet, id: &str, code: &str) -> String {
+fn stored_answers(sheet: &Worksheet, id: &str, code: &str) -> String {
     let answers = vec![
         Answer::attempt(Link::parse(&address_with(code))),
         Answer::Text(format!("Because {id}")),
@@ -213,7 +213,7 @@ fn stored_draft(code: &str, earlier: &str) -> String {
     progress.text()
 }
 
-fn store(memory: &Memory, sheet: &Sheet, values: &[(&str, String)]) {
+fn store(memory: &Memory, sheet: &Worksheet, values: &[(&str, String)]) {
     for (key, text) in values {
         let key = format!("patternscope-{}", key.replace('*', &sheet.fingerprint()));
         memory.set(Area::Browser, &key, text);

@@ -6,7 +6,7 @@ use crate::link::Link;
 use crate::live::Dice;
 use crate::ownership::{Change, PracticeCode};
 use challenges::source_of;
-use course::worksheet::{Answer, Sheet};
+use course::worksheet::{Answer, Worksheet};
 use std::collections::BTreeMap;
 
 /// The IDs are neighbors, and one begins with the other.
@@ -22,7 +22,7 @@ fn author(text: &str) -> Option<&str> {
 
 struct Walk {
     dice: Dice,
-    sheet: Sheet,
+    sheet: Worksheet,
     memory: Memory,
     /// Each tab, with the ID that was entered there unless another was entered since.
     tabs: Vec<(Window, Option<&'static str>)>,

@@ -3,22 +3,22 @@
 use super::browser::{Memory, Window};
 use super::{handed_in, start, work_as};
 use crate::link::Link;
-use course::worksheet::{Answer, Sheet};
+use course::worksheet::{Answer, Worksheet};
 
-fn stale_read() -> Sheet {
+fn stale_read() -> Worksheet {
     let file = "worksheet 1\ntitle Lab\nexercise quorum?exercise=stale-read\ntitle Read";
-    Sheet::from_file(file).expect("a worksheet")
+    Worksheet::from_file(file).expect("a worksheet")
 }
 
 /// Returns the answers that a student can have, from the worst to the best.
-fn answers(sheet: &Sheet, id: &str) -> [Answer; 3] {
+fn answers(sheet: &Worksheet, id: &str) -> [Answer; 3] {
     let task = sheet.items[0].link_for(id).expect("an exercise");
     let read = |node| Link::parse(&format!("{task}&do=40ms.read.{node}"));
     [Answer::Blank, Answer::attempt(read("A")), Answer::Solution(Box::new(read("B")))]
 }
 
 /// Saves one answer under the ID 1001 and one under 1010, who then adds the first.
-fn adopt(sheet: &Sheet, stray: &Answer, own: &Answer) -> Window {
+fn adopt(sheet: &Worksheet, stray: &Answer, own: &Answer) -> Window {
     let window = Window::new(&Memory::default(), sheet);
     for (id, answer) in [("1001", stray), ("1010", own)] {
         window.tab.sign_in(sheet, id).expect("a valid ID");
@@ -32,7 +32,7 @@ fn adopt(sheet: &Sheet, stray: &Answer, own: &Answer) -> Window {
     window
 }
 
-fn answer_of(window: &Window, sheet: &Sheet, id: &str) -> Answer {
+fn answer_of(window: &Window, sheet: &Worksheet, id: &str) -> Answer {
     window.tab.sign_in(sheet, id).expect("a valid ID");
     window.tab.submission(sheet).expect("a student").answers.remove(0)
 }

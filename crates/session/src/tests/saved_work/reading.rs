@@ -6,21 +6,22 @@ use crate::link::Link;
 use crate::patterns::catalog;
 use crate::tests::send;
 use crate::{Action, Session};
-use course::worksheet::{Item, Kind, Sheet};
+use course::worksheet::{Item, Kind, Worksheet};
 use saved_work::ownership::Tab;
 
 const STUDENT: &str = "s1";
 
 struct Reader {
     tab: Tab,
-    sheet: Sheet,
+    sheet: Worksheet,
     session: Session,
     /// The index of the item that the student has opened.
     at: usize,
 }
 
-fn sheet_of(kinds: &[Kind]) -> Sheet {
-    let mut sheet = Sheet::from_file("worksheet 1\ntitle Lab\nquestion Why?").expect("a worksheet");
+fn sheet_of(kinds: &[Kind]) -> Worksheet {
+    let mut sheet =
+        Worksheet::from_file("worksheet 1\ntitle Lab\nquestion Why?").expect("a worksheet");
     sheet.items = kinds.iter().map(|kind| Item::new("Read", kind.clone())).collect();
     sheet
 }

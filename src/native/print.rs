@@ -10,7 +10,7 @@ use super::cli::{Cli, rejected};
 use super::story::{self, Change};
 use super::{model_check, threads};
 use crate::draw::Room;
-use crate::export::json::{SeedLine, WithQuestions, transcript};
+use crate::export::json::{Document, SeedLine, transcript};
 use crate::export::mermaid::{mermaid, size_warning};
 use crate::export::shiviz::shiviz;
 use crate::lesson::AnyLesson;
@@ -108,7 +108,7 @@ pub(super) fn print(
         }
         OutputFormat::Json => {
             let trace = lesson.run(link);
-            let document = WithQuestions::new(&canonical_link(lesson, link, &trace), &trace);
+            let document = Document::new(&canonical_link(lesson, link, &trace), &trace);
             // The document has the link's complaints, so they are not printed as warnings.
             let (session, _) = story::open(link, &[]).map_err(io::Error::other)?;
             serde_json::to_writer(&mut *out, &session.append_story(document))?;

@@ -4,7 +4,7 @@
 use crate::docs::assert_no_problems;
 use crate::docs::manual::Page;
 use patternscope::exercise::hand_in::HEAD;
-use patternscope::export::json::WithQuestions;
+use patternscope::export::json::Document;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
@@ -63,7 +63,7 @@ fn every_field_of_the_json_document_is_documented() {
     for link in stories.chain([disturbed]) {
         let trace = catalog.run(&link).expect("a known pattern");
         let session = Session::open(&catalog, link.clone()).expect("a known pattern");
-        let document = session.append_story(WithQuestions::new(&link, &trace));
+        let document = session.append_story(Document::new(&link, &trace));
         collect_fields(&serde_json::to_value(document).expect("valid JSON"), &mut fields);
     }
     assert_documented("docs/json.md", fields);

@@ -1,7 +1,7 @@
 //! Tests the field `story` of `--json`, which holds the parts and questions of `--story`.
 
 use super::command::{command, stdout};
-use patternscope::export::json::WithQuestions;
+use patternscope::export::json::Document;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use serde_json::{Value, json};
@@ -27,7 +27,7 @@ fn right_answer(part: &Value) -> Option<&str> {
 fn the_story_follows_the_released_fields() {
     let link = Link::of("quorum");
     let trace = catalog().run(&link).expect("a known pattern");
-    let released = serde_json::to_string(&WithQuestions::new(&link, &trace)).expect("JSON");
+    let released = serde_json::to_string(&Document::new(&link, &trace)).expect("JSON");
     let printed = stdout(&command(&["--json", "quorum"]));
     let (before, _) = printed.split_once(",\"story\":").expect("the field");
     assert_eq!(format!("{before}}}"), released);

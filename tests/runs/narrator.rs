@@ -1,7 +1,7 @@
 //! Checks that the story on the page tells every fault that took effect, and what is not repaired
 //! at the end. The command prints the same parts.
 
-use patternscope::export::json::{WithQuestions, transcript};
+use patternscope::export::json::{Document, transcript};
 use patternscope::export::narrator;
 use patternscope::link::Link;
 use patternscope::run::Trace;
@@ -208,7 +208,7 @@ fn a_fault_that_a_part_tells_or_that_has_no_effect_adds_no_part() {
 fn the_command_prints_the_parts_and_appends_them_to_the_json() {
     let link = Link::parse("leader-follower?lag=50ms&do=300ms.crash.A");
     let trace = catalog().run(&link).unwrap();
-    let text = serde_json::to_string(&WithQuestions::new(&link, &trace)).unwrap();
+    let text = serde_json::to_string(&Document::new(&link, &trace)).unwrap();
     assert!(text.rfind("\"faults\":") > text.rfind("\"questions\":"));
     let json: serde_json::Value = serde_json::from_str(&text).unwrap();
     let faults = json["faults"].as_array().unwrap();

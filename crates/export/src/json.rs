@@ -6,6 +6,7 @@
 //! docs/json.md describes the JSON schema, and tests keep the schema from changing. Fields
 //! may be added, but are never changed or removed.
 
+use super::questions::{added_parts, questions};
 use crate::lesson::inspect::Card;
 use crate::lesson::metric::{Costs, Metric};
 use crate::link::Link;
@@ -20,12 +21,11 @@ use crate::sim::time::NodeId;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-#[doc(hidden)]
-pub use super::questions::WithQuestions;
+pub use super::questions::{AddedPart, QuestionLine};
 pub use super::seed_line::SeedLine;
 pub use super::transcript::transcript;
 
-/// The JSON document of a run.
+/// The JSON document of a run. `--json` appends the field `story`.
 #[derive(Serialize)]
 pub struct Document<'t> {
     /// The link, without default values.
@@ -57,6 +57,12 @@ pub struct Document<'t> {
     pub end: &'static str,
     /// The digest that a shared link carries.
     pub digest: String,
+    /// The story's questions. An imported log's document omits the field.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub questions: Option<Vec<QuestionLine<'t>>>,
+    /// The parts that the shared narrator adds. An imported log's document omits the field.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub faults: Option<Vec<AddedPart>>,
 }
 
 /// A node.
@@ -244,6 +250,15 @@ fn stretch_line<'t>(trace: &'t Trace, stretch: &Stretch) -> StretchLine<'t> {
 impl<'t> Document<'t> {
     /// Builds the document for `trace`, which is the run of `link`.
     pub fn new(link: &Link, trace: &'t Trace) -> Document<'t> {
+        Document {
+            questions: Some(questions(trace)),
+            faults: Some(added_parts(trace)),
+            ..Document::without_narration(link, trace)
+        }
+    }
+
+    /// Builds the document without `questions` and `faults`, as for an imported log.
+    pub fn without_narration(link: &Link, trace: &'t Trace) -> Document<'t> {
         let code = |node: NodeId| trace.cast[node.index()].code.as_str();
         let events = (0..).zip(&trace.records).map(|(index, record)| EventLine {
             index,
@@ -327,6 +342,8 @@ impl<'t> Document<'t> {
             metrics: metrics(&trace.metrics),
             end: end_word(trace.end),
             digest: digest(trace),
+            questions: None,
+            faults: None,
         }
     }
 }

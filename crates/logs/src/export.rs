@@ -37,7 +37,7 @@ pub fn json(execution: &Execution) -> Result<String, String> {
         follows: Vec<(u32, u32)>,
     }
     let link = Link::of(execution.trace.pattern);
-    let document = Document::new(&link, &execution.trace);
+    let document = Document::without_narration(&link, &execution.trace);
     let trace = &execution.trace;
     let follows = (0..=trace.last()).flat_map(|at| {
         let earlier = predecessors_without_arrow(trace, at);

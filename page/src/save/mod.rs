@@ -6,7 +6,7 @@ mod pictures;
 
 use crate::chunks::Wait;
 use patternscope::draw::Room;
-use patternscope::export::json::WithQuestions;
+use patternscope::export::json::Document;
 use patternscope::export::mermaid::{self, mermaid};
 use patternscope::export::shiviz::shiviz;
 use patternscope::patterns::catalog;
@@ -72,7 +72,7 @@ fn save_json(session: Session, name: String, notify: Callback<String>) {
     let save = move |()| {
         let Session { link, trace, .. } = &session;
         let plain = if trace.live().is_none() { catalog().run(link) } else { None };
-        let document = WithQuestions::new(link, plain.as_ref().unwrap_or(trace));
+        let document = Document::new(link, plain.as_ref().unwrap_or(trace));
         let text = serde_json::to_string(&session.append_story(document));
         save_and_report(&name, "application/json", &text.unwrap_or_default(), &notify);
     };

@@ -156,7 +156,7 @@ fn a_name_that_begins_with_another_is_colored_whole() {
 fn json_appends_the_questions_and_lists_the_ending_last() {
     let link = Link::parse("quorum?w=5");
     let trace = catalog().run(&link).unwrap();
-    let document = patternscope::export::json::WithQuestions::new(&link, &trace);
+    let document = patternscope::export::json::Document::new(&link, &trace);
     let text = serde_json::to_string(&document).unwrap();
     assert!(text.rfind("\"questions\":") > text.rfind("\"digest\":"));
     let json: serde_json::Value = serde_json::from_str(&text).unwrap();

@@ -3,14 +3,14 @@
 use crate::Session;
 use crate::lesson::telling::{ELSEWHERE, ToldPart};
 use crate::run::trace::NarratedPart;
-use export::json::WithQuestions;
+use export::json::Document;
 use serde::Serialize;
 
 /// The output of `--json`.
 #[derive(Serialize)]
 struct WithStory<'s> {
     #[serde(flatten)]
-    document: WithQuestions<'s>,
+    document: Document<'s>,
     story: Vec<ExportedPart<'s>>,
 }
 
@@ -47,7 +47,7 @@ pub(super) struct ExportedRun<'s> {
 impl Session {
     /// Appends the field `story` to the JSON document of this session's run.
     #[doc(hidden)]
-    pub fn append_story<'s>(&'s self, document: WithQuestions<'s>) -> impl Serialize {
+    pub fn append_story<'s>(&'s self, document: Document<'s>) -> impl Serialize {
         WithStory { document, story: self.exported_parts() }
     }
 

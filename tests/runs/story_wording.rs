@@ -98,7 +98,7 @@ fn the_questions_of_an_adaptive_story_are_explained_in_words_of_their_own() {
         let mut asked = 0;
         for link in chapters.chain(experiments.step_by(effort::by_level(4, 2, 1))) {
             let trace = lesson.run(&link);
-            for reason in trace.beats.iter().filter_map(|part| trace.explanation(part)) {
+            for reason in trace.beats.iter().filter_map(|part| part.explanation()) {
                 let copy = trace.beats.iter().find(|part| part.text.contains(reason));
                 assert!(copy.is_none(), "{link}: {reason}");
                 asked += 1;

@@ -33,11 +33,11 @@ pub(super) fn questions<'t>(trace: &'t Trace) -> Vec<QuestionLine<'t>> {
         Some(QuestionLine {
             part: part.name,
             event: part.at?,
-            question: question.question,
-            options: question.options,
+            question: &question.question,
+            options: &question.options,
             answer,
             answered_by,
-            explanation: trace.explanation(part),
+            explanation: part.explanation(),
         })
     };
     trace.beats.iter().filter_map(line).collect()

@@ -40,7 +40,7 @@ impl Lengths {
         for part in &trace.beats {
             self.check(part.name, &part.text, 280);
             if let Some(question) = &part.predict {
-                self.check("question", question.question, 110);
+                self.check("question", &question.question, 110);
                 question.options.iter().for_each(|option| self.check("answer", option, 50));
             }
         }

@@ -21,7 +21,7 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
     };
     let options = panel.session.option_order(puzzle).into_iter().map(option);
     let said = chosen(question.guess).map(|at| puzzle.options[at]);
-    prediction(puzzle.question, said, options.collect())
+    prediction(&puzzle.question, said, options.collect())
 }
 
 fn answer(panel: &Panel, option: usize) {
@@ -80,7 +80,7 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
     let reason = html! {
         <>
             if panel.session.has_what_if() {
-                <button key={puzzle.question} class="quiet show-why" data-test="show-why"
+                <button key={puzzle.question.as_str()} class="quiet show-why" data-test="show-why"
                     aria-expanded="false" onclick={toggle_reason}>{ "Show why" }</button>
             }
             <p class="reason">
@@ -94,7 +94,7 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
             { run.unwrap_or_default() }
         </>
     };
-    verdict(puzzle.question, puzzle.options[right], chosen.map(|at| puzzle.options[at]), reason)
+    verdict(&puzzle.question, puzzle.options[right], chosen.map(|at| puzzle.options[at]), reason)
 }
 
 /// Opens or folds the reason. Only the What if card's styles fold it, by this attribute.

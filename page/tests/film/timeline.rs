@@ -293,7 +293,7 @@ fn a_film_asks_nothing() {
     let asking: Vec<_> = asking.filter(|part| part.at.is_some()).collect();
     assert!(!asking.is_empty());
     for part in asking {
-        let question = part.predict.as_ref().map_or("", |predict| predict.question);
+        let question = part.predict.as_ref().map_or("", |predict| predict.question.as_str());
         assert!(film.footage.iter().all(|it| it.title != question && words(it) != question));
         assert_eq!(rests(&film).filter(|it| words(it) == part.text).count(), 1, "{}", part.title);
     }

@@ -219,7 +219,7 @@ fn the_suspicion_of_a_paused_member_is_explained() {
     let trace = &open("detector=swim").trace;
     let pause = told(trace, "pause")[0];
     assert_eq!(answer(pause), "Suspect it first");
-    assert!(trace.explanation(pause).unwrap().contains("A paused member answers nothing"));
+    assert!(pause.explanation().unwrap().contains("A paused member answers nothing"));
 }
 
 #[test]

@@ -10,7 +10,7 @@ pub struct Asked<'t> {
     pub part: &'static str,
     /// The event of that part.
     pub event: u32,
-    pub question: &'static str,
+    pub question: &'t str,
 }
 
 pub struct Oracle {

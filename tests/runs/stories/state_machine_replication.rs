@@ -238,7 +238,7 @@ fn a_failed_election_is_put_down_to_chance_or_to_lost_messages() {
     {
         let trace = run(query);
         let part = trace.beats.iter().find(|part| part.name == "stands").unwrap();
-        assert!(trace.explanation(part).unwrap().contains(cause), "{query}");
+        assert!(part.explanation().unwrap().contains(cause), "{query}");
     }
 }
 

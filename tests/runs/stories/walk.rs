@@ -75,7 +75,7 @@ pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Option<String> {
     let (question, event) = (part.predict.as_ref()?, part.at?);
     let marked = question.options[question.answer?.0];
-    let asked = Asked { trace, part: part.name, event, question: question.question };
+    let asked = Asked { trace, part: part.name, event, question: &question.question };
     let options = question.options.iter().copied();
     let right: Vec<&str> = options.filter(|option| (oracle.is_true)(&asked, option)).collect();
     (right != [marked]).then(|| format!("“{}” marks “{marked}”, not {right:?}", asked.question))
@@ -134,7 +134,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
         let page = answered.page();
         let graded = page.judged.iter().find(|it| it.question.told.name == part.name);
         let shown = graded.and_then(|it| it.reason.as_deref().or(Some(&page.parts.first()?.text)));
-        if shown.is_none_or(|it| Some(it) != trace.explanation(part))
+        if shown.is_none_or(|it| Some(it) != part.explanation())
             || shown == Some(&trace.record(event).text)
         {
             all.push(format!("the answer in “{}” is explained by {shown:?}", part.name));

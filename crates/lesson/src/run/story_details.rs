@@ -1,12 +1,9 @@
-//! The facts about a run's story for which the released `NarratedPart` has no field: explanations,
-//! and whether a request failed.
+//! The facts about a run's story as a whole, such as whether its ending reports a failed request.
 
 use super::trace::{NarratedPart, Trace};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StoryDetails {
-    /// The explanation of each question's answer, by the id of the part that asks.
-    pub(crate) explanations: Vec<(&'static str, String)>,
     /// Number of parts that are first tellings of `Lesson::beats`. They have the lowest places.
     pub(crate) declared: u32,
     pub(crate) has_failed_request: bool,
@@ -18,13 +15,6 @@ impl Trace {
     #[doc(hidden)]
     pub fn experiment_stops(&self) -> &'static str {
         self.story.experiment_stops
-    }
-
-    /// Returns the reason for the answer to the question of `part`, if the pattern gives one.
-    #[doc(hidden)]
-    pub fn explanation(&self, part: &NarratedPart) -> Option<&str> {
-        let (_, reason) = self.story.explanations.iter().find(|(id, _)| *id == part.name)?;
-        Some(reason)
     }
 
     /// Whether `part` is the first telling of one of `Lesson::beats`.

@@ -194,14 +194,23 @@ pub struct NarratedPart {
 #[derive(Clone, Debug)]
 pub struct Question {
     /// The question.
-    pub question: &'static str,
+    pub question: String,
     /// The answers to choose from.
-    pub options: &'static [&'static str],
+    pub options: Vec<&'static str>,
     /// The index of the correct option, and the event that reveals it. `None` while the run has not
     /// revealed it. The recorder drops a question that is still unanswered at the end.
     pub answer: Option<(usize, u32)>,
     /// Runs in which this question has a different answer. Each is (correct option, link query).
     pub elsewhere: Vec<(usize, &'static str)>,
+    /// The reason for the answer. A chapter's question has it in its `Telling` instead.
+    pub explanation: Option<String>,
+}
+
+impl NarratedPart {
+    /// Returns the reason for the answer to this part's question.
+    pub fn explanation(&self) -> Option<&str> {
+        self.predict.as_ref()?.explanation.as_deref()
+    }
 }
 
 /// The origin of an intervention.

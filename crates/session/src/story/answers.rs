@@ -5,18 +5,19 @@ use crate::run::Trace;
 use crate::run::trace::Question;
 use crate::sim::sorted::SortedMap;
 use crate::{Guess, Session};
+use std::rc::Rc;
 
 /// Number of earlier runs whose answers are kept.
 const RUNS_REMEMBERED: usize = 20;
 
 /// An answer that was given in an earlier run.
-#[derive(Copy, Clone)]
 pub(crate) struct Answer {
     /// The digest of that run.
     run: u64,
     /// The id of the part that asked.
     part: &'static str,
-    question: (&'static str, &'static [&'static str]),
+    question: String,
+    options: Vec<&'static str>,
     guess: Guess,
 }
 
@@ -25,7 +26,8 @@ pub(crate) struct Answer {
 pub(crate) struct Answers {
     /// The digests of the runs, oldest first.
     runs: Vec<u64>,
-    given: Vec<Answer>,
+    /// Shared, because every action clones the session.
+    given: Vec<Rc<Answer>>,
     /// Whether the latest graded answer to each part of a chapter was right.
     verdicts: SortedMap<&'static str, bool>,
 }
@@ -40,7 +42,7 @@ impl Answer {
     /// Returns the event at which `trace` asks the same question in the same part.
     fn asked_in(&self, trace: &Trace) -> Option<u32> {
         let (question, event) = asked(trace, self.part)?;
-        ((question.question, question.options) == self.question).then_some(event)
+        (question.question == self.question && question.options == self.options).then_some(event)
     }
 }
 
@@ -84,15 +86,20 @@ impl Session {
         let mut guesses = SortedMap::new();
         for (&part, &guess) in self.guesses.iter() {
             let Some((question, _)) = asked(&self.trace, part) else { continue };
-            let answer =
-                Answer { run, part, question: (question.question, question.options), guess };
-            answers.given.push(answer);
+            let answer = Answer {
+                run,
+                part,
+                question: question.question.clone(),
+                options: question.options.clone(),
+                guess,
+            };
             if answer.asked_in(fresh).is_some_and(|event| event < until) {
                 // An answer is not graded again if the reader has seen an outcome that has changed.
                 let decided = question.answer.map(|(_, event)| event);
                 let is_stale = decided.is_some_and(|it| it >= until && it <= self.furthest_seen);
                 guesses.insert(part, if is_stale { Guess::Skipped } else { guess });
             }
+            answers.given.push(Rc::new(answer));
         }
         // Undoing a change restores the answers that were given before it.
         for answer in earlier.iter().filter(|answer| answer.run == fresh.digest()) {

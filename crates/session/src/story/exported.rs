@@ -99,8 +99,8 @@ impl Session {
 /// Converts a part of a run that is not a chapter.
 fn stop_part(part: &NarratedPart) -> ExportedPart<'_> {
     let question = part.predict.as_ref().map(|question| ExportedQuestion {
-        text: question.question,
-        options: question.options,
+        text: &question.question,
+        options: &question.options,
         answer: question.answer.map(|(option, _)| option),
         explanation: None,
     });

@@ -138,7 +138,7 @@ impl Session {
         event: u32,
         shown: &mut Vec<&NarratedPart>,
     ) -> Option<String> {
-        let reason = match self.trace.explanation(asking) {
+        let reason = match asking.explanation() {
             Some(reason) => reason.to_string(),
             None => self.text_at(event)?,
         };

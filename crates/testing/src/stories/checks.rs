@@ -122,7 +122,7 @@ impl Subject {
             let (Some(question), Some(event)) = (&part.predict, part.at) else { continue };
             let (answer, decided) = question.answer.expect("a part that answers");
             let asked =
-                Asked { trace, part: part.name, event, decided, question: question.question };
+                Asked { trace, part: part.name, event, decided, question: &question.question };
             let options = question.options.iter().copied();
             let right: Vec<&str> = options.filter(|it| (self.is_true)(&asked, it)).collect();
             if right != [question.options[answer]] {

@@ -43,7 +43,7 @@ pub struct Asked<'t> {
     pub event: u32,
     /// The event of the part that shows the answer.
     pub decided: u32,
-    pub question: &'static str,
+    pub question: &'t str,
 }
 
 /// A pattern under test. Its oracles read a run's events, messages, cards and metrics, and none of

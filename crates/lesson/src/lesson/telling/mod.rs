@@ -189,10 +189,11 @@ impl Telling {
             place: index as u32,
             predict: part.quiz.as_ref().filter(|_| part.event != ELSEWHERE).map(|quiz| {
                 trace::Question {
-                    question: quiz.question,
-                    options: quiz.options,
+                    question: quiz.question.to_string(),
+                    options: quiz.options.to_vec(),
                     answer: self.answering(index).map(|next| (quiz.answer, self.parts[next].event)),
                     elsewhere: Vec::new(),
+                    explanation: None,
                 }
             }),
         };

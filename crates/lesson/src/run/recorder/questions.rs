@@ -3,9 +3,9 @@
 
 use crate::lesson::narration::{Condition, Finished, Question};
 use crate::lesson::story::Moment;
+use crate::run::trace;
 use crate::sim::protocol::Protocol;
 use crate::sim::time::Time;
-use std::cell::RefCell;
 
 /// A question whose part has been told.
 pub(super) struct OpenQuestion<P: Protocol> {
@@ -24,11 +24,11 @@ pub(super) struct Tally {
 }
 
 /// An option, and the first event at which its condition held.
-pub(super) struct Answer {
-    pub(super) option: usize,
-    pub(super) event: u32,
+struct Answer {
+    option: usize,
+    event: u32,
     time: Time,
-    pub(super) reason: String,
+    reason: String,
 }
 
 /// The options that one step makes true, each with its reason.
@@ -90,28 +90,15 @@ impl Tally {
         self.is_closed |= closes || self.held.len() > 1;
     }
 
-    /// Returns the question's text and options with its answer, if exactly one answer held.
-    pub(super) fn into_answer(mut self) -> Option<(Prompt, Answer)> {
+    /// Returns the question with its answer, if exactly one answer held.
+    pub(super) fn into_question(mut self) -> Option<trace::Question> {
         let answer = self.held.pop().filter(|_| self.held.is_empty())?;
-        Some((intern(self.text, self.options), answer))
-    }
-}
-
-/// A question's text and its options.
-pub(super) type Prompt = (&'static str, &'static [&'static str]);
-
-/// Stores each distinct question once and for good, because the released `trace::Question` holds
-/// static text.
-fn intern(text: String, options: Vec<&'static str>) -> Prompt {
-    thread_local! {
-        static KNOWN: RefCell<Vec<Prompt>> = const { RefCell::new(Vec::new()) };
-    }
-    KNOWN.with_borrow_mut(|known| {
-        let found = known.iter().copied().find(|it| it.0 == text && it.1 == options);
-        found.unwrap_or_else(|| {
-            let prompt: Prompt = (text.leak(), options.leak());
-            known.push(prompt);
-            prompt
+        Some(trace::Question {
+            question: self.text,
+            options: self.options,
+            answer: Some((answer.option, answer.event)),
+            elsewhere: Vec::new(),
+            explanation: Some(answer.reason),
         })
-    })
+    }
 }

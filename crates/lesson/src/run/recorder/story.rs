@@ -3,7 +3,7 @@
 //! can load this code, and the pattern's texts, on demand.
 
 use super::builder::StepDetails;
-use super::questions::{Findings, OpenQuestion, Prompt, Tally};
+use super::questions::{Findings, OpenQuestion, Tally};
 use crate::kit::words::{listed, pluralize};
 use crate::lesson::Lesson;
 use crate::lesson::narration::{ENDING, Epilogue, Finished, Narration, Question};
@@ -11,7 +11,7 @@ use crate::lesson::phrase::{Phrases, find};
 use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
-use crate::run::trace::{self, NarratedPart, PropertyStatus, Verdict};
+use crate::run::trace::{NarratedPart, PropertyStatus, Verdict};
 use crate::sim::machines::{Devices, machine_name};
 use crate::sim::protocol::Role;
 use crate::sim::sorted::sort_by_key;
@@ -65,8 +65,6 @@ pub(super) struct Updates<L: Lesson> {
     asked: Vec<(usize, Question<L>)>,
     /// One entry for each question that was asked before this step.
     findings: Vec<Findings>,
-    /// The parts whose `Prediction` this step settled, with the correct option.
-    settled: Vec<(usize, usize)>,
 }
 
 /// An occurrence of the part with the index `beat`.
@@ -74,8 +72,6 @@ struct Telling {
     beat: usize,
     text: String,
     outcome: Option<&'static str>,
-    /// Whether the part has a `Prediction` whose premise holds.
-    predicts: bool,
 }
 
 impl<L: Lesson> Storyteller<L> {
@@ -85,12 +81,8 @@ impl<L: Lesson> Storyteller<L> {
         story.details.declared = beats.len() as u32;
         story.details.experiment_stops = L::experiment_stops();
         beats.append(&mut narration.parts);
-        for beat in &mut beats {
-            // A narration's questions replace all predictions, which the built-in patterns keep
-            // only for compatibility.
-            beat.predict.take_if(|_| !narration.questions.is_empty());
-            let prediction = beat.predict.as_ref().map(|it| (it.question, it.options));
-            story.declare(beat.title, beat.absent, prediction);
+        for beat in &beats {
+            story.declare(beat.title, beat.absent);
         }
         Storyteller { beats, narration, questions: Vec::new(), notes: Vec::new(), story }
     }
@@ -99,12 +91,8 @@ impl<L: Lesson> Storyteller<L> {
 impl<L: Lesson> Narrate<L> for Storyteller<L> {
     fn updates(&self, moment: &Moment<'_, L>, details: &StepDetails) -> Updates<L> {
         let findings = self.questions.iter().map(|it| it.check_step(moment)).collect();
-        let mut all = Updates { told: vec![], asked: vec![], findings, settled: vec![] };
+        let mut all = Updates { told: vec![], asked: vec![], findings };
         for (index, (beat, part)) in self.beats.iter().zip(&self.story.parts).enumerate() {
-            let is_open = part.predict.as_ref().is_some_and(|it| it.answer.is_none());
-            if let Some(predict) = beat.predict.as_ref().filter(|_| part.at.is_some() && is_open) {
-                all.settled.extend((predict.settle)(moment).map(|option| (index, option)));
-            }
             let retold = self.narration.retold.iter().find(|(id, _)| *id == beat.title);
             let outcome = retold.and_then(|(_, outcome)| outcome(moment));
             let is_news = outcome.is_some_and(|it| !self.story.outcomes.contains(&(index, it)));
@@ -112,7 +100,7 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
                 continue;
             }
             let Some(text) = (beat.when)(moment) else { continue };
-            let mut told = Telling { beat: index, text, outcome, predicts: false };
+            let told = Telling { beat: index, text, outcome };
             if L::sending_parts().contains(&beat.title)
                 && let Some(text) = details.interruption()
             {
@@ -120,7 +108,6 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
                 continue;
             }
             if part.at.is_none() {
-                told.predicts = beat.predict.as_ref().is_some_and(|it| (it.premise)(moment));
                 let mut questions = self.narration.questions.iter().filter(|it| it.0 == beat.title);
                 all.asked.extend(questions.find_map(|(_, ask)| Some((index, ask(moment)?))));
             }
@@ -137,7 +124,7 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
         for (part, question) in updates.asked {
             self.questions.push(OpenQuestion::new(part, question));
         }
-        self.story.apply(updates.told, &updates.settled, event);
+        self.story.apply(updates.told, event);
         if self.narration.ending.is_some() {
             let is_lost = matches!(moment.step.applied.outcome, Outcome::Lost(_));
             self.story.missed.extend(moment.command().filter(|_| is_lost).map(|(node, _)| node));
@@ -165,27 +152,15 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
 
 impl Story {
     /// Adds a part that has not occurred yet.
-    fn declare(&mut self, name: &'static str, absent: &'static str, prompt: Option<Prompt>) {
+    fn declare(&mut self, name: &'static str, absent: &'static str) {
         let phrase = find(name, self.phrases.parts);
         let (title, absent) = phrase.map_or((name, absent), |it| (it.title, it.text));
-        let predict = prompt.map(|prompt| self.question(name, prompt));
         let text = absent.to_string();
-        self.parts.push(NarratedPart { name, title, text, at: None, place: 0, predict });
+        self.parts.push(NarratedPart { name, title, text, at: None, place: 0, predict: None });
     }
 
-    fn question(&self, part: &str, (question, options): Prompt) -> trace::Question {
-        let runs = self.phrases.elsewhere.iter().filter(|run| run.part == part);
-        let elsewhere = runs.map(|run| (run.answer, run.run)).collect();
-        trace::Question { question, options, answer: None, elsewhere }
-    }
-
-    fn apply(&mut self, told: Vec<Telling>, settled: &[(usize, usize)], event: u32) {
-        for (part, option) in settled {
-            if let Some(question) = &mut self.parts[*part].predict {
-                question.answer = Some((*option, event));
-            }
-        }
-        for Telling { beat, text, outcome, predicts } in told {
+    fn apply(&mut self, told: Vec<Telling>, event: u32) {
+        for Telling { beat, text, outcome } in told {
             self.outcomes.extend(outcome.map(|outcome| (beat, outcome)));
             let part = &mut self.parts[beat];
             if part.at.is_some() {
@@ -193,21 +168,19 @@ impl Story {
                 self.parts.push(again);
             } else {
                 (part.at, part.text) = (Some(event), text);
-                part.predict.take_if(|_| !predicts);
             }
         }
     }
 
     /// Gives the question to its part, if exactly one answer was true.
     fn ask(&mut self, tally: Tally) {
-        let (name, part) = (self.parts[tally.part].name, tally.part);
-        let Some((prompt, answer)) = tally.into_answer() else { return };
+        let part = &mut self.parts[tally.part];
+        let Some(mut question) = tally.into_question() else { return };
         // An answer at the end of a run may fall on the question's own event.
-        if self.parts[part].at < Some(answer.event) {
-            let right = Some((answer.option, answer.event));
-            let question = trace::Question { answer: right, ..self.question(name, prompt) };
-            self.parts[part].predict = Some(question);
-            self.details.explanations.push((name, answer.reason));
+        if part.at < question.answer.map(|(_, event)| event) {
+            let runs = self.phrases.elsewhere.iter().filter(|run| run.part == part.name);
+            question.elsewhere = runs.map(|run| (run.answer, run.run)).collect();
+            part.predict = Some(question);
         }
     }
 
@@ -257,8 +230,6 @@ impl Story {
         parts.retain(is_listed);
         for (index, part) in (0..).zip(&mut parts) {
             part.place = index;
-            // Playing on would not reveal anything.
-            part.predict.take_if(|question| question.answer.is_none());
         }
         sort_by_key(&mut parts, |part| part.at.unwrap_or(u32::MAX));
         (parts, details)

@@ -84,7 +84,7 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
             check(part.name, &part.text, 280);
             occurred.extend(part.at.map(|_| part.name));
             if let Some(question) = &part.predict {
-                check("question", question.question, 110);
+                check("question", &question.question, 110);
                 question.options.iter().for_each(|option| check("answer", option, 50));
             }
         }

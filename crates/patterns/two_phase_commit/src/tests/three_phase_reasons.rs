@@ -16,7 +16,7 @@ fn query(faults: &str) -> String {
 
 fn explanation(trace: &Trace, part: &str) -> Option<String> {
     let part = trace.beats.iter().find(|it| it.name == part)?;
-    trace.explanation(part).map(String::from)
+    part.explanation().map(String::from)
 }
 
 /// Returns the participants that decide this way.

@@ -73,6 +73,6 @@ fn open_id(session: &Session) -> &str {
 
 /// Returns the link to the exercise `id`, with the notes and the embed mode of `session`.
 fn with_exercise(session: &Session, id: String) -> Link {
-    let Link { pattern, notes, embed, .. } = session.link.clone();
-    Link { pattern, notes, embed, exercise: Some(id), ..Link::default() }
+    let Link { pattern, notes, origin, embed, .. } = session.link.clone();
+    Link { pattern, notes, origin, embed, exercise: Some(id), ..Link::default() }
 }

@@ -76,7 +76,7 @@ fn a_chapter_does_not_end_before_its_notes() {
     for chapter in storyboard.chapters {
         let link = chapter.link("quorum");
         let last = open(&link.address()).trace.last();
-        let link = Link { notes: vec![format!("{last}.Finally")], ..link };
+        let link = Link { notes: vec![format!("{last}.Finally")], origin: None, ..link };
         assert_eq!(stops(open(&link.address())).last(), Some(&last), "{link}");
     }
 }

@@ -46,6 +46,7 @@ impl Finding {
             _ => trace.last(),
         };
         (finding.link.at, finding.link.notes) = (Some(event.to_string()), notes(breach));
+        finding.link.origin = None;
         finding
     }
 
@@ -72,7 +73,7 @@ pub(super) fn live_at(run: &Scenario, breach: &Breach) -> Scenario {
     // A later intervention only kept the run going, which free play does anyway.
     run.acts.retain(|(time, _)| *time <= breach.time);
     run.base.at = Some(breach.time.max(Time(1)).exact().to_string());
-    run.base.notes = notes(breach);
+    (run.base.notes, run.base.origin) = (notes(breach), None);
     run
 }
 

@@ -26,7 +26,7 @@ impl KnownRun {
     /// Returns the example of `rule`, which is told like a finding.
     pub(super) fn without_rule(base: &Link, rule: &Rule) -> KnownRun {
         let notes = vec![format!("{FOUND}{}", rule.breaks)];
-        let link = Link { at: None, notes, ..example(base, rule) };
+        let link = Link { at: None, notes, origin: None, ..example(base, rule) };
         KnownRun { link, guarantee: rule.breaks.to_string() }
     }
 

@@ -203,7 +203,7 @@ impl App {
         let resolved = self.catalog.resolve_alias(typed.clone());
         let session = match opened.retold(&self.catalog, &typed) {
             Some(told) => {
-                address::amend(&view.address(&Link { notes: told.link.notes.clone(), ..typed }));
+                address::amend(&view.address(&typed.with_notes_of(&told.link)));
                 told
             }
             None => opened.clone().with_card_of(&resolved),

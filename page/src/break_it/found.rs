@@ -38,7 +38,7 @@ pub fn Found(panel: &Panel) -> Html {
     let Some((run, remedy, story)) = (*content).as_ref().filter(|_| is_due) else {
         return html! {};
     };
-    let plain = Link { notes: Vec::new(), ..session.link.clone() };
+    let plain = Link { notes: Vec::new(), origin: None, ..session.link.clone() };
     html! {
         <section class="found" aria-label="Result of Break it" data-test="found">
             <div role="status">

@@ -25,6 +25,7 @@ impl Subject {
         !Rc::ptr_eq(&now.trace, &before.trace)
             || (&now.link.exercise, &now.link.goal, &now.link.may, &now.link.notes)
                 != (&before.link.exercise, &before.link.goal, &before.link.may, &before.link.notes)
+            || now.link.origin != before.link.origin
     }
 
     /// Returns the index of the item that it shows. If several fit, it prefers `opened`.

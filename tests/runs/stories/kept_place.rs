@@ -153,7 +153,10 @@ fn a_shared_link_opens_the_same_chapter_and_part() {
     assert_eq!((id(&changed), id(&opened)), ("newest-wins", "newest-wins"));
     assert_eq!((opened.page().number, opened.page().of), (6, 9));
     assert_eq!(opened.complaints().count(), 0);
-    assert!(set(&changed, "r", "3").link.notes.is_empty(), "the chapter's own run needs no note");
+    assert!(
+        !set(&changed, "r", "3").link.has_notes_or_origin(),
+        "the chapter's own run needs no note"
+    );
     assert!(open(Link::parse("quorum?r=4")).chapter().is_none(), "a stored link keeps its story");
     assert_eq!(open(Link::parse("quorum?r=4&note=chapter.9")).complaints().count(), 1);
 }

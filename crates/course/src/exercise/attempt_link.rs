@@ -40,6 +40,7 @@ impl Exercise {
             may,
             task,
             notes: link.notes.clone(),
+            origin: link.origin.clone(),
             at: link.at.clone(),
             select: link.select.clone(),
             with: link.with.clone(),

@@ -53,7 +53,7 @@ pub enum Kind {
 impl Kind {
     /// Returns the kind for a pasted link: an exercise if it names or defines one, or else a run.
     pub fn of_link(link: Link) -> Kind {
-        let is_challenge = challenge::name(&link).is_some() && link.notes.is_empty();
+        let is_challenge = challenge::name(&link).is_some() && !link.has_notes_or_origin();
         if link.exercise.is_some() || link.goal.is_some() || is_challenge {
             Kind::Exercise(unsolved(link))
         } else {
@@ -98,7 +98,9 @@ impl Item {
         })?;
         let chapter = lesson.storyboard().and_then(|it| Some(it.chapters[it.chapter_of(&link)?]));
         let mut item = match (Kind::of_link(link), chapter) {
-            (Kind::Run(link), Some(chapter)) if link.notes.is_empty() && link.at.is_none() => {
+            (Kind::Run(link), Some(chapter))
+                if !link.has_notes_or_origin() && link.at.is_none() =>
+            {
                 Item::new(chapter.title, Kind::Chapter(chapter.link(&link.pattern)))
             }
             (Kind::Exercise(link), _) if link.pattern == challenge::PATTERN => {
@@ -120,7 +122,7 @@ impl Item {
         if item.title.is_empty() {
             let what = match &item.kind {
                 Kind::Exercise(_) => "an exercise",
-                Kind::Run(link) if !link.narrating_notes().is_empty() => "a run with notes",
+                Kind::Run(link) if !link.notes.is_empty() => "a run with notes",
                 _ => "a run",
             };
             item.title = format!("{}: {what}", lesson.about().title);
@@ -238,7 +240,8 @@ impl Item {
         match &self.kind {
             Kind::Chapter(link) | Kind::Run(link) => vec!["read".into(), link.pattern.clone()],
             Kind::Exercise(link) => {
-                let asked = Link { task: None, notes: Vec::new(), ..unsolved(link.clone()) };
+                let asked =
+                    Link { task: None, notes: Vec::new(), origin: None, ..unsolved(link.clone()) };
                 let asked =
                     if self.has_first_test() { challenge::without_test(asked) } else { asked };
                 vec!["solve".into(), asked.address()]
@@ -265,9 +268,10 @@ pub(super) fn unsolved(link: Link) -> Link {
             may: link.may,
             task: link.task,
             notes: link.notes,
+            origin: link.origin,
             ..start
         };
     };
     let id = if student_of(id).is_some() { assignment_id(id) } else { id.clone() };
-    Link { exercise: Some(id), notes: link.notes, ..Link::of(&link.pattern) }
+    Link { exercise: Some(id), notes: link.notes, origin: link.origin, ..Link::of(&link.pattern) }
 }

@@ -75,7 +75,7 @@ impl Link {
                 value.iter().map(|it| format!("{name}={}", encode_value(it, &unescaped_in_values))),
             );
         }
-        let texts = self.notes.iter().map(|note| ("note", note));
+        let texts = self.note_values().map(|note| ("note", note));
         for (name, text) in self.task.iter().map(|task| ("task", task)).chain(texts) {
             parts.push(format!("{name}={}", encode_text(text)));
         }

@@ -39,6 +39,7 @@ pub mod spelling;
 mod split;
 
 pub use complaint::Complaint;
+pub use origin::OriginNote;
 pub use percent_encoding::{decode, encode};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -95,6 +96,8 @@ pub struct Link {
     pub task: Option<String>,
     /// Annotations of the run, each an event and a text, as typed.
     pub notes: Vec<String>,
+    /// The chapter or experiment from which a changed run came. It is also written as `note=`.
+    pub origin: Option<OriginNote>,
     /// The event at the cursor, as typed.
     pub at: Option<String>,
     /// The node, message or event that is selected, as typed.

@@ -30,7 +30,7 @@ impl Link {
                 Some("goal") => link.goal = decoded(),
                 Some("may") => link.may = decoded(),
                 Some("task") => link.task = Some(decode_text(value)),
-                Some("note") => link.notes.push(decode_text(value)),
+                Some("note") => link.add_note_value(decode_text(value)),
                 Some("at") => link.at = decoded(),
                 Some("select") => link.select = decoded(),
                 Some("with") => link.with = decoded(),

@@ -61,7 +61,7 @@ impl Session {
     fn keeps_main_chapter(&self) -> Option<bool> {
         let is_plain = self.follows()
             && self.link.exercise.is_none()
-            && self.link.notes.is_empty()
+            && !self.link.has_notes_or_origin()
             && self.link.given.is_empty()
             && self.live.is_none()
             && self.left.detour.is_none()
@@ -82,7 +82,10 @@ impl Session {
     #[doc(hidden)]
     pub fn with_card_of(self, typed: &Link) -> Session {
         let is_short = self.lesson.and_then(|lesson| named_chapter(lesson, typed)).is_some();
-        let was_retold = typed.notes == [NOTE] && typed.acts.is_empty() && typed.run.is_none();
+        let was_retold = typed.origin() == Some(NOTE)
+            && typed.notes.is_empty()
+            && typed.acts.is_empty()
+            && typed.run.is_none();
         if is_short || was_retold && !self.has_changed_setting() {
             return self.with_typed_change(typed);
         }

@@ -212,8 +212,7 @@ fn tell_chapter(
             StoryPlace::Further(ToldChapter { index, telling, changed_run: None, edits }, run)
         }
         None => {
-            let changed_run = is_changed
-                .then(|| Rc::new(Link { notes: link.notes.clone(), ..link.experiment() }));
+            let changed_run = is_changed.then(|| Rc::new(link.experiment().with_notes_of(link)));
             StoryPlace::Chapter(ToldChapter { index, telling, changed_run, edits })
         }
     })

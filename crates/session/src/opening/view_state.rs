@@ -34,7 +34,7 @@ impl Session {
             let why = (on_demand::later().unknown_exercise)(id);
             self.complaints.push(Complaint::new(&format!("exercise={id}"), &why));
         }
-        let (notes, complaints) = notes::parse(&self.link.narrating_notes(), last);
+        let (notes, complaints) = notes::parse(&self.link.notes, last);
         self.notes = notes;
         self.complaints.extend(complaints);
         let is_named = self.lesson.and_then(|it| Origin::named(it, &self.link)).is_some();

@@ -52,8 +52,7 @@ impl Session {
     #[doc(hidden)]
     pub fn is_changed_by(&self, link: &Link, mode: &Mode) -> bool {
         let is_closing = self.is_closed() || link.at.as_deref() == Some(END);
-        let notes = link.narrating_notes();
-        let has_own_text = !notes.is_empty() && notes != self.link.narrating_notes();
+        let has_own_text = !link.notes.is_empty() && link.notes != self.link.notes;
         let is_jump = self.live.is_none() && link.same_experiment(&self.link);
         // A challenge's links differ in their code, and a visit keeps each version within reach.
         link.pattern == self.link.pattern

@@ -56,9 +56,8 @@ impl Session {
             return all;
         }
         if self.ends_chapter() {
-            let (at, notes) = (self.link.at.clone(), self.link.notes.clone());
-            let at = at.filter(|_| !self.is_closed());
-            let link = Link { at, notes, ..self.link.experiment() };
+            let at = self.link.at.clone().filter(|_| !self.is_closed());
+            let link = Link { at, ..self.link.experiment() }.with_notes_of(&self.link);
             let place = self.place.clone();
             let earlier_what_if = self.left.what_if.clone();
             all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));

@@ -6,8 +6,8 @@
 //!
 //! Playback stops at a note's event, unless a `-` follows the event number: `note=17-.…`. The value
 //! `note=no-story` is reserved and is not a note. It hides the pattern's built-in story, so that
-//! the notes are the only narration. `opening/reason.rs`, `measure/found_run.rs` and
-//! `story/origin.rs` read the other reserved values.
+//! the notes are the only narration. `opening/reason.rs` and `measure/found_run.rs` read the
+//! other reserved values, and `Link::origin` holds the one that names a chapter or an experiment.
 
 use crate::link::Complaint;
 use crate::{Reason, Session};
@@ -122,10 +122,11 @@ impl Session {
         let is_found = self.tells_finding();
         self.link.notes.retain(|text| {
             let names_finding = is_found && text.starts_with(fault_search::FOUND);
-            text == NO_STORY || Some(text) == origin.as_ref() || names_finding
+            text == NO_STORY || names_finding
         });
+        self.link = self.link.with_origin(origin);
         self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
-        self.notes = parse(&self.link.narrating_notes(), self.trace.last()).0;
+        self.notes = parse(&self.link.notes, self.trace.last()).0;
         self
     }
 }

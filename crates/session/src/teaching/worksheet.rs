@@ -41,7 +41,7 @@ impl Session {
         let Some(link) = self.comparable_link(item) else { return false };
         // If the item's link has notes, they identify its run even after the student has changed
         // the settings or interventions.
-        let has_notes = !link.narrating_notes().is_empty();
+        let has_notes = !link.notes.is_empty();
         let is_chapter = matches!(item.kind, Kind::Chapter(_)) && self.is_in_chapter_of(&link);
         has_notes || is_chapter || link.same_experiment(&self.link)
     }
@@ -66,7 +66,7 @@ impl Session {
         let (Kind::Chapter(link) | Kind::Run(link)) = &item.kind else { return None };
         let is_comparable = self.exercise.is_none()
             && link.pattern == self.link.pattern
-            && link.narrating_notes() == self.link.narrating_notes();
+            && link.notes == self.link.notes;
         let (params, commands) = (&self.declared.params, &self.declared.commands);
         let lesson = self.lesson.filter(|_| is_comparable)?;
         let full = short_link::expanded(lesson, link).unwrap_or_else(|| link.clone());

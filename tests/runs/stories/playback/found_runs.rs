@@ -73,7 +73,7 @@ fn the_story_has_a_sentence_at_the_fault_each_request_and_the_failure() {
 #[test]
 fn a_chapter_that_breaks_is_told_as_a_counterexample_and_again_as_the_chapter() {
     let chapter = at("quorum?chapter=1");
-    let noted = Link { notes: vec!["breaks.fresh".into()], ..chapter.link.clone() };
+    let noted = Link { notes: vec!["breaks.fresh".into()], origin: None, ..chapter.link.clone() };
     let told = press(&chapter, Action::Open(Box::new(noted)));
     assert!(told.tells_finding() && told.chapter().is_none());
     assert!(press(&told, Action::Open(Box::new(chapter.link))).chapter().is_some());

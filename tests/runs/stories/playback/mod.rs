@@ -99,7 +99,7 @@ fn other_runs(lesson: &dyn AnyLesson) -> Vec<Link> {
     let mut rng = seeded_rng(1, 0);
     for (number, link) in effort::thin(1, (1..).zip(chapters(lesson))) {
         let disturbed = with_random_interventions(lesson, &link, &lesson.run(&link), 2, &mut rng);
-        all.push(Link { notes: vec![format!("chapter.{number}")], ..disturbed });
+        all.push(disturbed.with_origin(Some(format!("chapter.{number}"))));
     }
     all
 }

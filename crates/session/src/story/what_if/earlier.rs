@@ -29,10 +29,7 @@ impl Session {
         }
         let is_later = self.place.further_run().is_none_or(|run| run.written_part < part);
         if is_later && self.has_what_if() {
-            return Some(Rc::new(Link {
-                notes: self.link.notes.clone(),
-                ..self.link.experiment()
-            }));
+            return Some(Rc::new(self.link.experiment().with_notes_of(&self.link)));
         }
         self.left.what_if.clone().filter(|link| !link.same_experiment(&fresh.link))
     }

@@ -63,8 +63,8 @@ impl Session {
             Requests::of(lesson, place, &self.link, &self.baselines).release(edited, since);
         let kept =
             Requests::of(lesson, place, &released, &self.baselines).keep(lesson, released, since);
-        let Link { embed, clocks, notes, .. } = self.link.clone();
-        Some(self.with_own_origin(Link { embed, clocks, notes, ..kept.experiment() }))
+        let Link { embed, clocks, notes, origin, .. } = self.link.clone();
+        Some(self.with_own_origin(Link { embed, clocks, notes, origin, ..kept.experiment() }))
     }
 
     /// Returns the value of `at=` for this run's last part at `event`. In the unchanged chapter, a

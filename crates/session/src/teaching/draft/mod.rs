@@ -85,7 +85,7 @@ fn run_of(session: &Session) -> Link {
     let Link { exercise, .. } = &session.link;
     Link {
         exercise: exercise.clone(),
-        notes: session.link.narrating_notes(),
+        notes: session.link.notes.clone(),
         ..session.link.experiment()
     }
 }

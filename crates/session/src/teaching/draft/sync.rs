@@ -79,7 +79,7 @@ impl Drafts {
     /// notes counts as unrelated.
     pub fn resume(&mut self, session: &Session) {
         let run = &self.current.run;
-        let has_lost_notes = !run.notes.is_empty() && session.link.narrating_notes().is_empty();
+        let has_lost_notes = !run.notes.is_empty() && session.link.notes.is_empty();
         if has_lost_notes && !run.same_experiment(&session.link) {
             self.replace(Draft::new(session));
         }
@@ -109,7 +109,7 @@ impl Drafts {
     /// Returns the link of `session` with the draft's notes, or `None` if it already has them.
     pub fn annotate(&mut self, session: &Session) -> Option<Link> {
         let notes = self.current.note_parts(&session.trace);
-        if notes == session.link.narrating_notes() {
+        if notes == session.link.notes {
             return None;
         }
         self.current.sent.insert(&notes);
@@ -145,7 +145,7 @@ impl Drafts {
         // The session keeps the outgoing draft's notes until the returned link is opened. Mark the
         // notes of both drafts as known. Otherwise `follow` would treat them as the notes of an
         // unrelated link, and start a new draft.
-        earlier.left.insert(&session.link.narrating_notes());
+        earlier.left.insert(&session.link.notes);
         earlier.left.insert(&earlier.run.notes);
         let link = earlier.run.clone();
         self.replace(earlier);

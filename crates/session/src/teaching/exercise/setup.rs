@@ -18,7 +18,7 @@ impl Session {
     /// - A hand-in, so that stored hand-ins open where they always did.
     /// - A link with notes, because a note may be within the setup.
     pub(crate) fn opening(&self) -> u32 {
-        let exercise = self.exercise.as_deref().filter(|_| self.link.notes.is_empty());
+        let exercise = self.exercise.as_deref().filter(|_| !self.link.has_notes_or_origin());
         let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self, it));
         setup.unwrap_or(if self.hides_story() { 0 } else { self.trace.opening })
     }

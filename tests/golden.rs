@@ -136,7 +136,7 @@ fn experiments_with_a_golden_file_match_it() {
                 Shows::Mistake => format!("{name}/mistake_{number}.txt"),
             };
             if path_of(&file).exists() {
-                let link = support::link(lesson, preset.link);
+                let link = support::link(lesson, preset.query);
                 let narrated = narration(lesson, &link);
                 let text = format!("{}\n{}\n\n{narrated}", preset.title, preset.watch);
                 results.push(check(&file, &text));

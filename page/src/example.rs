@@ -37,7 +37,7 @@ impl Example {
     pub fn of(session: &Session, name: &str) -> Option<Example> {
         let lesson = catalog().get(session.trace.pattern)?;
         let preset = example(lesson, session, name)?;
-        let is_open = session.experiment().is_some_and(|it| it.title == preset.title);
+        let is_open = session.experiment().is_some_and(|it| it.id == preset.id);
         (!is_open).then(|| Example { title: preset.title, link: experiment_link(lesson, preset) })
     }
 

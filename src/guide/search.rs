@@ -360,9 +360,8 @@ fn lesson_parts(lesson: &TextLesson) -> impl Iterator<Item = Entry> {
 /// Returns the experiments. The first one under a heading is also found by that heading.
 fn experiments(lesson: &dyn AnyLesson) -> impl Iterator<Item = Entry> {
     let about = lesson.about();
-    lesson.presets().iter().filter(|preset| !preset.link.is_empty()).map(move |preset| {
-        let is_first = |id| lesson.experiment(id).is_some_and(|first| first.title == preset.title);
-        let topic = lesson.topics().iter().find(|topic| is_first(topic.id));
+    lesson.presets().iter().filter(|preset| !preset.query.is_empty()).map(move |preset| {
+        let topic = lesson.topics().iter().find(|topic| topic.id == preset.id);
         Entry {
             place: about.title.to_string(),
             keywords: topic.iter().map(|topic| topic.title.to_string()).collect(),

@@ -130,7 +130,7 @@ impl<'l> Pattern<'l> {
         let name = lesson.about().name;
         let experiments = lesson.presets().iter();
         all.extend(
-            experiments.map(|preset| Link::parse(&format!("{name}?{}", preset.link)).params),
+            experiments.map(|preset| Link::parse(&format!("{name}?{}", preset.query)).params),
         );
         pattern.variants = all.into_iter().map(|settings| pattern.variant(settings)).collect();
         pattern

@@ -15,8 +15,8 @@ mod sweeps;
 mod trees;
 
 use patternscope::lesson::{
-    About, Arg, Beat, Card, Chart, CommandSpec, Cue, Detail, Distribution, Group, Lasting, Lesson,
-    Level, Line, MessageRole, Metric, Moment, Param, Params, Preset, Row, Run, Shade, Sweep,
+    About, Arg, Beat, Card, Chart, CommandSpec, Cue, Detail, Distribution, Experiment, Group,
+    Lasting, Lesson, Level, Line, MessageRole, Metric, Moment, Param, Params, Row, Run, Shade, Sweep,
     Theory, Tone, Tree, Value, Values, choice,
 };
 use patternscope::sim::protocol::{judged, promised};
@@ -187,9 +187,10 @@ impl Lesson for Ring {
         ])
     }
 
-    fn presets() -> &'static [Preset] {
+    fn presets() -> &'static [Experiment] {
         const WATCH: &str = "Two stations work at once.";
-        const ALL: &[Preset] = &[Preset::mistake("The token is copied", WATCH, "mistake=copy")];
+        const ALL: &[Experiment] =
+            &[Experiment::mistake("copy", "The token is copied", WATCH, "mistake=copy")];
         ALL
     }
 

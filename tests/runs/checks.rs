@@ -5,11 +5,12 @@ use patternscope::lesson::{AnyLesson, Check, CheckResult, Expected};
 use patternscope::run::Trace;
 use patternscope::run::trace::{Ending, Message, PropertyStatus, RecordKind};
 use patternscope::sim::{Loss, NodeId};
+use std::collections::BTreeSet;
 use test_catalog::{catalog, has_quotas, is_complete};
 
-/// Titles of the checks whose run cannot follow the counterexample exactly. In a run, a node's
-/// timers fire in clock order, but the checker fires them in any order.
-const INEXACT_REPLAYS: &[&str] = &["Broken rule: a suspicion is not refuted"];
+/// The pattern and id of each check whose run cannot follow the counterexample exactly. In a run, a
+/// node's timers fire in clock order, but the checker fires them in any order.
+const INEXACT_REPLAYS: &[(&str, &str)] = &[("failure-detector", "refute")];
 
 /// The start of a move that advances discrete time. If it is reworded, `expected_event` panics.
 const TICK: &str = "it is ";
@@ -86,7 +87,7 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
             // Within a tick of discrete time, timers fire in clock order.
             if !counterexample.moves.iter().any(|text| text.starts_with(TICK)) {
                 let followed = follows_counterexample(&counterexample.moves, &trace, *event);
-                match (followed, INEXACT_REPLAYS.contains(&check.title)) {
+                match (followed, INEXACT_REPLAYS.contains(&(lesson.about().name, check.id))) {
                     (Ok(()), false) | (Err(_), true) => {}
                     (Ok(()), true) => return Err(format!("{link} does take the path")),
                     (Err(why), false) => return Err(format!("{link}: {why}")),
@@ -130,12 +131,13 @@ fn every_check_gives_its_declared_result() {
         // Isolation is checked against recordings of PostgreSQL instead.
         let is_exempt = !has_quotas(name) || name == "isolation";
         assert!(proved >= 2 && broken >= least_broken || is_exempt, "{name} is hardly checked");
+        let ids: BTreeSet<&str> = lesson.checks().iter().map(|check| check.id).collect();
+        assert_eq!(ids.len(), lesson.checks().len(), "{name}: two checks with one id");
     }
-    for title in INEXACT_REPLAYS {
-        let is_listed =
-            |it: &Check| it.title == *title && matches!(it.expected, Expected::Breaks(_));
-        if !catalog().iter().any(|lesson| lesson.checks().iter().any(is_listed)) {
-            errors.push(format!("remove from INEXACT_REPLAYS: {title}"));
+    for (pattern, id) in INEXACT_REPLAYS {
+        let is_listed = |it: &Check| it.id == *id && matches!(it.expected, Expected::Breaks(_));
+        if !catalog().get(pattern).is_some_and(|lesson| lesson.checks().iter().any(is_listed)) {
+            errors.push(format!("remove from INEXACT_REPLAYS: {pattern}, {id}"));
         }
     }
     assert!(errors.is_empty(), "{}", errors.join("\n\n"));

@@ -103,7 +103,7 @@ fn a_change_waits_for_the_outcomes_only_if_the_chapter_has_no_words_for_it() {
 #[test]
 fn a_federated_query_opens_at_its_first_adaptive_part_also_without_that_story() {
     let lesson = catalog().get("federated-query").unwrap();
-    let mut queries: Vec<&str> = lesson.presets().iter().map(|it| it.link).collect();
+    let mut queries: Vec<&str> = lesson.presets().iter().map(|it| it.query).collect();
     queries.extend(["do=0.crash.E", "do=0.crash.M", "loss=50", "formats=changed", "skip=all"]);
     for query in queries {
         for central in ["on", "off"] {

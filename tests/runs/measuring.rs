@@ -14,7 +14,7 @@ fn measuring_agrees_with_recording() {
     };
     for lesson in catalog().iter() {
         let name = lesson.about().name;
-        let experiments = effort::thin(3, lesson.presets().iter().map(|preset| preset.link));
+        let experiments = effort::thin(3, lesson.presets().iter().map(|preset| preset.query));
         for query in ["", "seed=2&loss=5%&dup=5%"].into_iter().chain(experiments) {
             same(lesson, &Link::parse(&format!("{name}?{query}")));
         }

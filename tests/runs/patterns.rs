@@ -6,7 +6,7 @@
 //! link, and `cargo run -- '<link>'` reproduces it.
 
 use patternscope::export::json::transcript;
-use patternscope::lesson::{AnyLesson, Kind, Preset, Shows, Value, Values};
+use patternscope::lesson::{AnyLesson, Experiment, Kind, Shows, Value, Values};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::run::limits::EVENTS_MAX;
@@ -29,7 +29,7 @@ const ACTS: u64 = 14;
 const COMPARED_EVENTS: u32 = 600;
 
 /// A random experiment: one run without interventions, and one with them.
-struct Experiment {
+struct RandomRuns {
     base: Link,
     before: Trace,
     faulty: Link,
@@ -40,16 +40,16 @@ struct Experiment {
 
 /// Draws random parameters, runs them without interventions, then runs them again with random
 /// interventions.
-fn experiment(lesson: &dyn AnyLesson, rules: Rules, number: u64) -> Experiment {
+fn random_runs(lesson: &dyn AnyLesson, rules: Rules, number: u64) -> RandomRuns {
     let (mut rng, events_max) = (seeded_rng(0xd2a3, number), event_limit(number));
     let base = random_link(lesson, rules, &mut rng);
     let before = lesson.run_within(&base, events_max);
     let faulty = with_random_interventions(lesson, &base, &before, ACTS, &mut rng);
     let after = lesson.run_within(&faulty, events_max);
-    Experiment { base, before, faulty, after, events_max }
+    RandomRuns { base, before, faulty, after, events_max }
 }
 
-impl Experiment {
+impl RandomRuns {
     fn check(&self) {
         check(&self.base, &self.before, self.events_max);
         check(&self.faulty, &self.after, self.events_max);
@@ -68,7 +68,7 @@ fn check(link: &Link, trace: &Trace, events_max: u32) {
 fn check_guarantees(shard: u64) {
     for lesson in catalog().iter() {
         for number in effort::thin(6, (shard..effort::cases(DRAWS)).step_by(2)) {
-            let drawn = experiment(lesson, Rules::AllOn, number);
+            let drawn = random_runs(lesson, Rules::AllOn, number);
             drawn.check();
             for (link, trace) in [(&drawn.base, &drawn.before), (&drawn.faulty, &drawn.after)] {
                 if let Some(broken) = violated_guarantee(trace) {
@@ -116,7 +116,7 @@ fn every_rule_breaks_the_guarantee_that_it_names() {
 fn runs_with_mistakes_are_sound() {
     for lesson in catalog().iter() {
         for number in effort::thin(4, 1_000..1_000 + effort::cases(DRAWS / 3)) {
-            experiment(lesson, Rules::MaybeOff, number).check();
+            random_runs(lesson, Rules::MaybeOff, number).check();
         }
     }
 }
@@ -126,7 +126,7 @@ fn runs_with_mistakes_are_sound() {
 fn an_intervention_changes_nothing_before_it() {
     for lesson in catalog().iter() {
         for number in effort::thin(3, 2_000..2_000 + effort::cases(DRAWS / 2)) {
-            let drawn = experiment(lesson, Rules::MaybeOff, number);
+            let drawn = random_runs(lesson, Rules::MaybeOff, number);
             let (link, before) = (drawn.faulty, drawn.after);
             let mut rng = seeded_rng(0x9e1f, number);
             let commands = lesson.commands(&values(lesson, &link));
@@ -172,7 +172,7 @@ fn assert_same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
 fn the_same_link_is_the_same_run() {
     for lesson in catalog().iter() {
         for number in effort::thin(2, 3_000..3_000 + effort::cases(DRAWS / 3)) {
-            let drawn = experiment(lesson, Rules::MaybeOff, number);
+            let drawn = random_runs(lesson, Rules::MaybeOff, number);
             let (link, once) = (drawn.faulty, drawn.after);
             let again = lesson.run_within(&Link::parse(&link.to_string()), drawn.events_max);
             assert_eq!(once.digest(), again.digest(), "{link}");
@@ -255,7 +255,7 @@ fn experiments_run_and_cover_every_claim() {
         for link in stories(lesson) {
             check(&link, &lesson.run(&link), EVENTS_MAX);
         }
-        let claim = |preset: &Preset| match preset.shows {
+        let claim = |preset: &Experiment| match preset.shows {
             Shows::Claim(claim) => Some(claim),
             Shows::Mistake => None,
         };
@@ -271,6 +271,8 @@ fn experiments_run_and_cover_every_claim() {
         assert!(mistakes >= 2 || !is_complete(about.name), "{}: {mistakes} mistakes", about.name);
         let titles: BTreeSet<&str> = presets.iter().map(|preset| preset.title).collect();
         assert_eq!(titles.len(), presets.len(), "{}: two presets of one title", about.name);
+        let ids: BTreeSet<&str> = presets.iter().map(|preset| preset.id).collect();
+        assert_eq!(ids.len(), presets.len(), "{}: two presets with one id", about.name);
     }
 }
 

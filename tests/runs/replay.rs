@@ -172,7 +172,7 @@ fn replay_matches_every_step_of_every_experiment() {
     for (lesson, replays) in PATTERNS {
         let lesson = lesson();
         let name = lesson.about().name;
-        let presets = lesson.presets().iter().map(|preset| preset.link);
+        let presets = lesson.presets().iter().map(|preset| preset.query);
         for query in std::iter::once("").chain(presets) {
             let events = effort::by_level(500, EVENTS_MAX, EVENTS_MAX);
             replays(&Link::parse(&format!("{name}?{query}")), events).unwrap();

@@ -8,8 +8,8 @@
 
 use patternscope::lesson::choice;
 use patternscope::lesson::{
-    About, Arg, ArgKind, ArgSpec, Beat, Card, Cell, CommandSpec, Cue, Durability, Group, Lesson,
-    MessageRole, Metric, Moment, Param, Params, Preset, Row, Run, Tone, Value, Values,
+    About, Arg, ArgKind, ArgSpec, Beat, Card, Cell, CommandSpec, Cue, Durability, Experiment,
+    Group, Lesson, MessageRole, Metric, Moment, Param, Params, Row, Run, Tone, Value, Values,
 };
 use patternscope::sim::{
     Context, Delay, Input, Intervention, Network, NodeId, Property, Protocol, Role, Span, Time,
@@ -141,7 +141,7 @@ impl Lesson for Notes {
         ])
     }
 
-    fn presets() -> &'static [Preset] {
+    fn presets() -> &'static [Experiment] {
         &[]
     }
 

@@ -6,8 +6,8 @@ use crate::kit::cards::with_status;
 use crate::kit::words::listed;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lesson, MessageRole, Metric, Moment,
-    Params, Phrases, Preset, Row, Run, Shot, Tone, Values,
+    About, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Experiment, Lesson, MessageRole,
+    Metric, Moment, Params, Phrases, Row, Run, Shot, Tone, Values,
 };
 use crate::protocol::{Command, HOP, Message, Node, Note, PATIENCE, Scripted, Trigger};
 use crate::requests::RequestKind;
@@ -57,7 +57,7 @@ impl Lesson for Scripted {
         Vec::new()
     }
 
-    fn presets() -> &'static [Preset] {
+    fn presets() -> &'static [Experiment] {
         &[]
     }
 

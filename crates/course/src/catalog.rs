@@ -4,7 +4,7 @@
 
 use crate::exercise::assignment::{base_name, is_assignment};
 use crate::exercise::{self, Exercise};
-use crate::lesson::{About, AnyLesson, Entry, Lesson, Preset};
+use crate::lesson::{About, AnyLesson, Entry, Experiment, Lesson};
 use crate::link::Link;
 use crate::link::complaint::Complaint;
 use crate::link::spelling::{find_equivalent, fold, nearest};
@@ -25,7 +25,7 @@ pub struct CatalogEntry {
     /// The pattern's metadata.
     pub about: About,
     /// The pattern's experiments.
-    pub presets: &'static [Preset],
+    pub presets: &'static [Experiment],
     /// Pairs of an alias and the link query that it implies, such as `detector=swim`.
     pub also: &'static [(&'static str, &'static str)],
     /// The pattern's exercises, in the format that [`exercise`] parses.

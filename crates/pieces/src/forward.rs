@@ -75,7 +75,7 @@ macro_rules! forward_one {
             const { $value.statements }
         }
 
-        fn presets() -> &'static [$crate::base::lesson::Preset] {
+        fn presets() -> &'static [$crate::base::lesson::Experiment] {
             const { $value.presets }
         }
 

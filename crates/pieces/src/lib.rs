@@ -25,8 +25,9 @@ pub mod scene;
 mod tables;
 pub mod trade_offs;
 
+pub use ::lesson::lesson::Experiment;
 pub use describe::{MessageKind, NoteKind, answer, fact, question, request};
-pub use experiment::{Experiment, Experiments};
+pub use experiment::Experiments;
 pub use guarantee::{Guarantee, Guarantees, rule};
 #[doc(hidden)]
 pub use mishap::mishap;

@@ -2,7 +2,7 @@
 //! of model checks.
 
 use crate::lesson::statement::{Quantity, Statements};
-use crate::lesson::{AlternateAnswer, Check, Phrase, Phrases, Preset};
+use crate::lesson::{AlternateAnswer, Check, Phrase, Phrases};
 use crate::sim::Protocol;
 use crate::{Experiments, Guarantees};
 
@@ -10,21 +10,12 @@ use crate::{Experiments, Guarantees};
 #[macro_export]
 macro_rules! model_checks {
     ($(($id:expr, $check:expr $(,)?)),+ $(,)?) => {
-        $crate::ModelChecks {
-            checks: &[$($check),+],
-            phrases: &[$($crate::base::lesson::phrase($id, $check.title, "")),+],
-        }
+        &[$($crate::base::lesson::Check { id: $id, ..$check }),+]
     };
 }
 
 /// A pattern's model checks. Create them with [`model_checks!`].
-#[derive(Copy, Clone, Debug)]
-pub struct ModelChecks {
-    #[doc(hidden)]
-    pub checks: &'static [Check],
-    #[doc(hidden)]
-    pub phrases: &'static [Phrase],
-}
+pub type ModelChecks = &'static [Check];
 
 /// A pattern's declarations, for the key `tables` of [`forward!`](crate::forward).
 #[derive(Copy, Clone, Debug)]
@@ -35,9 +26,9 @@ pub struct Tables {
     #[doc(hidden)]
     pub statements: Statements,
     #[doc(hidden)]
-    pub presets: &'static [Preset],
+    pub presets: Experiments,
     #[doc(hidden)]
-    pub checks: &'static [Check],
+    pub checks: ModelChecks,
 }
 
 impl Tables {
@@ -54,15 +45,13 @@ impl Tables {
 
     /// Adds the experiments.
     pub const fn experiments(mut self, experiments: Experiments) -> Tables {
-        self.presets = experiments.presets;
-        self.phrases.experiments = experiments.phrases;
+        self.presets = experiments;
         self
     }
 
     /// Adds the model checks.
     pub const fn checks(mut self, checks: ModelChecks) -> Tables {
-        self.checks = checks.checks;
-        self.phrases.checks = checks.phrases;
+        self.checks = checks;
         self
     }
 

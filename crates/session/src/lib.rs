@@ -30,7 +30,7 @@ use ::lesson::*;
 use test_catalog as patterns;
 
 use crate::lesson::storyboard::Storyboard;
-use crate::lesson::{About, AnyLesson, CommandSpec, Params, Preset, Study, Values};
+use crate::lesson::{About, AnyLesson, CommandSpec, Experiment, Params, Study, Values};
 use crate::link::{Complaint, Link};
 use crate::run::Trace;
 use crate::run::cut::Cut;
@@ -104,7 +104,7 @@ pub struct Declarations {
     /// Its parameters.
     pub params: Params,
     /// Its experiments.
-    pub presets: &'static [Preset],
+    pub presets: &'static [Experiment],
     /// Its suggestions for what to compare and measure.
     pub study: Study,
     /// Its commands under the parameter values in `values`.

@@ -1,6 +1,6 @@
 //! Checks a pattern's texts against the maximum length for their kind.
 
-use crate::lesson::{Phrase, Phrases};
+use crate::lesson::{Lesson, Phrase};
 use crate::run::trace::Trace;
 
 /// Collects the texts that are too long, so that a test reports all at once.
@@ -11,19 +11,24 @@ pub struct Lengths {
 
 impl Lengths {
     /// Starts with a pattern's fixed texts. `check_max` is the limit for a model check's title.
-    pub fn of(phrases: Phrases, settings: &[Phrase], check_max: usize) -> Lengths {
-        let mut lengths = Lengths::default();
+    pub fn of<L: Lesson>(settings: &[Phrase], check_max: usize) -> Lengths {
+        let (mut lengths, phrases) = (Lengths::default(), L::phrases());
         for (all, kind, title, text) in [
             (phrases.guarantees, "guarantee", 75, 320),
             (phrases.parts, "part", 45, 110),
-            (phrases.experiments, "experiment", 60, 240),
-            (phrases.checks, "check", check_max, 0),
             (settings, "setting", 22, 95),
         ] {
             for phrase in all {
                 lengths.check(kind, phrase.title, title);
                 lengths.check(kind, phrase.text, text);
             }
+        }
+        for experiment in L::presets() {
+            lengths.check("experiment", experiment.title, 60);
+            lengths.check("experiment", experiment.watch, 240);
+        }
+        for check in L::checks() {
+            lengths.check("check", check.title, check_max);
         }
         lengths
     }

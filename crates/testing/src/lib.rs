@@ -108,7 +108,7 @@ pub fn predicted<L: Lesson>(query: &str, name: &str) -> Option<f64> {
 /// Returns the query of the experiment `id`.
 #[track_caller]
 pub fn experiment<L: Tested>(id: &str) -> &'static str {
-    L::erased().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).link
+    L::erased().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).query
 }
 
 /// Calls `visit` with every moment of a run. Unlike a `Trace`, a moment has the pattern's own

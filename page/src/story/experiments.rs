@@ -9,7 +9,7 @@ use crate::header::{Browse, ListKind};
 use crate::measure::place;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::lesson::{Preset, Shows};
+use patternscope::lesson::{Experiment, Shows};
 use patternscope::patterns::catalog;
 use patternscope::session::experiment_link;
 use std::cell::Cell;
@@ -55,13 +55,13 @@ pub fn ExperimentsFold(&FoldProps { count, is_open }: &FoldProps) -> Html {
 }
 
 /// Returns the address that opens an experiment.
-fn href_of(panel: &Panel, preset: &Preset) -> String {
+fn href_of(panel: &Panel, preset: &Experiment) -> String {
     let lesson = catalog().get(panel.session.declared.about.name);
     lesson.map(|lesson| href(&experiment_link(lesson, preset))).unwrap_or_default()
 }
 
-fn is_current(panel: &Panel, preset: &Preset) -> bool {
-    panel.session.original_experiment().is_some_and(|own| std::ptr::eq(own, preset))
+fn is_current(panel: &Panel, preset: &Experiment) -> bool {
+    panel.session.original_experiment().is_some_and(|own| own.id == preset.id)
 }
 
 #[derive(Properties, PartialEq)]
@@ -113,7 +113,7 @@ pub fn current_experiment(panel: &Panel) -> Html {
     }
 }
 
-fn link(panel: &Panel, preset: &Preset) -> Html {
+fn link(panel: &Panel, preset: &Experiment) -> Html {
     let href = href_of(panel, preset);
     html! { <ExperimentLink {href} title={preset.title} is_current={is_current(panel, preset)} /> }
 }
@@ -136,19 +136,19 @@ fn ExperimentLink(LinkProps { href, title, is_current }: &LinkProps) -> Html {
     }
 }
 
-fn list<'p>(panel: &Panel, presets: impl Iterator<Item = &'p Preset>) -> Html {
+fn list<'p>(panel: &Panel, presets: impl Iterator<Item = &'p Experiment>) -> Html {
     let item = |preset| html! { <li>{ link(panel, preset) }</li> };
     html! { <ul class="links">{ for presets.map(item) }</ul> }
 }
 
 /// Returns the experiments that the pattern suggests, followed by all others.
-fn ranked(panel: &Panel) -> Vec<&'static Preset> {
+fn ranked(panel: &Panel) -> Vec<&'static Experiment> {
     let session = &panel.session;
     let ids = session.storyboard().map_or(&[][..], |storyboard| storyboard.suggested);
     let lesson = catalog().get(session.declared.about.name);
-    let mut all: Vec<&Preset> = ids.iter().filter_map(|id| lesson?.experiment(id)).collect();
-    for preset in session.declared.presets.iter().filter(|preset| !preset.link.is_empty()) {
-        if !all.iter().any(|known| std::ptr::eq(*known, preset)) {
+    let mut all: Vec<&Experiment> = ids.iter().filter_map(|id| lesson?.experiment(id)).collect();
+    for preset in session.declared.presets.iter().filter(|preset| !preset.query.is_empty()) {
+        if !all.iter().any(|known| known.id == preset.id) {
             all.push(preset);
         }
     }
@@ -156,14 +156,12 @@ fn ranked(panel: &Panel) -> Vec<&'static Preset> {
 }
 
 /// Returns the experiment after the current one, if both are in one topic.
-fn sequel(panel: &Panel) -> Option<&'static Preset> {
+fn sequel(panel: &Panel) -> Option<&'static Experiment> {
     let (declared, current) = (&panel.session.declared, panel.session.experiment()?);
     let lesson = catalog().get(declared.about.name)?;
-    let begins_topic = |preset: &Preset| {
-        let mut firsts = lesson.topics().iter().filter_map(|topic| lesson.experiment(topic.id));
-        firsts.any(|first| first.title == preset.title)
-    };
-    let at = declared.presets.iter().position(|preset| preset.title == current.title)?;
+    let begins_topic =
+        |preset: &Experiment| lesson.topics().iter().any(|topic| topic.id == preset.id);
+    let at = declared.presets.iter().position(|preset| preset.id == current.id)?;
     let is_in_topic = declared.presets[..=at].iter().any(begins_topic);
     declared.presets.get(at + 1).filter(|next| is_in_topic && !begins_topic(next))
 }
@@ -171,14 +169,14 @@ fn sequel(panel: &Panel) -> Option<&'static Preset> {
 /// The experiments to try next, for the end of a story.
 pub fn suggestions(panel: &Panel) -> Html {
     let next = sequel(panel);
-    let is_other = |preset: &&Preset| {
-        !is_current(panel, preset) && next.is_none_or(|next| next.title != preset.title)
+    let is_other = |preset: &&Experiment| {
+        !is_current(panel, preset) && next.is_none_or(|next| next.id != preset.id)
     };
     list(panel, next.into_iter().chain(ranked(panel).into_iter().filter(is_other)).take(SUGGESTED))
 }
 
 /// A group of experiments, folded unless it holds the current one.
-fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Preset]) -> Html {
+fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Experiment]) -> Html {
     let open = presets.iter().any(|preset| is_current(panel, preset));
     html! {
         if !presets.is_empty() {
@@ -202,8 +200,7 @@ fn groups(panel: &Panel) -> Vec<Html> {
     let (mut ungrouped, mut all) = (declared.presets, Vec::new());
     let Some(lesson) = catalog().get(declared.about.name) else { return all };
     for topic in lesson.topics().iter().rev() {
-        let first = lesson.experiment(topic.id).map(|preset| preset.title);
-        let Some(at) = ungrouped.iter().position(|it| Some(it.title) == first) else { continue };
+        let Some(at) = ungrouped.iter().position(|it| it.id == topic.id) else { continue };
         all.push(group(
             panel,
             topic.title,
@@ -212,7 +209,7 @@ fn groups(panel: &Panel) -> Vec<Html> {
         ));
         ungrouped = &ungrouped[..at];
     }
-    let (broken, claims): (Vec<&Preset>, Vec<&Preset>) =
+    let (broken, claims): (Vec<&Experiment>, Vec<&Experiment>) =
         ungrouped.iter().partition(|preset| preset.shows == Shows::Mistake);
     all.push(group(panel, "Broken rules", "", &broken));
     all.push(group(panel, "What the pattern claims", "", &claims));

@@ -5,7 +5,7 @@
 //! listed, in the order of the lines. A `knob` is folded, like a setting without a line. A pattern
 //! without a section lists its `Group::Pattern`.
 
-use crate::lesson::{AnyLesson, Group, Kind, Param, Preset};
+use crate::lesson::{AnyLesson, Experiment, Group, Kind, Param};
 use crate::run::trace::Verdict;
 use crate::session::Session;
 
@@ -110,14 +110,18 @@ fn is_shown(session: &Session, param: &Param) -> bool {
 
 /// Returns the example of the setting `name`: the one with its current value, or else the first.
 /// An exercise has none, because an example could solve it.
-pub fn example(lesson: &dyn AnyLesson, session: &Session, name: &str) -> Option<&'static Preset> {
+pub fn example(
+    lesson: &dyn AnyLesson,
+    session: &Session,
+    name: &str,
+) -> Option<&'static Experiment> {
     if session.exercise.is_some() {
         return None;
     }
     let pattern = session.trace.pattern;
     let entry = entries(pattern).into_iter().find(|it| it.setting == name)?;
     let all = || entry.examples.iter().filter_map(|id| lesson.experiment(id));
-    let has_value = |preset: &&Preset| {
+    let has_value = |preset: &&Experiment| {
         let theirs = session.declared.params.resolve(&preset.opening(pattern).params).0;
         theirs.get(name) == session.declared.values.get(name)
     };

@@ -103,6 +103,7 @@ fn nodes_that_differ_are_not_reduced() {
 fn a_reduced_counterexample_replays_on_any_number_of_threads() {
     let lesson = catalog().get("quorum").expect("a pattern");
     let check = Check {
+        id: "",
         title: "A stale read among five clinics",
         params: "n=5&r=2&w=2&read_repair=off",
         commands: &["write.A.latex", "read.B"],

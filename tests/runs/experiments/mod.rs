@@ -1,6 +1,6 @@
 //! Checks the stops of every experiment, its stored links, and the way back from a detour.
 
-use patternscope::lesson::{AnyLesson, Preset};
+use patternscope::lesson::{AnyLesson, Experiment};
 use patternscope::link::Link;
 use patternscope::session::{Action, Session, experiment_link, stops};
 use test_catalog::{catalog, is_example};
@@ -26,15 +26,15 @@ fn next(session: &Session) -> Session {
     if pressed.playing { pressed.update(&catalog(), Action::Onward) } else { pressed }
 }
 
-fn faults(lesson: &dyn AnyLesson, id: &str, preset: &Preset) -> Vec<String> {
-    let link = experiment_link(lesson, preset);
+fn faults(lesson: &dyn AnyLesson, preset: &Experiment) -> Vec<String> {
+    let (id, link) = (preset.id, experiment_link(lesson, preset));
     let trace = lesson.run(&link);
     let declared = match stops::declared(trace.experiment_stops(), &trace, id) {
         Ok(declared) => declared,
         Err(why) => return vec![why],
     };
     let session = open(link);
-    assert_eq!(session.experiment().map(|it| it.link), Some(preset.link), "{id}");
+    assert_eq!(session.experiment().map(|it| it.id), Some(id), "{id}");
     assert_eq!(session.complaints().count(), 0, "{id}");
     let shown: Vec<_> = session.stops().into_iter().flat_map(|stop| stop.parts).collect();
     let mut faults = Vec::new();
@@ -82,8 +82,7 @@ fn every_experiment_has_a_few_stops_that_its_run_reaches_in_order() {
                 "{name}: {heading}"
             );
         }
-        let ids = lesson.phrases().experiments.iter().map(|phrase| phrase.id);
-        let all = ids.flat_map(|id| faults(*lesson, id, lesson.experiment(id).unwrap()));
+        let all = lesson.presets().iter().flat_map(|preset| faults(*lesson, preset));
         all.map(|fault| format!("{name}: {fault}")).collect::<Vec<_>>()
     });
     let faults = faults.concat();

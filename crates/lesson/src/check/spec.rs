@@ -7,6 +7,9 @@ use crate::sim::time::Span;
 /// A bounded model check of one property.
 #[derive(Copy, Clone, Debug)]
 pub struct Check {
+    /// The stable id, which `model_checks!` sets. It is empty for a check outside a pattern's list,
+    /// such as that of a rule.
+    pub id: &'static str,
     /// A sentence that says what the check demonstrates.
     pub title: &'static str,
     /// The settings, in link syntax: `n=3&r=1&w=1`.

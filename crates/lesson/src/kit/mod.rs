@@ -2,7 +2,6 @@
 
 #[doc(hidden)]
 pub mod cards;
-mod experiments;
 pub mod faults;
 pub mod guarantees;
 pub mod history;

@@ -25,7 +25,7 @@ pub const fn holds(
     states: u32,
 ) -> Check {
     let expected = Expected::Holds(states);
-    Check { title, params, commands, bounds, property, expected }
+    Check { id: "", title, params, commands, bounds, property, expected }
 }
 
 /// Creates a model check that expects the guarantee `property` to be violated, and expects the
@@ -39,7 +39,7 @@ pub const fn breaks(
     moves: usize,
 ) -> Check {
     let expected = Expected::Breaks(moves);
-    Check { title, params, commands, bounds, property, expected }
+    Check { id: "", title, params, commands, bounds, property, expected }
 }
 
 /// Creates the check that finds the shortest counterexample when a rule is switched off.

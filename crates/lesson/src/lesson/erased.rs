@@ -8,7 +8,7 @@ use super::algorithm::Algorithm;
 use super::interface::Lesson;
 use super::metric::{Measured, Theory};
 use super::phrase::{Phrase, Phrases, find};
-use super::preset::Preset;
+use super::preset::Experiment;
 use super::setting_change::Scope;
 use super::statement::Statements;
 use super::storyboard::Storyboard;
@@ -48,7 +48,7 @@ pub trait AnyLesson: Sync {
         Statements::default()
     }
     /// Returns the pattern's [experiments](Lesson::presets).
-    fn presets(&self) -> &'static [Preset];
+    fn presets(&self) -> &'static [Experiment];
     /// Returns the pattern's [chapters](Lesson::storyboard).
     fn storyboard(&self) -> Option<&'static Storyboard> {
         None
@@ -90,9 +90,8 @@ pub trait AnyLesson: Sync {
         None
     }
     /// Returns the experiment with this id.
-    fn experiment(&self, id: &str) -> Option<&'static Preset> {
-        let phrase = find(id, self.phrases().experiments)?;
-        self.presets().iter().find(|preset| preset.title == phrase.title)
+    fn experiment(&self, id: &str) -> Option<&'static Experiment> {
+        self.presets().iter().find(|preset| preset.id == id)
     }
     /// Returns the [headings](Lesson::topics) that group the experiments.
     fn topics(&self) -> &'static [Phrase] {
@@ -285,7 +284,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::statements()
     }
 
-    fn presets(&self) -> &'static [Preset] {
+    fn presets(&self) -> &'static [Experiment] {
         L::presets()
     }
 

@@ -10,7 +10,7 @@ use super::narration::Narration;
 use super::narration_table::NarrationTable;
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases};
-use super::preset::Preset;
+use super::preset::Experiment;
 use super::shot::Shot;
 use super::statement::Statements;
 use super::story::{Beat, Cue, Moment};
@@ -178,7 +178,7 @@ pub trait Lesson: Protocol {
 
     /// Returns the experiments. Together they should demonstrate every claim and every deliberately
     /// broken variant.
-    fn presets() -> &'static [Preset];
+    fn presets() -> &'static [Experiment];
 
     // Required: commands
 
@@ -211,8 +211,8 @@ pub trait Lesson: Protocol {
 
     // Wording
 
-    /// Returns the wording for the ids of the pattern's guarantees, story parts, experiments and
-    /// checks. A pattern that returns no phrases must use displayable text as its ids.
+    /// Returns the wording for the ids of the pattern's guarantees and story parts. A pattern that
+    /// returns no phrases must use displayable text as its ids.
     fn phrases() -> Phrases {
         Phrases::default()
     }

@@ -52,7 +52,7 @@ pub use outline::Outline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
 #[doc(hidden)]
 pub use preset::SETUP;
-pub use preset::{Preset, Shows};
+pub use preset::{Experiment, Shows};
 pub use shot::{SentMessage, Shot};
 pub use story::{Beat, Cue, Moment, Prediction};
 pub use study::Study;

@@ -1,5 +1,5 @@
-//! Pairs a stable id with the text that is displayed for it. A pattern's guarantees, story parts,
-//! experiments and checks each have such an id.
+//! Pairs a stable id with the text that is displayed for it. A pattern's guarantees and story parts
+//! each have such an id.
 //!
 //! Links, exports, exercises and tests use ids, which never change. Learners read the wording,
 //! which may change at any time.
@@ -31,7 +31,7 @@ pub struct AlternateAnswer {
     pub run: &'static str,
 }
 
-/// The wording for all of a pattern's ids.
+/// The wording for the ids of a pattern's guarantees and story parts.
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Phrases {
     /// The guarantees, each with a description. The id is the property's name.
@@ -39,10 +39,6 @@ pub struct Phrases {
     /// The story's parts, each with the text that is shown if the part does not occur. A part's id
     /// is the `title` field of its [`Beat`](super::Beat).
     pub parts: &'static [Phrase],
-    /// The experiments, each with a hint about what to watch for.
-    pub experiments: &'static [Phrase],
-    /// The model checks.
-    pub checks: &'static [Phrase],
     /// Pairs of a guarantee's id and its stable name in exports. If `guarantees` is empty,
     /// [`Property`](crate::sim::Property) values must use the exported name instead of the id.
     pub exported: &'static [(&'static str, &'static str)],
@@ -120,14 +116,7 @@ pub(crate) fn find(id: &str, all: &'static [Phrase]) -> Option<&'static Phrase> 
 impl Phrases {
     /// Creates the phrases of a pattern that only declares the exported names of its guarantees.
     pub const fn exported(exported: &'static [(&'static str, &'static str)]) -> Phrases {
-        Phrases {
-            guarantees: &[],
-            parts: &[],
-            experiments: &[],
-            checks: &[],
-            exported,
-            elsewhere: &[],
-        }
+        Phrases { guarantees: &[], parts: &[], exported, elsewhere: &[] }
     }
 
     /// Returns the id and the exported name of a guarantee. `name` may be either of the two. For a

@@ -1,9 +1,8 @@
-//! Defines `Preset`, a predefined link that the lab calls an experiment.
+//! Defines `Experiment`, a prepared run with a title.
 //!
 //! An experiment either demonstrates a claim (a numbered statement about the pattern), or shows
 //! what fails when a rule of the algorithm is left out.
 
-use super::phrase::Phrase;
 use crate::link::Link;
 
 /// The `at` value (`at=setup`) that opens an experiment just before it starts to differ from the
@@ -20,9 +19,11 @@ pub enum Shows {
     Mistake,
 }
 
-/// An experiment: a predefined link with a title.
+/// A prepared run. It has a stable id, a title, a hint about what to watch, and a link query.
 #[derive(Copy, Clone, Debug)]
-pub struct Preset {
+pub struct Experiment {
+    /// The stable id, by which links, topics and tests name the experiment.
+    pub id: &'static str,
     /// The experiment's purpose.
     pub shows: Shows,
     /// The title, as a question or a statement.
@@ -30,35 +31,36 @@ pub struct Preset {
     /// A hint about what to watch for.
     pub watch: &'static str,
     /// The link without the pattern's name: `r=1&w=1`.
-    pub link: &'static str,
+    pub query: &'static str,
 }
 
-impl Preset {
+impl Experiment {
     /// Returns the link that opens this experiment just before it starts to differ from the default
     /// run.
     pub fn opening(&self, pattern: &str) -> Link {
-        let at = (!self.link.is_empty()).then(|| SETUP.to_string());
-        let link = Link::parse(&format!("{pattern}?{}", self.link));
+        let at = (!self.query.is_empty()).then(|| SETUP.to_string());
+        let link = Link::parse(&format!("{pattern}?{}", self.query));
         Link { at: link.at.clone().or(at), ..link }
     }
 
-    /// Creates an experiment that demonstrates the claim numbered `claim`.
+    /// Declares an experiment that demonstrates the pattern's claim with the number `claim`.
     pub const fn claim(
         claim: u8,
+        id: &'static str,
         title: &'static str,
         watch: &'static str,
-        link: &'static str,
-    ) -> Preset {
-        Preset { shows: Shows::Claim(claim), title, watch, link }
+        query: &'static str,
+    ) -> Experiment {
+        Experiment { id, shows: Shows::Claim(claim), title, watch, query }
     }
 
-    /// Creates an experiment that takes its title and hint from `phrase`.
-    pub const fn of(shows: Shows, phrase: &Phrase, link: &'static str) -> Preset {
-        Preset { shows, title: phrase.title, watch: phrase.text, link }
-    }
-
-    /// Creates an experiment in which a missing rule violates a property.
-    pub const fn mistake(title: &'static str, watch: &'static str, link: &'static str) -> Preset {
-        Preset { shows: Shows::Mistake, title, watch, link }
+    /// Declares an experiment in which a rule is switched off, so that a guarantee breaks.
+    pub const fn mistake(
+        id: &'static str,
+        title: &'static str,
+        watch: &'static str,
+        query: &'static str,
+    ) -> Experiment {
+        Experiment { id, shows: Shows::Mistake, title, watch, query }
     }
 }

@@ -34,15 +34,14 @@ use crate::lesson::{
 use crate::sim::{Delay, Event, Network, NodeId, Span, World};
 use engine::message::{Command, Message, Timer};
 use engine::note::Note;
-use pieces::{ModelChecks, Tables};
+use pieces::Tables;
 
 /// The one-way delay of every message except `Replicate`, whose delay comes from the `lag` setting.
 const HOP: Span = Span::ms(10);
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
-    // These model checks have no ids, and so no phrases.
-    .checks(ModelChecks { checks: checks::model_checks::CHECKS, phrases: &[] })
+    .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
     .parts(story::adaptive::wording::PARTS);
 

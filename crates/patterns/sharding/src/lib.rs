@@ -36,7 +36,7 @@ use crate::live::Act;
 use crate::sim::{Context, Delay, Event, Network, NodeId, Span, World};
 use engine::message::{Command, Message, Note, Origin, Timer};
 use engine::placement::Hashing;
-use pieces::{ModelChecks, Tables};
+use pieces::Tables;
 use settings::Settings;
 use std::rc::Rc;
 
@@ -54,8 +54,7 @@ const DELAYS: [Span; 2] = [Span::ms(10), Span::ms(100)];
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
-    // These model checks have no ids, and so no phrases.
-    .checks(ModelChecks { checks: checks::model_checks::CHECKS, phrases: &[] })
+    .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
     .parts(story::adaptive::wording::PARTS);
 

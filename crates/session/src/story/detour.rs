@@ -64,8 +64,8 @@ impl Session {
         } else if before.has_button_for(&self.link) {
             Some(Rc::new(before.story_link()))
         } else {
-            let title = |it: &Session| it.original_experiment().map(|preset| preset.title);
-            before.left.detour.clone().filter(|_| title(before) == title(&self))
+            let id = |it: &Session| Some((it.trace.pattern, it.original_experiment()?.id));
+            before.left.detour.clone().filter(|_| id(before) == id(&self))
         };
         self
     }

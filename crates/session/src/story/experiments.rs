@@ -5,7 +5,7 @@
 use super::place::StoryPlace;
 use crate::Session;
 use crate::lesson::narration::ENDING;
-use crate::lesson::{AnyLesson, Preset};
+use crate::lesson::{AnyLesson, Experiment};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
@@ -15,28 +15,23 @@ use export::narrator::is_about_faults;
 pub(crate) const INTRO: &str = "intro";
 
 /// Returns the link with which the page opens an experiment.
-pub fn link_to(lesson: &dyn AnyLesson, preset: &Preset) -> Link {
+pub fn link_to(lesson: &dyn AnyLesson, preset: &Experiment) -> Link {
     let link = Link { at: Some(INTRO.to_string()), ..preset.opening(lesson.about().name) };
     // A chapter with the same run would outrank the experiment.
     let is_chapter = lesson.storyboard().is_some_and(|it| it.chapter_of(&link).is_some());
-    let id = id_of(lesson, preset).filter(|_| is_chapter);
-    link.with_origin(id.map(|id| format!("experiment.{id}")))
+    link.with_origin(is_chapter.then(|| format!("experiment.{}", preset.id)))
 }
 
 /// Returns the experiment that has the same run as `link`, if any.
-pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
-    let is_match = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
+pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Experiment> {
+    let is_match = |preset: &&Experiment| preset.opening(&link.pattern).same_experiment(link);
     // If `link` has no interventions, skip the experiments that have some, without parsing them.
     // This runs at each step of a slider, and parsing them all would be slow.
     let has_interventions =
-        |preset: &Preset| preset.link.split('&').any(|part| part.starts_with("do="));
+        |preset: &Experiment| preset.query.split('&').any(|part| part.starts_with("do="));
     let may_match =
-        |it: &&Preset| !(it.link.is_empty() || link.acts.is_empty() && has_interventions(it));
+        |it: &&Experiment| !(it.query.is_empty() || link.acts.is_empty() && has_interventions(it));
     lesson.presets().iter().filter(may_match).find(is_match)
-}
-
-pub(crate) fn id_of(lesson: &dyn AnyLesson, preset: &Preset) -> Option<&'static str> {
-    Some(lesson.phrases().experiments.iter().find(|it| it.title == preset.title)?.id)
 }
 
 /// Returns the event of the link's first command or fault, or of the first violation if that is
@@ -81,7 +76,7 @@ pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
 
 impl Session {
     /// Returns the experiment that this run belongs to. A chapter is not an experiment.
-    pub fn experiment(&self) -> Option<&'static Preset> {
+    pub fn experiment(&self) -> Option<&'static Experiment> {
         match self.place {
             StoryPlace::Experiment(preset) | StoryPlace::WithStops { preset, .. } => Some(preset),
             _ => None,
@@ -203,7 +198,7 @@ mod tests {
             for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
                 let preset = lesson.experiment(id).expect("an experiment");
                 let session = open(link_to(lesson, preset));
-                assert_eq!(session.experiment().map(|it| it.link), Some(preset.link));
+                assert_eq!(session.experiment().map(|it| it.id), Some(preset.id));
                 assert_eq!(session.complaints().count(), 0, "{id}");
                 let past = &session.trace.records[..=session.cursor as usize];
                 assert!(past.iter().all(|record| record.breaks.is_empty()), "{id}");

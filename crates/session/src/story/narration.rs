@@ -5,7 +5,7 @@
 use super::experiments;
 use super::origin::Origin;
 use super::place::StoryPlace;
-use crate::lesson::{AnyLesson, Preset};
+use crate::lesson::{AnyLesson, Experiment};
 use crate::link::Link;
 use crate::measure::found_run::told_finding;
 use crate::run::Trace;
@@ -18,7 +18,7 @@ use what_if::PartWriters;
 /// The session's functions in the chunk `narration`.
 pub(crate) struct Narration {
     pub outside: fn(&dyn AnyLesson, &Link, &mut Trace) -> StoryPlace,
-    pub experiment: fn(&dyn AnyLesson, &'static Preset, &Link, &mut Trace) -> StoryPlace,
+    pub experiment: fn(&dyn AnyLesson, &'static Experiment, &Link, &mut Trace) -> StoryPlace,
     pub part_writers: PartWriters,
     pub as_main_chapter: fn(&Session, &Catalog, &Link) -> Option<Session>,
 }
@@ -61,7 +61,7 @@ fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace
 /// Tells `trace`, the run of `link`, as the experiment `preset`, and returns its place.
 fn experiment(
     lesson: &dyn AnyLesson,
-    preset: &'static Preset,
+    preset: &'static Experiment,
     link: &Link,
     trace: &mut Trace,
 ) -> StoryPlace {
@@ -69,8 +69,8 @@ fn experiment(
         tell_experiment(lesson, trace);
         return StoryPlace::ChangedExperiment(preset);
     }
-    let id = experiments::id_of(lesson, preset).unwrap_or_default();
-    let stops = crate::stops::declared(trace.experiment_stops(), trace, id).unwrap_or_default();
+    let stops =
+        crate::stops::declared(trace.experiment_stops(), trace, preset.id).unwrap_or_default();
     tell_experiment(lesson, trace);
     if stops.is_empty() {
         return StoryPlace::Experiment(preset);

@@ -9,7 +9,7 @@ use super::experiments;
 use super::further_run::FurtherRun;
 use crate::Session;
 use crate::lesson::storyboard::Part;
-use crate::lesson::{AnyLesson, Preset};
+use crate::lesson::{AnyLesson, Experiment};
 use crate::link::Link;
 use crate::live::is_live;
 use crate::measure::found_run::told_finding;
@@ -20,7 +20,7 @@ use what_if::scripts::{Place, own_link};
 pub(crate) enum Origin {
     /// The index of a chapter, and for a further run that of the first part that it shows.
     Chapter(usize, Option<usize>),
-    Experiment(&'static Preset),
+    Experiment(&'static Experiment),
 }
 
 impl Origin {
@@ -93,7 +93,7 @@ impl Origin {
                 format!("chapter.{}.{}", index + 1, name_of(parts, part))
             }
             Origin::Experiment(preset) => {
-                format!("experiment.{}", experiments::id_of(lesson, preset)?)
+                format!("experiment.{}", preset.id)
             }
         })
     }
@@ -135,7 +135,7 @@ impl Session {
 
     /// Returns the experiment that this run is, or that the reader has changed into this run.
     #[doc(hidden)]
-    pub fn original_experiment(&self) -> Option<&'static Preset> {
+    pub fn original_experiment(&self) -> Option<&'static Experiment> {
         match self.place.origin()? {
             Origin::Experiment(preset) => Some(preset),
             Origin::Chapter(..) => None,

@@ -3,7 +3,7 @@
 
 use super::further_run::FurtherRun;
 use super::origin::Origin;
-use crate::lesson::Preset;
+use crate::lesson::Experiment;
 use crate::lesson::telling::Telling;
 use crate::link::Link;
 use std::rc::Rc;
@@ -15,13 +15,13 @@ pub(crate) enum StoryPlace {
     Outside,
     /// A run that **Break it** has found, which is told as a short story.
     Found,
-    Experiment(&'static Preset),
+    Experiment(&'static Experiment),
     /// An experiment that declares its stops. Its adaptive story would begin at `first_told`.
     WithStops {
-        preset: &'static Preset,
+        preset: &'static Experiment,
         first_told: u32,
     },
-    ChangedExperiment(&'static Preset),
+    ChangedExperiment(&'static Experiment),
     /// A chapter's main run, changed or not.
     Chapter(ToldChapter),
     /// An unchanged further run. It keeps the chapter as the run before it told it.

@@ -163,7 +163,7 @@ mod tests {
             each(&catalog, name);
             each(&catalog, &format!("{name}?seed=1"));
             for preset in effort::thin(3, lesson.presets()) {
-                each(&catalog, &format!("{name}?{}", preset.link));
+                each(&catalog, &format!("{name}?{}", preset.query));
             }
         }
     }

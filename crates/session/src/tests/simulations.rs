@@ -3,7 +3,9 @@
 use crate::check::{Check, Checking};
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::telling::AnyStory;
-use crate::lesson::{About, AnyLesson, CommandSpec, Params, Preset, Study, Sweep, Theory, Values};
+use crate::lesson::{
+    About, AnyLesson, CommandSpec, Experiment, Params, Study, Sweep, Theory, Values,
+};
 use crate::link::Link;
 use crate::patterns::quorum::Quorum;
 use crate::run::trace::Verdict;
@@ -34,7 +36,7 @@ impl AnyLesson for Counting {
     forward! {
         about() -> About;
         params() -> Params;
-        presets() -> &'static [Preset];
+        presets() -> &'static [Experiment];
         storyboard() -> Option<&'static Storyboard>;
         story() -> Option<&'static dyn AnyStory>;
         study() -> Study;

@@ -45,7 +45,7 @@ pub fn link(lesson: &dyn AnyLesson, query: &str) -> Link {
 
 /// Returns the default story, then every experiment.
 pub fn stories(lesson: &dyn AnyLesson) -> Vec<Link> {
-    let presets = lesson.presets().iter().map(|preset| preset.link);
+    let presets = lesson.presets().iter().map(|preset| preset.query);
     std::iter::once("").chain(presets).map(|query| link(lesson, query)).collect()
 }
 

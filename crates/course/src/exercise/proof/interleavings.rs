@@ -135,6 +135,7 @@ impl<'e> Interleavings<'e> {
         let params = Link { params: self.exercise.start.params.clone(), ..Link::default() };
         let params = leak(params.to_string().trim_start_matches(['/', '?']).to_string());
         let check = |commands: Vec<&'static str>| Check {
+            id: "",
             title: "With fewer interventions",
             params,
             commands: commands.leak(),

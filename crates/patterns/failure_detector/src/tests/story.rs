@@ -238,8 +238,7 @@ fn guarantees_hold_under_random_interventions() {
 /// All text stays within the lengths that fit the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut lengths = testing::lengths::Lengths::of(
-        FailureDetector::phrases(),
+    let mut lengths = testing::lengths::Lengths::of::<FailureDetector>(
         &[text::SETTINGS, text::swim::SETTINGS].concat(),
         60,
     );

@@ -165,9 +165,9 @@ fn a_replica_says_why_it_rejects_a_sub_query() {
 /// Every text stays within the length that fits the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut lengths = testing::lengths::Lengths::of(Federation::phrases(), text::SETTINGS, 60);
+    let mut lengths = testing::lengths::Lengths::of::<Federation>(text::SETTINGS, 60);
     let others = ["query=limits", "query=sectors&freshness=1s", "centralised=on&query=movers"];
-    for link in Federation::presets().iter().map(|preset| preset.link).chain(others) {
+    for link in Federation::presets().iter().map(|preset| preset.query).chain(others) {
         lengths.check_story(&run(link));
     }
     lengths.assert_all_fit();

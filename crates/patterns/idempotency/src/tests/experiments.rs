@@ -64,7 +64,7 @@ fn every_button_of_a_part_opens_its_further_run_or_an_experiment() {
     for part in parts {
         for (index, (label, query)) in part.runs.iter().enumerate() {
             let is_further_run = index == 0 && part.further_run("idempotency").is_some();
-            let is_experiment = Idempotency::presets().iter().any(|preset| preset.link == *query);
+            let is_experiment = Idempotency::presets().iter().any(|preset| preset.query == *query);
             assert!(is_further_run || is_experiment, "{label}");
         }
     }

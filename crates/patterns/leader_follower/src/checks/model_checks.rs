@@ -3,65 +3,87 @@
 
 use super::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
 use crate::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
-use crate::lesson::{Bounds, Check};
+use crate::lesson::Bounds;
+use pieces::{ModelChecks, model_checks};
 
 /// The model checks. In `holds`, the last argument is the expected number of states. In `breaks`,
 /// it is the length of the shortest counterexample.
-pub(crate) const CHECKS: &[Check] = &[
-    holds(
-        "With sessions, Ana sees her own change despite a lost and a duplicated message",
-        "",
-        &["save.Ana.elm", "reload.Ana.C"],
-        Bounds { duplicates: 1, ..LOSS },
-        OWN_WRITES,
-        3_178,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "own-writes",
+        holds(
+            "With sessions, Ana sees her own change despite a lost and a duplicated message",
+            "",
+            &["save.Ana.elm", "reload.Ana.C"],
+            Bounds { duplicates: 1, ..LOSS },
+            OWN_WRITES,
+            3_178,
+        )
     ),
-    holds(
-        "With sessions, Ben never goes back in time despite a crash",
-        "",
-        &["save.Ana.elm", "reload.Ben.B", "reload.Ben.C"],
-        CRASH,
-        MONOTONIC,
-        11_914,
+    (
+        "monotonic",
+        holds(
+            "With sessions, Ben never goes back in time despite a crash",
+            "",
+            &["save.Ana.elm", "reload.Ben.B", "reload.Ben.C"],
+            CRASH,
+            MONOTONIC,
+            11_914,
+        )
     ),
-    holds(
-        "With synchronous replication, a reload is up to date despite a failover",
-        "replication=sync&reads=any",
-        &["save.Ana.elm", "failover.M", "reload.Ben.C"],
-        Bounds::CALM,
-        FRESH,
-        89_692,
+    (
+        "fresh",
+        holds(
+            "With synchronous replication, a reload is up to date despite a failover",
+            "replication=sync&reads=any",
+            &["save.Ana.elm", "failover.M", "reload.Ben.C"],
+            Bounds::CALM,
+            FRESH,
+            89_692,
+        )
     ),
-    holds(
-        "With semi-synchronous replication, a failover loses no saved change",
-        "replication=semi",
-        &["save.Ana.elm", "failover.M"],
-        Bounds::CALM,
-        DURABLE,
-        21_402,
+    (
+        "durable",
+        holds(
+            "With semi-synchronous replication, a failover loses no saved change",
+            "replication=semi",
+            &["save.Ana.elm", "failover.M"],
+            Bounds::CALM,
+            DURABLE,
+            21_402,
+        )
     ),
-    holds(
-        "A follower ends up with the leader’s log despite late and duplicated messages",
-        "nodes=2",
-        &["save.Ana.elm", "save.Ana.pine"],
-        TWICE,
-        CONVERGED,
-        756,
+    (
+        "converged",
+        holds(
+            "A follower ends up with the leader’s log despite late and duplicated messages",
+            "nodes=2",
+            &["save.Ana.elm", "save.Ana.pine"],
+            TWICE,
+            CONVERGED,
+            756,
+        )
     ),
-    breaks(
-        "Without sessions, Ana misses her own change",
-        "reads=any",
-        &["save.Ana.elm", "reload.Ana.C"],
-        Bounds::CALM,
-        OWN_WRITES,
-        6,
+    (
+        "no-sessions",
+        breaks(
+            "Without sessions, Ana misses her own change",
+            "reads=any",
+            &["save.Ana.elm", "reload.Ana.C"],
+            Bounds::CALM,
+            OWN_WRITES,
+            6,
+        )
     ),
-    breaks(
-        "With asynchronous replication, a failover loses a saved change",
-        "",
-        &["save.Ana.elm", "failover.M"],
-        Bounds::CALM,
-        DURABLE,
-        9,
+    (
+        "async-failover",
+        breaks(
+            "With asynchronous replication, a failover loses a saved change",
+            "",
+            &["save.Ana.elm", "failover.M"],
+            Bounds::CALM,
+            DURABLE,
+            9,
+        )
     ),
 ];

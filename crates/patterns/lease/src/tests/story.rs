@@ -54,47 +54,23 @@ const EXTRA_RUNS: &[&str] = &[
 
 #[test]
 fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
-    let mut failures = Vec::new();
-    let mut check = |what: &str, text: &str, max_length: usize| {
-        let length = text.chars().count();
-        if length > max_length {
-            failures.push(format!("{what} has {length} of {max_length}: {text}"));
-        }
-    };
-    let phrases = Lease::phrases();
-    for (all, what, title, text) in [
-        (phrases.guarantees, "guarantee", 75, 320),
-        (phrases.parts, "part", 45, 110),
-        (phrases.experiments, "experiment", 60, 240),
-        (phrases.checks, "check", 75, 0),
-        (text::SETTINGS, "setting", 22, 95),
-    ] {
-        for phrase in all {
-            check(what, phrase.title, title);
-            check(what, phrase.text, text);
-        }
-    }
-    check("the card", about::ABOUT.idea, 240);
+    let mut lengths = testing::lengths::Lengths::of::<Lease>(text::SETTINGS, 75);
+    lengths.check("the card", about::ABOUT.idea, 240);
     let lease = crate::tests::lesson();
     let mut occurred = BTreeSet::new();
     for link in stories(lease).into_iter().chain(EXTRA_RUNS.iter().map(|query| link(lease, query)))
     {
         let trace = lease.run(&link);
-        for part in &trace.beats {
-            check(part.name, &part.text, 280);
-            occurred.extend(part.at.map(|_| part.name));
-            if let Some(question) = &part.predict {
-                check("question", &question.question, 110);
-                question.options.iter().for_each(|option| check("answer", option, 50));
-            }
-        }
+        lengths.check_story(&trace);
+        occurred.extend(trace.beats.iter().filter_map(|part| part.at.map(|_| part.name)));
         for record in &trace.records {
             let notes: usize = record.notes.iter().map(|note| note.text.chars().count() + 1).sum();
-            check("event", &format!("{}{}", record.text, " ".repeat(notes)), 190);
+            lengths.check("event", &format!("{}{}", record.text, " ".repeat(notes)), 190);
         }
     }
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
-    let untold = phrases.parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
+    lengths.assert_all_fit();
+    let untold =
+        Lease::phrases().parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
     assert_eq!(untold.collect::<Vec<&str>>(), [""; 0], "never told");
 }
 

@@ -50,7 +50,7 @@ fn without_any_one_rule_the_car_gets_two_colors() {
 #[test]
 fn every_model_check_ends_within_the_limit_of_a_browser() {
     let of_rules = RULES.iter().filter_map(|rule| rule.check);
-    for check in effort::thin(2, CHECKS.checks.iter().copied().chain(of_rules)) {
+    for check in effort::thin(2, CHECKS.iter().copied().chain(of_rules)) {
         let checked = lesson().check(&check).go(u32::MAX);
         let result = match checked.found {
             Some(CheckResult::Holds) => Expected::Holds(checked.states),

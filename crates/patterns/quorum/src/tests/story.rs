@@ -565,7 +565,7 @@ fn the_story_says_how_many_lack_a_write() {
 /// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut lengths = testing::lengths::Lengths::of(Quorum::phrases(), text::SETTINGS, 60);
+    let mut lengths = testing::lengths::Lengths::of::<Quorum>(text::SETTINGS, 60);
     let quorum = crate::tests::lesson();
     for link in stories(quorum).into_iter().chain([link(quorum, "handoff=sloppy&r=1&w=1")]) {
         lengths.check_story(&quorum.run(&link));

@@ -2,7 +2,8 @@
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
 use crate::kit::tables::{Commands, breaks, holds};
-use crate::lesson::{Bounds, Check, Timers};
+use crate::lesson::{Bounds, Timers};
+use pieces::{ModelChecks, model_checks};
 
 /// The smallest settings under which a cart moves. When Node C joins, it takes the only cart from
 /// Node A. The optional argument names a rule to switch off.
@@ -29,50 +30,108 @@ pub(crate) const LEAVE_VIEW: Commands = &["join.K.C", "leave.K.C", "view.R.63"];
 
 /// The last argument of `holds` is the expected number of states. That of `breaks` is the number of
 /// moves in the shortest counterexample.
-pub(crate) const CHECKS: &[Check] = &[
-    holds("A view during a move misses nothing", small!(), ADD_VIEW, JOINING, FRESH, 1_398),
-    holds(
-        "A view misses nothing after a loss and a resend",
-        small!(),
-        ADD_VIEW,
-        RESENDING,
-        FRESH,
-        57_117,
+pub(crate) const CHECKS: ModelChecks = model_checks![
+    (
+        "fresh",
+        holds("A view during a move misses nothing", small!(), ADD_VIEW, JOINING, FRESH, 1_398)
     ),
-    holds(
-        "A view misses nothing if the new node leaves at once",
-        small!(),
-        LEAVE_VIEW,
-        JOINING,
-        FRESH,
-        1_802,
+    (
+        "resend",
+        holds(
+            "A view misses nothing after a loss and a resend",
+            small!(),
+            ADD_VIEW,
+            RESENDING,
+            FRESH,
+            57_117,
+        )
     ),
-    holds(
-        "No item is lost to a loss, a duplicate and a crash",
-        small!(),
-        ADD,
-        FAULTY,
-        KEPT,
-        49_048,
+    (
+        "leave",
+        holds(
+            "A view misses nothing if the new node leaves at once",
+            small!(),
+            LEAVE_VIEW,
+            JOINING,
+            FRESH,
+            1_802,
+        )
     ),
-    holds("A cart never has two owners, despite faults", small!(), JOIN, FAULTY, ONE_OWNER, 3_786),
-    holds("A move finishes in every order of messages", small!(), JOIN, DUPLICATING, SETTLED, 159),
-    holds("On a ring, carts move only to the new node", "nodes=2", JOIN, Bounds::CALM, MINIMAL, 67),
-    breaks(
-        "With hash mod N, carts move between old nodes",
-        "nodes=2&placement=mod",
-        JOIN,
-        Bounds::CALM,
-        MINIMAL,
-        2,
+    (
+        "kept",
+        holds(
+            "No item is lost to a loss, a duplicate and a crash",
+            small!(),
+            ADD,
+            FAULTY,
+            KEPT,
+            49_048,
+        )
     ),
-    breaks("Broken rule: a stale map is trusted", small!("check-owner"), VIEW, JOINING, FRESH, 7),
-    breaks(
-        "Broken rule: a repeated handoff is stored again",
-        small!("import-once"),
-        ADD,
-        DUPLICATING,
-        KEPT,
-        12,
+    (
+        "one-owner",
+        holds(
+            "A cart never has two owners, despite faults",
+            small!(),
+            JOIN,
+            FAULTY,
+            ONE_OWNER,
+            3_786
+        )
+    ),
+    (
+        "settled",
+        holds(
+            "A move finishes in every order of messages",
+            small!(),
+            JOIN,
+            DUPLICATING,
+            SETTLED,
+            159
+        )
+    ),
+    (
+        "minimal",
+        holds(
+            "On a ring, carts move only to the new node",
+            "nodes=2",
+            JOIN,
+            Bounds::CALM,
+            MINIMAL,
+            67
+        )
+    ),
+    (
+        "mod",
+        breaks(
+            "With hash mod N, carts move between old nodes",
+            "nodes=2&placement=mod",
+            JOIN,
+            Bounds::CALM,
+            MINIMAL,
+            2,
+        )
+    ),
+    (
+        "check-owner",
+        breaks(
+            "Broken rule: a stale map is trusted",
+            small!("check-owner"),
+            VIEW,
+            JOINING,
+            FRESH,
+            7
+        )
+    ),
+    (
+        "import-once",
+        breaks(
+            "Broken rule: a repeated handoff is stored again",
+            small!("import-once"),
+            ADD,
+            DUPLICATING,
+            KEPT,
+            12,
+        )
     ),
 ];

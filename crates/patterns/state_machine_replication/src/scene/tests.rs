@@ -178,10 +178,7 @@ fn the_offered_runs_commit_the_alert_during_the_partition_and_only_once() {
 
 #[test]
 fn each_variant_shows_its_own_state() {
-    let experiment = |id: &str| {
-        let title = Raft::phrases().experiments.iter().find(|it| it.id == id).expect(id).title;
-        Raft::presets().iter().find(|it| it.title == title).expect(id).link
-    };
+    let experiment = testing::experiment::<Raft>;
     for (id, fact, key, expected) in [
         ("snapshot", "installs-snapshot", "row-E", "snapshot"),
         ("lost-log", "cannot-read-log", "node-E", "log lost"),

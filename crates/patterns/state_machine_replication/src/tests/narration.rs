@@ -303,9 +303,9 @@ fn the_story_uses_every_raft_term() {
 fn every_sentence_of_an_experiment_is_true() {
     let (mut combined, mut failures) = (Vec::new(), Vec::new());
     for preset in Raft::presets() {
-        check_sentences(preset.link, &mut failures);
-        if !preset.link.contains("mistake") && !preset.link.contains("replication") {
-            combined.extend(settings().iter().map(|setting| format!("{setting}&{}", preset.link)));
+        check_sentences(preset.query, &mut failures);
+        if !preset.query.contains("mistake") && !preset.query.contains("replication") {
+            combined.extend(settings().iter().map(|setting| format!("{setting}&{}", preset.query)));
         }
     }
     let all = combined.len() as u64;

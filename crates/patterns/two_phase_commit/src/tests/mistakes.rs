@@ -33,6 +33,6 @@ fn every_mistake_has_an_experiment() {
     for mistake in Mistake::ALL.iter().filter(|mistake| **mistake != Mistake::None) {
         let param = format!("mistake={}", mistake.word());
         let mut presets = TwoPhaseCommit::presets().iter();
-        assert!(presets.any(|preset| preset.link.contains(&param)), "{param}");
+        assert!(presets.any(|preset| preset.query.contains(&param)), "{param}");
     }
 }

@@ -204,7 +204,7 @@ fn no_text_speaks_of_locks_that_are_not_there() {
 /// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut lengths = testing::lengths::Lengths::of(TwoPhaseCommit::phrases(), text::SETTINGS, 75);
+    let mut lengths = testing::lengths::Lengths::of::<TwoPhaseCommit>(text::SETTINGS, 75);
     lengths.check("home card", TwoPhaseCommit::about().idea, 240);
     let lesson = crate::tests::lesson();
     let without = RULES.iter().map(|rule| format!("{}&off={}", rule.run, rule.line));

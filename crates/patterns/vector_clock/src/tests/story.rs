@@ -109,7 +109,7 @@ fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
     for preset in VectorClocks::presets() {
         let unanswered =
-            questions_asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
+            questions_asked(&run(preset.query)).into_iter().filter(|one| one.1.is_none());
         open.extend(unanswered.map(|(question, _)| (preset.title, question)));
     }
     assert!(open.is_empty(), "{open:?}");

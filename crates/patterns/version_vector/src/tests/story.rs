@@ -120,7 +120,7 @@ fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
     for preset in VersionVectors::presets() {
         let unanswered =
-            questions_asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
+            questions_asked(&run(preset.query)).into_iter().filter(|one| one.1.is_none());
         open.extend(unanswered.map(|(question, _)| (preset.title, question)));
     }
     assert!(open.is_empty(), "{open:?}");
@@ -295,7 +295,7 @@ fn a_reused_write_number_hides_a_write() {
 /// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut lengths = testing::lengths::Lengths::of(VersionVectors::phrases(), text::SETTINGS, 60);
+    let mut lengths = testing::lengths::Lengths::of::<VersionVectors>(text::SETTINGS, 60);
     let entry = crate::tests::lesson();
     for link in stories(entry) {
         let trace = entry.run(&link);

@@ -128,17 +128,17 @@ fn experiments_with_a_golden_file_match_it() {
         let name = lesson.about().name;
         let mut numbers = BTreeMap::new();
         let mut checked = 0;
-        for preset in lesson.presets() {
-            let number = numbers.entry(preset.shows).or_insert(0);
+        for experiment in lesson.experiments() {
+            let number = numbers.entry(experiment.shows).or_insert(0);
             *number += 1;
-            let file = match preset.shows {
+            let file = match experiment.shows {
                 Shows::Claim(claim) => format!("{name}/claim_{claim}_{number}.txt"),
                 Shows::Mistake => format!("{name}/mistake_{number}.txt"),
             };
             if path_of(&file).exists() {
-                let link = support::link(lesson, preset.query);
+                let link = support::link(lesson, experiment.query);
                 let narrated = narration(lesson, &link);
-                let text = format!("{}\n{}\n\n{narrated}", preset.title, preset.watch);
+                let text = format!("{}\n{}\n\n{narrated}", experiment.title, experiment.watch);
                 results.push(check(&file, &text));
                 checked += 1;
             }

@@ -73,8 +73,8 @@ fn follow_runs(lesson: &dyn AnyLesson) {
         follow_header(&session);
         links.extend(links_beside(&session));
     }
-    for preset in lesson.presets() {
-        let session = follow(&preset.opening(pattern));
+    for experiment in lesson.experiments() {
+        let session = follow(&experiment.opening(pattern));
         links.extend(links_beside(&session));
         links.extend(session.free_play_link());
         links.push(session.story_link());

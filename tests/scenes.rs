@@ -245,8 +245,12 @@ fn suggested_experiments_exist_and_none_repeats_a_chapter() {
         let name = lesson.about().name;
         assert!(storyboard.suggested.len() == 3 || !is_complete(name), "{name}");
         for id in storyboard.suggested {
-            let preset = lesson.experiment(id).unwrap_or_else(|| panic!("no experiment {id}"));
-            assert_eq!(storyboard.chapter_of(&support::link(lesson, preset.query)), None, "{id}");
+            let experiment = lesson.experiment(id).unwrap_or_else(|| panic!("no experiment {id}"));
+            assert_eq!(
+                storyboard.chapter_of(&support::link(lesson, experiment.query)),
+                None,
+                "{id}"
+            );
         }
     }
 }

@@ -36,9 +36,10 @@ impl Example {
     /// Returns the example of the setting `name`, unless that is the open run.
     pub fn of(session: &Session, name: &str) -> Option<Example> {
         let lesson = catalog().get(session.trace.pattern)?;
-        let preset = example(lesson, session, name)?;
-        let is_open = session.experiment().is_some_and(|it| it.id == preset.id);
-        (!is_open).then(|| Example { title: preset.title, link: experiment_link(lesson, preset) })
+        let experiment = example(lesson, session, name)?;
+        let is_open = session.experiment().is_some_and(|it| it.id == experiment.id);
+        (!is_open)
+            .then(|| Example { title: experiment.title, link: experiment_link(lesson, experiment) })
     }
 
     /// The link within a setting's sentence.

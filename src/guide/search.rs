@@ -360,19 +360,24 @@ fn lesson_parts(lesson: &TextLesson) -> impl Iterator<Item = Entry> {
 /// Returns the experiments. The first one under a heading is also found by that heading.
 fn experiments(lesson: &dyn AnyLesson) -> impl Iterator<Item = Entry> {
     let about = lesson.about();
-    lesson.presets().iter().filter(|preset| !preset.query.is_empty()).map(move |preset| {
-        let topic = lesson.topics().iter().find(|topic| topic.id == preset.id);
-        Entry {
-            place: about.title.to_string(),
-            keywords: topic.iter().map(|topic| topic.title.to_string()).collect(),
-            passages: vec![preset.watch.to_string(), topic.map_or("", |it| it.text).to_string()],
-            ..Entry::new(
-                "experiment",
-                preset.title,
-                &crate::session::experiment_link(lesson, preset).address(),
-            )
-        }
-    })
+    lesson.experiments().iter().filter(|experiment| !experiment.query.is_empty()).map(
+        move |experiment| {
+            let topic = lesson.topics().iter().find(|topic| topic.id == experiment.id);
+            Entry {
+                place: about.title.to_string(),
+                keywords: topic.iter().map(|topic| topic.title.to_string()).collect(),
+                passages: vec![
+                    experiment.watch.to_string(),
+                    topic.map_or("", |it| it.text).to_string(),
+                ],
+                ..Entry::new(
+                    "experiment",
+                    experiment.title,
+                    &crate::session::experiment_link(lesson, experiment).address(),
+                )
+            }
+        },
+    )
 }
 
 fn label(listed: &CatalogEntry, label: labels::Label) -> Entry {

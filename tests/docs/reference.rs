@@ -128,9 +128,10 @@ impl<'l> Pattern<'l> {
         let nested = single.iter().flat_map(|base| pattern.with_one_choice(base)).collect();
         let mut all = [vec![Settings::new()], single, nested].concat();
         let name = lesson.about().name;
-        let experiments = lesson.presets().iter();
+        let experiments = lesson.experiments().iter();
         all.extend(
-            experiments.map(|preset| Link::parse(&format!("{name}?{}", preset.query)).params),
+            experiments
+                .map(|experiment| Link::parse(&format!("{name}?{}", experiment.query)).params),
         );
         pattern.variants = all.into_iter().map(|settings| pattern.variant(settings)).collect();
         pattern

@@ -187,7 +187,7 @@ impl Lesson for Ring {
         ])
     }
 
-    fn presets() -> &'static [Experiment] {
+    fn experiments() -> &'static [Experiment] {
         const WATCH: &str = "Two stations work at once.";
         const ALL: &[Experiment] =
             &[Experiment::mistake("copy", "The token is copied", WATCH, "mistake=copy")];

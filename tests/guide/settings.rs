@@ -23,10 +23,10 @@ fn every_example_opens_as_an_experiment_that_uses_its_setting_and_leads_back() {
         for entry in entries(lesson.about().name) {
             let param = story.declared.params.get(entry.setting).expect(entry.setting);
             for id in entry.examples {
-                let preset = lesson.experiment(id).expect(id);
-                let visit = Action::Open(experiment_link(lesson, preset).into());
+                let experiment = lesson.experiment(id).expect(id);
+                let visit = Action::Open(experiment_link(lesson, experiment).into());
                 let opened = story.update(&catalog, visit).opened_as_example(&story);
-                assert_eq!(opened.experiment().map(|it| it.id), Some(preset.id), "{id}");
+                assert_eq!(opened.experiment().map(|it| it.id), Some(experiment.id), "{id}");
                 assert!(param.applies(&opened.declared.values), "{id} ignores {}", param.name);
                 let played = opened.update(&catalog, Action::Go(opened.trace.last()));
                 assert_eq!(played.detour_origin(), Some(&story.link), "{id}");

@@ -14,7 +14,8 @@ fn measuring_agrees_with_recording() {
     };
     for lesson in catalog().iter() {
         let name = lesson.about().name;
-        let experiments = effort::thin(3, lesson.presets().iter().map(|preset| preset.query));
+        let experiments =
+            effort::thin(3, lesson.experiments().iter().map(|experiment| experiment.query));
         for query in ["", "seed=2&loss=5%&dup=5%"].into_iter().chain(experiments) {
             same(lesson, &Link::parse(&format!("{name}?{query}")));
         }

@@ -48,8 +48,9 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
     let catalog = catalog();
     for name in ["two-phase-commit", "quorum", "vector-clock"] {
         let lesson = catalog.get(name).expect("a pattern of the catalog");
-        for preset in lesson.presets() {
-            let trace = lesson.run_within(&Link::parse(&format!("{name}?{}", preset.query)), 150);
+        for experiment in lesson.experiments() {
+            let trace =
+                lesson.run_within(&Link::parse(&format!("{name}?{}", experiment.query)), 150);
             let notes = trace.records.iter().flat_map(|record| &record.notes);
             let reasons = trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
                 PropertyStatus::Broken(_, why) | PropertyStatus::Unjudged(why) => {

@@ -238,9 +238,9 @@ fn a_pattern_without_parts_is_told_by_its_flagged_notes_and_its_verdicts() {
 fn without_an_adaptive_story_a_changed_experiment_stops_where_a_guarantee_breaks() {
     let mut violations = 0;
     for lesson in catalog().iter().filter(|it| !is_complete(it.about().name)) {
-        for preset in lesson.presets() {
+        for experiment in lesson.experiments() {
             // A repair without a fault changes only the link, which then has no declared stops.
-            let mut link = preset.opening(lesson.about().name);
+            let mut link = experiment.opening(lesson.about().name);
             link.acts.insert(0, "0.heal".to_string());
             let session = Session::open(&catalog(), link).unwrap();
             for verdict in session.trace.verdicts.iter().filter(|it| it.when == "always") {

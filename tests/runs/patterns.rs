@@ -251,28 +251,30 @@ fn links_round_trip_through_text() {
 #[test]
 fn experiments_run_and_cover_every_claim() {
     for lesson in catalog().iter() {
-        let (about, presets) = (lesson.about(), lesson.presets());
+        let (about, experiments) = (lesson.about(), lesson.experiments());
         for link in stories(lesson) {
             check(&link, &lesson.run(&link), EVENTS_MAX);
         }
-        let claim = |preset: &Experiment| match preset.shows {
+        let claim = |experiment: &Experiment| match experiment.shows {
             Shows::Claim(claim) => Some(claim),
             Shows::Mistake => None,
         };
-        let shown: BTreeSet<u8> = presets.iter().filter_map(claim).collect();
+        let shown: BTreeSet<u8> = experiments.iter().filter_map(claim).collect();
         for trade_off in about.trade_offs {
             let cited = format!("{}: “{}” cites {}", about.name, trade_off.text, trade_off.claim);
             assert!(shown.contains(&trade_off.claim), "{cited}");
         }
         let last = shown.iter().max().copied().unwrap_or(0);
         let missing: Vec<u8> = (1..=last).filter(|claim| !shown.contains(claim)).collect();
-        assert!(missing.is_empty(), "{}: {missing:?} are claims without a preset", about.name);
-        let mistakes = presets.iter().filter(|preset| preset.shows == Shows::Mistake).count();
+        assert!(missing.is_empty(), "{}: {missing:?} are claims without an experiment", about.name);
+        let mistakes =
+            experiments.iter().filter(|experiment| experiment.shows == Shows::Mistake).count();
         assert!(mistakes >= 2 || !is_complete(about.name), "{}: {mistakes} mistakes", about.name);
-        let titles: BTreeSet<&str> = presets.iter().map(|preset| preset.title).collect();
-        assert_eq!(titles.len(), presets.len(), "{}: two presets of one title", about.name);
-        let ids: BTreeSet<&str> = presets.iter().map(|preset| preset.id).collect();
-        assert_eq!(ids.len(), presets.len(), "{}: two presets with one id", about.name);
+        let titles: BTreeSet<&str> =
+            experiments.iter().map(|experiment| experiment.title).collect();
+        assert_eq!(titles.len(), experiments.len(), "{}: two experiments of one title", about.name);
+        let ids: BTreeSet<&str> = experiments.iter().map(|experiment| experiment.id).collect();
+        assert_eq!(ids.len(), experiments.len(), "{}: two experiments with one id", about.name);
     }
 }
 

@@ -172,8 +172,8 @@ fn replay_matches_every_step_of_every_experiment() {
     for (lesson, replays) in PATTERNS {
         let lesson = lesson();
         let name = lesson.about().name;
-        let presets = lesson.presets().iter().map(|preset| preset.query);
-        for query in std::iter::once("").chain(presets) {
+        let experiments = lesson.experiments().iter().map(|experiment| experiment.query);
+        for query in std::iter::once("").chain(experiments) {
             let events = effort::by_level(500, EVENTS_MAX, EVENTS_MAX);
             replays(&Link::parse(&format!("{name}?{query}")), events).unwrap();
         }

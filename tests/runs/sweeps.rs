@@ -10,9 +10,9 @@ fn every_sweep_can_be_measured() {
     for lesson in catalog().iter() {
         let (name, params) = (lesson.about().name, lesson.params());
         let claims: BTreeSet<u8> = lesson
-            .presets()
+            .experiments()
             .iter()
-            .filter_map(|preset| match preset.shows {
+            .filter_map(|experiment| match experiment.shows {
                 patternscope::lesson::Shows::Claim(claim) => Some(claim),
                 patternscope::lesson::Shows::Mistake => None,
             })

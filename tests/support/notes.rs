@@ -141,7 +141,7 @@ impl Lesson for Notes {
         ])
     }
 
-    fn presets() -> &'static [Experiment] {
+    fn experiments() -> &'static [Experiment] {
         &[]
     }
 

@@ -57,7 +57,7 @@ impl Lesson for Scripted {
         Vec::new()
     }
 
-    fn presets() -> &'static [Experiment] {
+    fn experiments() -> &'static [Experiment] {
         &[]
     }
 

@@ -25,7 +25,7 @@ pub struct CatalogEntry {
     /// The pattern's metadata.
     pub about: About,
     /// The pattern's experiments.
-    pub presets: &'static [Experiment],
+    pub experiments: &'static [Experiment],
     /// Pairs of an alias and the link query that it implies, such as `detector=swim`.
     pub also: &'static [(&'static str, &'static str)],
     /// The pattern's exercises, in the format that [`exercise`] parses.
@@ -36,8 +36,8 @@ pub struct CatalogEntry {
 impl CatalogEntry {
     /// Creates the entry for `L`, whose lesson is obtained by calling `lesson`.
     pub fn lazy<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
-        let (about, presets, exercises) = (L::about(), L::presets(), L::exercises());
-        CatalogEntry { about, presets, also: &[], exercises, lesson }
+        let (about, experiments, exercises) = (L::about(), L::experiments(), L::exercises());
+        CatalogEntry { about, experiments, also: &[], exercises, lesson }
     }
 
     /// Drops the details: the pattern's simplifications, trade-offs, sources and experiments. They
@@ -46,7 +46,7 @@ impl CatalogEntry {
     #[inline]
     pub fn without_details(self) -> CatalogEntry {
         let about = About { omitted: "", trade_offs: &[], sources: &[], ..self.about };
-        CatalogEntry { about, presets: &[], ..self }
+        CatalogEntry { about, experiments: &[], ..self }
     }
 
     /// Sets the aliases, each with the settings that it implies, if any.

@@ -55,8 +55,9 @@ fn closest_experiment(lesson: &dyn AnyLesson, base: &Link, guarantee: &str) -> O
         all.into_iter().find(|verdict| verdict.name == guarantee)?.promised.err()
     };
     let own_reason = reason(base);
-    let claims = lesson.presets().iter().filter(|preset| preset.shows != Shows::Mistake);
-    let mut links: Vec<Link> = claims.map(|preset| preset.opening(&base.pattern)).collect();
+    let claims =
+        lesson.experiments().iter().filter(|experiment| experiment.shows != Shows::Mistake);
+    let mut links: Vec<Link> = claims.map(|experiment| experiment.opening(&base.pattern)).collect();
     let lacks_rule = |link: &Link| rules_off(lesson, link).iter().any(|it| it.breaks == guarantee);
     links.retain(|link| reason(link).is_some() && !lacks_rule(link));
     sort_by_key(&mut links, |link| {

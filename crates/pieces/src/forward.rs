@@ -17,7 +17,7 @@
 /// |---|---|---|
 /// | `notes` | The notes' [`describe`](crate::describe!) | `fact`, `flag`, `milestone` and others |
 /// | `messages` | The messages' `describe` | `look`, `bytes`, `is_routine` |
-/// | `tables` | [`Tables`](crate::Tables) | `phrases`, `statements`, `presets`, `checks` |
+/// | `tables` | [`Tables`](crate::Tables) | `phrases`, `statements`, `experiments`, `checks` |
 ///
 /// Inside `impl Protocol`, the key `guarantees` takes the [`Guarantees`](crate::Guarantees), and
 /// writes `properties` and `excuse`.
@@ -75,8 +75,8 @@ macro_rules! forward_one {
             const { $value.statements }
         }
 
-        fn presets() -> &'static [$crate::base::lesson::Experiment] {
-            const { $value.presets }
+        fn experiments() -> &'static [$crate::base::lesson::Experiment] {
+            const { $value.experiments }
         }
 
         fn checks() -> &'static [$crate::base::lesson::Check] {

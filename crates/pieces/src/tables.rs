@@ -26,7 +26,7 @@ pub struct Tables {
     #[doc(hidden)]
     pub statements: Statements,
     #[doc(hidden)]
-    pub presets: Experiments,
+    pub experiments: Experiments,
     #[doc(hidden)]
     pub checks: ModelChecks,
 }
@@ -38,14 +38,14 @@ impl Tables {
         Tables {
             phrases: Phrases { guarantees: phrases, ..Phrases::exported(exported) },
             statements: Statements::new(statements, &[]),
-            presets: &[],
+            experiments: &[],
             checks: &[],
         }
     }
 
     /// Adds the experiments.
     pub const fn experiments(mut self, experiments: Experiments) -> Tables {
-        self.presets = experiments;
+        self.experiments = experiments;
         self
     }
 

@@ -104,7 +104,7 @@ pub struct Declarations {
     /// Its parameters.
     pub params: Params,
     /// Its experiments.
-    pub presets: &'static [Experiment],
+    pub experiments: &'static [Experiment],
     /// Its suggestions for what to compare and measure.
     pub study: Study,
     /// Its commands under the parameter values in `values`.

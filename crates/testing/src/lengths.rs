@@ -23,7 +23,7 @@ impl Lengths {
                 lengths.check(kind, phrase.text, text);
             }
         }
-        for experiment in L::presets() {
+        for experiment in L::experiments() {
             lengths.check("experiment", experiment.title, 60);
             lengths.check("experiment", experiment.watch, 240);
         }

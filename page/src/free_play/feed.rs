@@ -32,7 +32,7 @@ pub fn column(panel: &Panel, ticks: &[bool]) -> Html {
     html! {
         <div class="column live-column" data-test="story">
             <div class="live-room">
-                <ExperimentsFold count={session.declared.presets.len()} />
+                <ExperimentsFold count={session.declared.experiments.len()} />
                 if session.found_verdict().is_none() {
                     { tasks(session, run, ticks) }
                 }

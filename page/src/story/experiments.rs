@@ -55,13 +55,13 @@ pub fn ExperimentsFold(&FoldProps { count, is_open }: &FoldProps) -> Html {
 }
 
 /// Returns the address that opens an experiment.
-fn href_of(panel: &Panel, preset: &Experiment) -> String {
+fn href_of(panel: &Panel, experiment: &Experiment) -> String {
     let lesson = catalog().get(panel.session.declared.about.name);
-    lesson.map(|lesson| href(&experiment_link(lesson, preset))).unwrap_or_default()
+    lesson.map(|lesson| href(&experiment_link(lesson, experiment))).unwrap_or_default()
 }
 
-fn is_current(panel: &Panel, preset: &Experiment) -> bool {
-    panel.session.original_experiment().is_some_and(|own| own.id == preset.id)
+fn is_current(panel: &Panel, experiment: &Experiment) -> bool {
+    panel.session.original_experiment().is_some_and(|own| own.id == experiment.id)
 }
 
 #[derive(Properties, PartialEq)]
@@ -81,13 +81,13 @@ fn SweepButton(SweepProps { name }: &SweepProps) -> Html {
 
 /// The title of the current experiment and its hint about what to watch for, shown above the story.
 pub fn current_experiment(panel: &Panel) -> Html {
-    let Some(preset) = panel.session.original_experiment() else { return html! {} };
+    let Some(experiment) = panel.session.original_experiment() else { return html! {} };
     // The title and the hint may be false of a changed run.
     let is_changed = panel.session.is_changed();
     let free_play = panel.session.free_play_link().map(|link| href(&link));
     let lesson = catalog().get(panel.session.declared.about.name);
     let sweeps = lesson.map_or(&[][..], |lesson| lesson.sweeps());
-    let named = sweeps.iter().find(|sweep| preset.watch.contains(sweep.title));
+    let named = sweeps.iter().find(|sweep| experiment.watch.contains(sweep.title));
     html! {
         <section class="what-if" aria-label="Experiment" data-test="what-if">
             <p class="kind">{ "Experiment" }
@@ -100,11 +100,11 @@ pub fn current_experiment(panel: &Panel) -> Html {
             </p>
             if is_changed {
                 <p data-test="changed-experiment">{ "You have changed “" }
-                    <a href={href_of(panel, preset)}>
-                        { preset.title }</a>{ "”." }</p>
+                    <a href={href_of(panel, experiment)}>
+                        { experiment.title }</a>{ "”." }</p>
             } else {
-                <h2>{ preset.title }</h2>
-                <p data-test="watch">{ preset.watch }</p>
+                <h2>{ experiment.title }</h2>
+                <p data-test="watch">{ experiment.watch }</p>
             }
             if let Some(sweep) = named.filter(|_| !is_changed) {
                 <SweepButton name={sweep.name} />
@@ -113,9 +113,10 @@ pub fn current_experiment(panel: &Panel) -> Html {
     }
 }
 
-fn link(panel: &Panel, preset: &Experiment) -> Html {
-    let href = href_of(panel, preset);
-    html! { <ExperimentLink {href} title={preset.title} is_current={is_current(panel, preset)} /> }
+fn link(panel: &Panel, experiment: &Experiment) -> Html {
+    let href = href_of(panel, experiment);
+    let is_current = is_current(panel, experiment);
+    html! { <ExperimentLink {href} title={experiment.title} {is_current} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -136,9 +137,9 @@ fn ExperimentLink(LinkProps { href, title, is_current }: &LinkProps) -> Html {
     }
 }
 
-fn list<'p>(panel: &Panel, presets: impl Iterator<Item = &'p Experiment>) -> Html {
-    let item = |preset| html! { <li>{ link(panel, preset) }</li> };
-    html! { <ul class="links">{ for presets.map(item) }</ul> }
+fn list<'p>(panel: &Panel, experiments: impl Iterator<Item = &'p Experiment>) -> Html {
+    let item = |experiment| html! { <li>{ link(panel, experiment) }</li> };
+    html! { <ul class="links">{ for experiments.map(item) }</ul> }
 }
 
 /// Returns the experiments that the pattern suggests, followed by all others.
@@ -147,9 +148,9 @@ fn ranked(panel: &Panel) -> Vec<&'static Experiment> {
     let ids = session.storyboard().map_or(&[][..], |storyboard| storyboard.suggested);
     let lesson = catalog().get(session.declared.about.name);
     let mut all: Vec<&Experiment> = ids.iter().filter_map(|id| lesson?.experiment(id)).collect();
-    for preset in session.declared.presets.iter().filter(|preset| !preset.query.is_empty()) {
-        if !all.iter().any(|known| known.id == preset.id) {
-            all.push(preset);
+    for experiment in session.declared.experiments.iter().filter(|it| !it.query.is_empty()) {
+        if !all.iter().any(|known| known.id == experiment.id) {
+            all.push(experiment);
         }
     }
     all
@@ -160,33 +161,33 @@ fn sequel(panel: &Panel) -> Option<&'static Experiment> {
     let (declared, current) = (&panel.session.declared, panel.session.experiment()?);
     let lesson = catalog().get(declared.about.name)?;
     let begins_topic =
-        |preset: &Experiment| lesson.topics().iter().any(|topic| topic.id == preset.id);
-    let at = declared.presets.iter().position(|preset| preset.id == current.id)?;
-    let is_in_topic = declared.presets[..=at].iter().any(begins_topic);
-    declared.presets.get(at + 1).filter(|next| is_in_topic && !begins_topic(next))
+        |experiment: &Experiment| lesson.topics().iter().any(|topic| topic.id == experiment.id);
+    let at = declared.experiments.iter().position(|experiment| experiment.id == current.id)?;
+    let is_in_topic = declared.experiments[..=at].iter().any(begins_topic);
+    declared.experiments.get(at + 1).filter(|next| is_in_topic && !begins_topic(next))
 }
 
 /// The experiments to try next, for the end of a story.
 pub fn suggestions(panel: &Panel) -> Html {
     let next = sequel(panel);
-    let is_other = |preset: &&Experiment| {
-        !is_current(panel, preset) && next.is_none_or(|next| next.id != preset.id)
+    let is_other = |experiment: &&Experiment| {
+        !is_current(panel, experiment) && next.is_none_or(|next| next.id != experiment.id)
     };
     list(panel, next.into_iter().chain(ranked(panel).into_iter().filter(is_other)).take(SUGGESTED))
 }
 
 /// A group of experiments, folded unless it holds the current one.
-fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Experiment]) -> Html {
-    let open = presets.iter().any(|preset| is_current(panel, preset));
+fn group(panel: &Panel, title: &str, hint: &str, experiments: &[&Experiment]) -> Html {
+    let open = experiments.iter().any(|experiment| is_current(panel, experiment));
     html! {
-        if !presets.is_empty() {
+        if !experiments.is_empty() {
             <details class="topic" {open}>
                 <summary class="fold-row"><span data-test="topic">{ title }</span>
-                    <small>{ presets.len() }</small>{ icon("down") }</summary>
+                    <small>{ experiments.len() }</small>{ icon("down") }</summary>
                 if !hint.is_empty() {
                     <p class="hint">{ hint }</p>
                 }
-                { list(panel, presets.iter().copied()) }
+                { list(panel, experiments.iter().copied()) }
             </details>
         }
     }
@@ -197,7 +198,7 @@ fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Experiment]) -> Htm
 /// first topic form two more groups: "What the pattern claims" and "Broken rules".
 fn groups(panel: &Panel) -> Vec<Html> {
     let declared = &panel.session.declared;
-    let (mut ungrouped, mut all) = (declared.presets, Vec::new());
+    let (mut ungrouped, mut all) = (declared.experiments, Vec::new());
     let Some(lesson) = catalog().get(declared.about.name) else { return all };
     for topic in lesson.topics().iter().rev() {
         let Some(at) = ungrouped.iter().position(|it| it.id == topic.id) else { continue };
@@ -210,7 +211,7 @@ fn groups(panel: &Panel) -> Vec<Html> {
         ungrouped = &ungrouped[..at];
     }
     let (broken, claims): (Vec<&Experiment>, Vec<&Experiment>) =
-        ungrouped.iter().partition(|preset| preset.shows == Shows::Mistake);
+        ungrouped.iter().partition(|experiment| experiment.shows == Shows::Mistake);
     all.push(group(panel, "Broken rules", "", &broken));
     all.push(group(panel, "What the pattern claims", "", &claims));
     all.reverse();
@@ -221,7 +222,7 @@ fn groups(panel: &Panel) -> Vec<Html> {
 pub fn experiments(panel: &Panel) -> Html {
     html! {
         <div class="column with-fold" data-test="presets">
-            <ExperimentsFold count={panel.session.declared.presets.len()} is_open=true />
+            <ExperimentsFold count={panel.session.declared.experiments.len()} is_open=true />
             <h2 class="list-title">{ "Try these first" }</h2>
             <div class="suggested" data-test="suggested">
                 { list(panel, ranked(panel).into_iter().take(SUGGESTED)) }

@@ -70,7 +70,7 @@ fn Story(panel: &Panel) -> Html {
                 data-test="story" ref={column} {onscroll}
                 data-task={session.exercise.is_some().then_some("")}>
                 if is_experiment {
-                    <experiments::ExperimentsFold count={session.declared.presets.len()} />
+                    <experiments::ExperimentsFold count={session.declared.experiments.len()} />
                 }
                 { notices::notices(panel) }
                 if session.exercise.is_none() && !session.hides_story() {

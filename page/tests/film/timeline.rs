@@ -112,7 +112,7 @@ fn the_default_film_of_any_other_run_is_fit_for_a_slide() {
         let adaptive = open(&format!("{name}?seed=1"));
         let middle = adaptive.update(&catalog(), Action::Go(adaptive.trace.last() / 2));
         sessions.extend([middle.update(&catalog(), Action::Explore), middle, adaptive]);
-        let experiment = lesson.presets().last().map(|it| it.opening(name));
+        let experiment = lesson.experiments().last().map(|it| it.opening(name));
         sessions.extend(experiment.map(|link| open(&link.to_string())));
     }
     let links = [

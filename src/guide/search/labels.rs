@@ -56,8 +56,8 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
         }
     }
     let mut known_settings = Vec::new();
-    for preset in lesson.presets().iter().filter(|it| matches!(it.shows, Shows::Claim(_))) {
-        let link = preset.opening(pattern);
+    for experiment in lesson.experiments().iter().filter(|it| matches!(it.shows, Shows::Claim(_))) {
+        let link = experiment.opening(pattern);
         // Only a setting that no earlier experiment has is likely to draw something new.
         let mut settings = kinds_of_settings(&link);
         settings.retain(|setting| !known_settings.contains(setting));
@@ -69,7 +69,7 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
         // The last scene of a run that was cut short is not that of the whole run.
         for event in (1..=SAMPLES).map(|sample| trace.last() * sample / (SAMPLES + 1)) {
             let link = Link { at: Some(event.to_string()), ..link.clone() };
-            add(names(&trace, event, &Direction::default()), &link, preset.title);
+            add(names(&trace, event, &Direction::default()), &link, experiment.title);
         }
     }
     all

@@ -25,7 +25,7 @@ pub(super) struct Name {
 /// Returns the names in the listings of `lesson`.
 pub(super) fn names(lesson: &dyn AnyLesson) -> Vec<Name> {
     let (pattern, params) = (lesson.about().name, lesson.params());
-    let experiments = lesson.presets().iter().map(|preset| preset.opening(pattern));
+    let experiments = lesson.experiments().iter().map(|experiment| experiment.opening(pattern));
     let mut all: Vec<Name> = Vec::new();
     for link in [Link::of(pattern)].into_iter().chain(experiments) {
         let (values, _) = params.resolve(&link.params);

@@ -121,8 +121,8 @@ pub fn example(
     let pattern = session.trace.pattern;
     let entry = entries(pattern).into_iter().find(|it| it.setting == name)?;
     let all = || entry.examples.iter().filter_map(|id| lesson.experiment(id));
-    let has_value = |preset: &&Experiment| {
-        let theirs = session.declared.params.resolve(&preset.opening(pattern).params).0;
+    let has_value = |experiment: &&Experiment| {
+        let theirs = session.declared.params.resolve(&experiment.opening(pattern).params).0;
         theirs.get(name) == session.declared.values.get(name)
     };
     all().find(has_value).or_else(|| all().next())

@@ -26,8 +26,8 @@ fn next(session: &Session) -> Session {
     if pressed.playing { pressed.update(&catalog(), Action::Onward) } else { pressed }
 }
 
-fn faults(lesson: &dyn AnyLesson, preset: &Experiment) -> Vec<String> {
-    let (id, link) = (preset.id, experiment_link(lesson, preset));
+fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {
+    let (id, link) = (experiment.id, experiment_link(lesson, experiment));
     let trace = lesson.run(&link);
     let declared = match stops::declared(trace.experiment_stops(), &trace, id) {
         Ok(declared) => declared,
@@ -82,7 +82,7 @@ fn every_experiment_has_a_few_stops_that_its_run_reaches_in_order() {
                 "{name}: {heading}"
             );
         }
-        let all = lesson.presets().iter().flat_map(|preset| faults(*lesson, preset));
+        let all = lesson.experiments().iter().flat_map(|experiment| faults(*lesson, experiment));
         all.map(|fault| format!("{name}: {fault}")).collect::<Vec<_>>()
     });
     let faults = faults.concat();

@@ -154,9 +154,9 @@ fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s NarratedPart> {
 fn the_stories_of_adds_are_true_with_any_quorums() {
     let catalog = catalog();
     let lesson = catalog.get("quorum").unwrap();
-    for preset in lesson.presets().iter().filter(|it| it.query.contains(".add.")) {
+    for experiment in lesson.experiments().iter().filter(|it| it.query.contains(".add.")) {
         for settings in ["", "&r=1&w=1&seed=2", "&r=5&w=5", "&write_back=on"] {
-            let link = Link::parse(&format!("quorum?{}{settings}", preset.query));
+            let link = Link::parse(&format!("quorum?{}{settings}", experiment.query));
             let trace = lesson.run(&link);
             assert!(trace.beats.iter().any(|it| it.name == "next-add" && it.predict.is_some()));
             assert_eq!(super::walk::faults(&ORACLE, &trace), [""; 0], "{link}");

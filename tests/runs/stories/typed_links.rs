@@ -323,8 +323,8 @@ fn other_links_keep_their_stories() {
         assert!(retold(text).is_none(), "{text}");
     }
     for lesson in catalog().iter() {
-        for preset in effort::thin(2, lesson.presets().iter().collect::<Vec<_>>()) {
-            let text = preset.opening(lesson.about().name).to_string();
+        for experiment in effort::thin(2, lesson.experiments().iter().collect::<Vec<_>>()) {
+            let text = experiment.opening(lesson.about().name).to_string();
             assert!(retold(&text).is_none(), "{text}");
         }
     }

@@ -5,10 +5,10 @@
 
 use super::about::About;
 use super::algorithm::Algorithm;
+use super::experiment::Experiment;
 use super::interface::Lesson;
 use super::metric::{Measured, Theory};
 use super::phrase::{Phrase, Phrases, find};
-use super::preset::Experiment;
 use super::setting_change::Scope;
 use super::statement::Statements;
 use super::storyboard::Storyboard;
@@ -47,8 +47,8 @@ pub trait AnyLesson: Sync {
     fn statements(&self) -> Statements {
         Statements::default()
     }
-    /// Returns the pattern's [experiments](Lesson::presets).
-    fn presets(&self) -> &'static [Experiment];
+    /// Returns the pattern's [experiments](Lesson::experiments).
+    fn experiments(&self) -> &'static [Experiment];
     /// Returns the pattern's [chapters](Lesson::storyboard).
     fn storyboard(&self) -> Option<&'static Storyboard> {
         None
@@ -91,7 +91,7 @@ pub trait AnyLesson: Sync {
     }
     /// Returns the experiment with this id.
     fn experiment(&self, id: &str) -> Option<&'static Experiment> {
-        self.presets().iter().find(|preset| preset.id == id)
+        self.experiments().iter().find(|experiment| experiment.id == id)
     }
     /// Returns the [headings](Lesson::topics) that group the experiments.
     fn topics(&self) -> &'static [Phrase] {
@@ -284,8 +284,8 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::statements()
     }
 
-    fn presets(&self) -> &'static [Experiment] {
-        L::presets()
+    fn experiments(&self) -> &'static [Experiment] {
+        L::experiments()
     }
 
     fn storyboard(&self) -> Option<&'static Storyboard> {

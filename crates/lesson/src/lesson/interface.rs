@@ -3,6 +3,7 @@
 use super::about::About;
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
+use super::experiment::Experiment;
 use super::inspect::{Card, Lasting, Symbol, Tone};
 use super::message_role::MessageRole;
 use super::metric::{Costs, Metric, Milestone, Theory};
@@ -10,7 +11,6 @@ use super::narration::Narration;
 use super::narration_table::NarrationTable;
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases};
-use super::preset::Experiment;
 use super::shot::Shot;
 use super::statement::Statements;
 use super::story::{Beat, Cue, Moment};
@@ -60,7 +60,7 @@ pub struct Run<'r, L: Lesson> {
 /// |---|---|---|
 /// | **Required** | The overview and the settings | [`about`], [`params`], [`new`] |
 /// | | A default run and its story | [`network`], [`script`], [`beats`] |
-/// | | Experiments and commands | [`presets`], [`commands`], [`command`] |
+/// | | Experiments and commands | [`experiments`], [`commands`], [`command`] |
 /// | | Visible nodes and messages | [`card`], [`badge`], [`look`] |
 /// | | Costs and metrics | [`bytes`], [`metrics`] |
 /// | Wording | Titles and plain verdicts | [`phrases`], [`statements`] |
@@ -94,7 +94,7 @@ pub struct Run<'r, L: Lesson> {
 /// [`network`]: Self::network
 /// [`script`]: Self::script
 /// [`beats`]: Self::beats
-/// [`presets`]: Self::presets
+/// [`experiments`]: Self::experiments
 /// [`commands`]: Self::commands
 /// [`command`]: Self::command
 /// [`card`]: Self::card
@@ -178,7 +178,7 @@ pub trait Lesson: Protocol {
 
     /// Returns the experiments. Together they should demonstrate every claim and every deliberately
     /// broken variant.
-    fn presets() -> &'static [Experiment];
+    fn experiments() -> &'static [Experiment];
 
     // Required: commands
 

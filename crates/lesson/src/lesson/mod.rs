@@ -10,6 +10,7 @@ pub mod chart;
 pub(crate) mod cuts;
 mod direction;
 mod erased;
+mod experiment;
 pub mod inspect;
 mod interface;
 #[doc(hidden)]
@@ -22,7 +23,6 @@ mod narration_table;
 pub(crate) mod number_format;
 pub mod outline;
 pub mod phrase;
-mod preset;
 #[doc(hidden)]
 pub mod setting_change;
 mod shot;
@@ -40,6 +40,9 @@ pub use algorithm::{Algorithm, Rule, lines};
 pub use chart::{Chart, Curve, Distribution, Dot, Level, Line, Shade};
 pub use direction::Direction;
 pub use erased::{AnyLesson, Entry};
+#[doc(hidden)]
+pub use experiment::SETUP;
+pub use experiment::{Experiment, Shows};
 pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, Tone, clock_cells};
 pub(crate) use interface::has_scene;
 pub use interface::{Lesson, Run};
@@ -50,9 +53,6 @@ pub use narration_table::NarrationTable;
 pub use number_format::{group_digits, with_thousands_separators};
 pub use outline::Outline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
-#[doc(hidden)]
-pub use preset::SETUP;
-pub use preset::{Experiment, Shows};
 pub use shot::{SentMessage, Shot};
 pub use story::{Beat, Cue, Moment, Prediction};
 pub use study::Study;

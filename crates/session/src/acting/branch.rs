@@ -140,7 +140,8 @@ impl Session {
         let Link { pattern, acts, .. } = &self.link;
         self.live.filter(|_| !acts.is_empty())?;
         let chapters = self.storyboard.iter().flat_map(|storyboard| storyboard.chapters);
-        let experiments = self.declared.presets.iter().map(|preset| preset.opening(pattern));
+        let experiments =
+            self.declared.experiments.iter().map(|experiment| experiment.opening(pattern));
         let prepared = chapters.map(|chapter| chapter.link(pattern)).chain(experiments);
         let shared = |story: Link| acts.iter().take_while(|act| story.acts.contains(act)).count();
         prepared.filter(|story| has_settings_of(&self.link, story)).map(shared).max()

@@ -29,7 +29,7 @@ impl Session {
         let declared = Declarations {
             about: ABOUT,
             params: Params::new(Vec::new()),
-            presets: &[],
+            experiments: &[],
             study: Study::default(),
             commands: Vec::new(),
             values: Values::default(),

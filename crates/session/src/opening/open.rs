@@ -100,7 +100,7 @@ impl Session {
             declared: Rc::new(Declarations {
                 about: lesson.about(),
                 params,
-                presets: lesson.presets(),
+                experiments: lesson.experiments(),
                 study: lesson.study(),
                 commands,
                 values,
@@ -171,8 +171,8 @@ fn tell(
         Some(Origin::Chapter(index, part)) => {
             tell_chapter(lesson, (index, part), link, trace, baselines)
         }
-        Some(Origin::Experiment(preset)) => {
-            Some((narration().experiment)(lesson, preset, link, trace))
+        Some(Origin::Experiment(experiment)) => {
+            Some((narration().experiment)(lesson, experiment, link, trace))
         }
         None => Some((narration().outside)(lesson, link, trace)),
     }

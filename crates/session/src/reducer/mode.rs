@@ -37,7 +37,9 @@ impl Session {
         } else if let Some(origin) = self.lesson.and_then(|it| Origin::of(it, link)) {
             match origin {
                 Origin::Chapter(..) => "story".to_string(),
-                Origin::Experiment(preset) => format!("experiment {}", preset.opening(pattern)),
+                Origin::Experiment(experiment) => {
+                    format!("experiment {}", experiment.opening(pattern))
+                }
             }
         } else if current.is_told(pattern) {
             return current.clone();

@@ -15,23 +15,24 @@ use export::narrator::is_about_faults;
 pub(crate) const INTRO: &str = "intro";
 
 /// Returns the link with which the page opens an experiment.
-pub fn link_to(lesson: &dyn AnyLesson, preset: &Experiment) -> Link {
-    let link = Link { at: Some(INTRO.to_string()), ..preset.opening(lesson.about().name) };
+pub fn link_to(lesson: &dyn AnyLesson, experiment: &Experiment) -> Link {
+    let link = Link { at: Some(INTRO.to_string()), ..experiment.opening(lesson.about().name) };
     // A chapter with the same run would outrank the experiment.
     let is_chapter = lesson.storyboard().is_some_and(|it| it.chapter_of(&link).is_some());
-    link.with_origin(is_chapter.then(|| format!("experiment.{}", preset.id)))
+    link.with_origin(is_chapter.then(|| format!("experiment.{}", experiment.id)))
 }
 
 /// Returns the experiment that has the same run as `link`, if any.
 pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Experiment> {
-    let is_match = |preset: &&Experiment| preset.opening(&link.pattern).same_experiment(link);
+    let is_match =
+        |experiment: &&Experiment| experiment.opening(&link.pattern).same_experiment(link);
     // If `link` has no interventions, skip the experiments that have some, without parsing them.
     // This runs at each step of a slider, and parsing them all would be slow.
     let has_interventions =
-        |preset: &Experiment| preset.query.split('&').any(|part| part.starts_with("do="));
+        |experiment: &Experiment| experiment.query.split('&').any(|part| part.starts_with("do="));
     let may_match =
         |it: &&Experiment| !(it.query.is_empty() || link.acts.is_empty() && has_interventions(it));
-    lesson.presets().iter().filter(may_match).find(is_match)
+    lesson.experiments().iter().filter(may_match).find(is_match)
 }
 
 /// Returns the event of the link's first command or fault, or of the first violation if that is
@@ -78,7 +79,9 @@ impl Session {
     /// Returns the experiment that this run belongs to. A chapter is not an experiment.
     pub fn experiment(&self) -> Option<&'static Experiment> {
         match self.place {
-            StoryPlace::Experiment(preset) | StoryPlace::WithStops { preset, .. } => Some(preset),
+            StoryPlace::Experiment(experiment) | StoryPlace::WithStops { experiment, .. } => {
+                Some(experiment)
+            }
             _ => None,
         }
     }
@@ -196,9 +199,9 @@ mod tests {
         for lesson in catalog().iter() {
             let story = lesson.run(&Link::of(lesson.about().name));
             for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
-                let preset = lesson.experiment(id).expect("an experiment");
-                let session = open(link_to(lesson, preset));
-                assert_eq!(session.experiment().map(|it| it.id), Some(preset.id));
+                let experiment = lesson.experiment(id).expect("an experiment");
+                let session = open(link_to(lesson, experiment));
+                assert_eq!(session.experiment().map(|it| it.id), Some(experiment.id));
                 assert_eq!(session.complaints().count(), 0, "{id}");
                 let past = &session.trace.records[..=session.cursor as usize];
                 assert!(past.iter().all(|record| record.breaks.is_empty()), "{id}");
@@ -207,7 +210,7 @@ mod tests {
                 assert_ne!(session.share().at.as_deref(), Some(INTRO), "{id}");
                 skipped += session.cursor;
 
-                let stored = open(Link { at: None, ..link_to(lesson, preset) });
+                let stored = open(Link { at: None, ..link_to(lesson, experiment) });
                 assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
                 let adaptive = without_stops(lesson, stored);
                 dropped +=
@@ -240,7 +243,7 @@ mod tests {
                 continue;
             };
             let experiments = storyboard.suggested.iter().filter_map(|id| lesson.experiment(id));
-            let links = experiments.map(|preset| preset.opening(name));
+            let links = experiments.map(|experiment| experiment.opening(name));
             let links: Vec<Link> = links.filter(|it| storyboard.chapter_of(it).is_none()).collect();
             let Some(first) = links.first() else { continue };
             assert_eq!(open(first.clone()).story_link(), Link::of(name));

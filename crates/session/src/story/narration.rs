@@ -58,26 +58,26 @@ fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace
     StoryPlace::Found
 }
 
-/// Tells `trace`, the run of `link`, as the experiment `preset`, and returns its place.
+/// Tells `trace`, the run of `link`, as `experiment`, and returns its place.
 fn experiment(
     lesson: &dyn AnyLesson,
-    preset: &'static Experiment,
+    experiment: &'static Experiment,
     link: &Link,
     trace: &mut Trace,
 ) -> StoryPlace {
-    if Origin::Experiment(preset).is_changed_in(lesson, link) {
+    if Origin::Experiment(experiment).is_changed_in(lesson, link) {
         tell_experiment(lesson, trace);
-        return StoryPlace::ChangedExperiment(preset);
+        return StoryPlace::ChangedExperiment(experiment);
     }
     let stops =
-        crate::stops::declared(trace.experiment_stops(), trace, preset.id).unwrap_or_default();
+        crate::stops::declared(trace.experiment_stops(), trace, experiment.id).unwrap_or_default();
     tell_experiment(lesson, trace);
     if stops.is_empty() {
-        return StoryPlace::Experiment(preset);
+        return StoryPlace::Experiment(experiment);
     }
     let first_told = experiments::first_told_event(trace);
     trace.beats = stops;
-    StoryPlace::WithStops { preset, first_told }
+    StoryPlace::WithStops { experiment, first_told }
 }
 
 /// Adds the shared narrator's parts to the adaptive story of `trace`.

@@ -68,7 +68,7 @@ impl Origin {
     pub fn link(self, lesson: &dyn AnyLesson) -> Option<Link> {
         match self {
             Origin::Chapter(index, part) => own_link(lesson, (index, part)),
-            Origin::Experiment(preset) => Some(preset.opening(lesson.about().name)),
+            Origin::Experiment(experiment) => Some(experiment.opening(lesson.about().name)),
         }
     }
 
@@ -92,8 +92,8 @@ impl Origin {
                 let parts = lesson.storyboard()?.chapters[index].parts;
                 format!("chapter.{}.{}", index + 1, name_of(parts, part))
             }
-            Origin::Experiment(preset) => {
-                format!("experiment.{}", preset.id)
+            Origin::Experiment(experiment) => {
+                format!("experiment.{}", experiment.id)
             }
         })
     }
@@ -137,7 +137,7 @@ impl Session {
     #[doc(hidden)]
     pub fn original_experiment(&self) -> Option<&'static Experiment> {
         match self.place.origin()? {
-            Origin::Experiment(preset) => Some(preset),
+            Origin::Experiment(experiment) => Some(experiment),
             Origin::Chapter(..) => None,
         }
     }

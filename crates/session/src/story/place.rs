@@ -18,7 +18,7 @@ pub(crate) enum StoryPlace {
     Experiment(&'static Experiment),
     /// An experiment that declares its stops. Its adaptive story would begin at `first_told`.
     WithStops {
-        preset: &'static Experiment,
+        experiment: &'static Experiment,
         first_told: u32,
     },
     ChangedExperiment(&'static Experiment),
@@ -51,9 +51,9 @@ impl StoryPlace {
     pub fn origin(&self) -> Option<Origin> {
         match self {
             Self::Outside | Self::Found => None,
-            Self::Experiment(preset)
-            | Self::WithStops { preset, .. }
-            | Self::ChangedExperiment(preset) => Some(Origin::Experiment(preset)),
+            Self::Experiment(experiment)
+            | Self::WithStops { experiment, .. }
+            | Self::ChangedExperiment(experiment) => Some(Origin::Experiment(experiment)),
             Self::Chapter(chapter) => Some(Origin::Chapter(chapter.index, None)),
             Self::Further(ToldChapter { index, .. }, run)
             | Self::ChangedFurther { index, run, .. } => {

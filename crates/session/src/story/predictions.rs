@@ -162,8 +162,8 @@ mod tests {
             let name = lesson.about().name;
             each(&catalog, name);
             each(&catalog, &format!("{name}?seed=1"));
-            for preset in effort::thin(3, lesson.presets()) {
-                each(&catalog, &format!("{name}?{}", preset.query));
+            for experiment in effort::thin(3, lesson.experiments()) {
+                each(&catalog, &format!("{name}?{}", experiment.query));
             }
         }
     }

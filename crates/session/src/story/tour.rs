@@ -202,11 +202,12 @@ mod tests {
     #[test]
     fn an_experiment_does_not_show_its_outcome_in_advance() {
         for lesson in catalog().iter() {
-            let disturbed = lesson.presets().iter().filter(|preset| preset.query.contains("do="));
-            for preset in disturbed.take(3) {
-                let session = open(&format!("{}?{}", lesson.about().name, preset.query));
+            let disturbed =
+                lesson.experiments().iter().filter(|experiment| experiment.query.contains("do="));
+            for experiment in disturbed.take(3) {
+                let session = open(&format!("{}?{}", lesson.about().name, experiment.query));
                 let is_over = session.cursor == session.trace.last();
-                assert!(is_over || session.until() == Some(session.cursor), "{}", preset.query);
+                assert!(is_over || session.until() == Some(session.cursor), "{}", experiment.query);
             }
         }
     }

@@ -36,7 +36,7 @@ impl AnyLesson for Counting {
     forward! {
         about() -> About;
         params() -> Params;
-        presets() -> &'static [Experiment];
+        experiments() -> &'static [Experiment];
         storyboard() -> Option<&'static Storyboard>;
         story() -> Option<&'static dyn AnyStory>;
         study() -> Study;

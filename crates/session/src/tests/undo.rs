@@ -137,8 +137,8 @@ fn each_mode_keeps_its_steps_across_switches_and_reloads() {
 
 #[test]
 fn a_reset_stays_in_its_experiment_or_exercise_and_can_be_undone() {
-    let presets = open("quorum").declared.presets;
-    let mut links = presets.iter().map(|it| it.opening("quorum").to_string());
+    let experiments = open("quorum").declared.experiments;
+    let mut links = experiments.iter().map(|it| it.opening("quorum").to_string());
     let experiment = links.find(|link| open(link).experiment().is_some()).expect("an experiment");
     for link in [experiment.as_str(), "quorum?exercise=stale-read&do=40ms.read.B"] {
         let mut tab = Tab::open(link);

@@ -45,8 +45,8 @@ pub fn link(lesson: &dyn AnyLesson, query: &str) -> Link {
 
 /// Returns the default story, then every experiment.
 pub fn stories(lesson: &dyn AnyLesson) -> Vec<Link> {
-    let presets = lesson.presets().iter().map(|preset| preset.query);
-    std::iter::once("").chain(presets).map(|query| link(lesson, query)).collect()
+    let experiments = lesson.experiments().iter().map(|experiment| experiment.query);
+    std::iter::once("").chain(experiments).map(|query| link(lesson, query)).collect()
 }
 
 /// Whether a random link may switch off rules of the pattern.

@@ -93,7 +93,7 @@ fn chapters(lesson: &dyn AnyLesson) -> Vec<Link> {
 
 /// Returns a sample of changed chapters, experiments and chapters with random interventions.
 fn other_runs(lesson: &dyn AnyLesson) -> Vec<Link> {
-    let experiments = lesson.presets().iter().map(|it| it.opening(lesson.about().name));
+    let experiments = lesson.experiments().iter().map(|it| it.opening(lesson.about().name));
     let mut all = effort::sample(10, changed_links(lesson));
     all.extend(effort::sample(10, experiments));
     let mut rng = seeded_rng(1, 0);

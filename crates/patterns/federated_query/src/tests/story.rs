@@ -167,7 +167,7 @@ fn a_replica_says_why_it_rejects_a_sub_query() {
 fn no_text_is_too_long() {
     let mut lengths = testing::lengths::Lengths::of::<Federation>(text::SETTINGS, 60);
     let others = ["query=limits", "query=sectors&freshness=1s", "centralised=on&query=movers"];
-    for link in Federation::presets().iter().map(|preset| preset.query).chain(others) {
+    for link in Federation::experiments().iter().map(|experiment| experiment.query).chain(others) {
         lengths.check_story(&run(link));
     }
     lengths.assert_all_fit();
@@ -244,9 +244,9 @@ fn a_false_snapshot_claim_is_detected() {
 /// The story reports the event at which a disabled rule breaks a guarantee.
 #[test]
 fn the_story_says_when_a_missing_rule_does_harm() {
-    let broken = Federation::presets().iter().filter(|it| it.shows == Shows::Mistake);
+    let broken = Federation::experiments().iter().filter(|it| it.shows == Shows::Mistake);
     for it in broken {
-        let trace = run(it.link);
+        let trace = run(it.query);
         let at =
             part_event(&trace, "rule-off").unwrap_or_else(|| panic!("{}: no such part", it.title));
         let breaks = trace.verdicts.iter().any(|verdict| match &verdict.standing {

@@ -31,7 +31,7 @@ fn every_experiment_ends_with_its_tally_and_breaks_only_its_guarantee() {
         ("two-parcels", [1, 1, 2], &["one_parcel"]),
         ("outbox-crash", [2, 1, 1], &[]),
     ];
-    assert_eq!(all.len(), Idempotency::presets().len());
+    assert_eq!(all.len(), Idempotency::experiments().len());
     for (id, [requests, charges, parcels], guarantees) in all {
         Claim::experiment::<Idempotency>(id)
             .metrics(&[("requests", requests), ("charges", charges), ("parcels", parcels)])
@@ -64,7 +64,8 @@ fn every_button_of_a_part_opens_its_further_run_or_an_experiment() {
     for part in parts {
         for (index, (label, query)) in part.runs.iter().enumerate() {
             let is_further_run = index == 0 && part.further_run("idempotency").is_some();
-            let is_experiment = Idempotency::presets().iter().any(|preset| preset.query == *query);
+            let is_experiment =
+                Idempotency::experiments().iter().any(|experiment| experiment.query == *query);
             assert!(is_further_run || is_experiment, "{label}");
         }
     }

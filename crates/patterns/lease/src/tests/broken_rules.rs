@@ -32,6 +32,9 @@ fn every_broken_rule_breaks_a_guarantee() {
 fn there_is_an_experiment_for_every_mistake() {
     for mistake in Mistake::ALL.iter().filter(|mistake| **mistake != Mistake::None) {
         let word = format!("mistake={}", mistake.word());
-        assert!(Lease::presets().iter().any(|preset| preset.query.contains(&word)), "{word}");
+        assert!(
+            Lease::experiments().iter().any(|experiment| experiment.query.contains(&word)),
+            "{word}"
+        );
     }
 }

@@ -5,7 +5,7 @@ use crate::Raft;
 use crate::checks::paper;
 use crate::draw::{self, Color, Item, Room, Scene};
 use crate::engine::lease;
-use crate::lesson::{Direction, Lesson};
+use crate::lesson::Direction;
 use crate::run::Trace;
 use crate::story::chapters::STORY;
 use testing::run;

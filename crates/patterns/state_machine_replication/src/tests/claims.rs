@@ -1,5 +1,5 @@
 //! Tests the pattern's numbered claims, such as claim 4: a minority commits nothing. Each test runs
-//! the experiments (preset links) that demonstrate the claim.
+//! the experiments that demonstrate the claim.
 
 use super::{Observed, announces, has_part, link, run};
 use crate::Raft;

@@ -302,10 +302,11 @@ fn the_story_uses_every_raft_term() {
 #[test]
 fn every_sentence_of_an_experiment_is_true() {
     let (mut combined, mut failures) = (Vec::new(), Vec::new());
-    for preset in Raft::presets() {
-        check_sentences(preset.query, &mut failures);
-        if !preset.query.contains("mistake") && !preset.query.contains("replication") {
-            combined.extend(settings().iter().map(|setting| format!("{setting}&{}", preset.query)));
+    for experiment in Raft::experiments() {
+        check_sentences(experiment.query, &mut failures);
+        if !experiment.query.contains("mistake") && !experiment.query.contains("replication") {
+            combined
+                .extend(settings().iter().map(|setting| format!("{setting}&{}", experiment.query)));
         }
     }
     let all = combined.len() as u64;

@@ -32,7 +32,7 @@ fn every_mistake_breaks_a_promised_property() {
 fn every_mistake_has_an_experiment() {
     for mistake in Mistake::ALL.iter().filter(|mistake| **mistake != Mistake::None) {
         let param = format!("mistake={}", mistake.word());
-        let mut presets = TwoPhaseCommit::presets().iter();
-        assert!(presets.any(|preset| preset.query.contains(&param)), "{param}");
+        let mut experiments = TwoPhaseCommit::experiments().iter();
+        assert!(experiments.any(|experiment| experiment.query.contains(&param)), "{param}");
     }
 }

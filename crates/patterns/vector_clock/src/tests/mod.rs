@@ -1,5 +1,5 @@
 //! Tests the pattern's numbered claims, such as claim 3: last writer wins loses a like. Each test
-//! runs the experiment (a preset link) that demonstrates the claim, and asserts the outcome.
+//! runs the experiment that demonstrates the claim, and asserts the outcome.
 //! Statistical claims are asserted over many seeds.
 
 mod algorithm;

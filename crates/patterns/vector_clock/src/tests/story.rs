@@ -107,10 +107,10 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
 #[test]
 fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
-    for preset in VectorClocks::presets() {
+    for experiment in VectorClocks::experiments() {
         let unanswered =
-            questions_asked(&run(preset.query)).into_iter().filter(|one| one.1.is_none());
-        open.extend(unanswered.map(|(question, _)| (preset.title, question)));
+            questions_asked(&run(experiment.query)).into_iter().filter(|one| one.1.is_none());
+        open.extend(unanswered.map(|(question, _)| (experiment.title, question)));
     }
     assert!(open.is_empty(), "{open:?}");
 }

@@ -118,10 +118,10 @@ fn predictions_are_settled_by_the_run() {
 #[test]
 fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
-    for preset in VersionVectors::presets() {
+    for experiment in VersionVectors::experiments() {
         let unanswered =
-            questions_asked(&run(preset.query)).into_iter().filter(|one| one.1.is_none());
-        open.extend(unanswered.map(|(question, _)| (preset.title, question)));
+            questions_asked(&run(experiment.query)).into_iter().filter(|one| one.1.is_none());
+        open.extend(unanswered.map(|(question, _)| (experiment.title, question)));
     }
     assert!(open.is_empty(), "{open:?}");
 }

@@ -162,7 +162,7 @@ fn in_a_story() {
 
 #[test]
 fn in_an_experiment() {
-    check_patterns(|lesson| Some(lesson.presets().first()?.opening(lesson.about().name)));
+    check_patterns(|lesson| Some(lesson.experiments().first()?.opening(lesson.about().name)));
 }
 
 #[test]

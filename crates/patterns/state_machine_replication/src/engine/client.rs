@@ -7,7 +7,7 @@
 //! node. A retry keeps the request's sequence number, so the servers can detect duplicates.
 
 use super::machine::{Action, Quantity, View};
-use super::message::{Message, Note, Timer};
+use super::message::{Command, Message, Note, Timer};
 use super::state::{Client, PendingRequest};
 use crate::sim::{Context, Input, NodeId, OpId};
 use crate::{Raft, Replication, Workload};
@@ -17,14 +17,6 @@ const STEADY_READINGS: u32 = 100;
 /// Maximum number of retries per request that keep the run from ending. Later retries are
 /// background activity, so the run may end while they continue.
 const FOREGROUND_RETRIES: u8 = 20;
-
-/// An operation that a client is told to request.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Order {
-    pub(crate) action: Action,
-    /// The node to ask first, instead of the node that the client believes is the leader.
-    pub(crate) to: Option<NodeId>,
-}
 
 fn retry_timer(tries: u8) -> Timer {
     if tries < FOREGROUND_RETRIES { Timer::Retry } else { Timer::Persist }
@@ -48,8 +40,10 @@ impl Raft {
         match input {
             Input::Boot => self.send_steady_reading(c, io),
             Input::Command(command) => {
-                let Some(Order { action, to }) = command.order() else { return };
-                c.leader = to.unwrap_or(c.leader);
+                let Some(action) = command.action() else { return };
+                if let Command::AskNode(_, node) = command {
+                    c.leader = node;
+                }
                 c.queue.push(action);
                 self.start_next_request(c, io);
             }

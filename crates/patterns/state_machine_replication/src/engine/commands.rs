@@ -1,7 +1,6 @@
 //! The user's commands: their order in a node's menu, and their arguments, including the range and
 //! default of a sensor reading. The labels are in `text/commands.rs`.
 
-use super::client::Order;
 use super::machine::{Action, QUANTITIES};
 use super::message::Command;
 use super::voters::Change;
@@ -57,7 +56,7 @@ pub(crate) fn parse(raft: &Raft, verb: &str, args: &[Arg]) -> Result<Command, St
             let (quantity, value) = (quantity.ok_or(text::UNKNOWN_QUANTITY)?, *value as i32);
             let to = code.map(|code| raft.addressee(code).ok_or_else(|| text::no_addressee(code)));
             let action = Action::Reading(quantity, value);
-            Ok(Order { action, to: to.transpose()? }.into_command())
+            Ok(to.transpose()?.map_or(Command::Ask(action), |to| Command::AskNode(action, to)))
         }
         ("alert", []) => Ok(Command::Ask(Action::Alert)),
         ("read", []) => Ok(Command::Ask(Action::Read)),

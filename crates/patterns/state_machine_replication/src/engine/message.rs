@@ -117,6 +117,18 @@ pub enum Command {
     Repair,
     /// Asks a node for a membership change.
     Reconfigure(Change),
+    /// Like `Ask`, but the client tries this node first, whichever it believes is the leader.
+    AskNode(Action, NodeId),
+}
+
+impl Command {
+    /// Returns the operation that this command tells a client to request.
+    pub(crate) fn action(self) -> Option<Action> {
+        match self {
+            Command::Ask(action) | Command::AskNode(action, _) => Some(action),
+            _ => None,
+        }
+    }
 }
 
 /// The reason why a leader or candidate steps down.

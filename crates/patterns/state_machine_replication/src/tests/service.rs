@@ -151,6 +151,8 @@ fn commands_are_parsed() {
     let reading =
         |what: &str| raft.command("reading", &[Arg::Word(what.to_string()), Arg::Number(91)]);
     assert_eq!(reading("energy").map(|it| it.to_string()), Ok("energy 91 kW".to_string()));
+    let directed = reading("energy@C").map(|it| it.to_string());
+    assert_eq!(directed, Ok("energy 91 kW, for Node C".to_string()));
     assert!(reading("humidity").is_err());
     assert_eq!(raft.command("damage", &[]), Ok(Command::Damage));
 }

@@ -29,7 +29,7 @@ pub fn no_addressee(code: &str) -> String {
 
 /// Describes a command to `who` as a sentence without its full stop.
 pub fn command_caption(who: &str, command: &Command) -> String {
-    match &command.order().map_or(*command, |order| Command::Ask(order.action)) {
+    match command {
         Command::Ask(Action::Reading(quantity, value)) => {
             let (word, unit) = (quantity.word(), quantity.unit());
             let article = if *quantity == Quantity::Energy { "an" } else { "a" };
@@ -43,6 +43,7 @@ pub fn command_caption(who: &str, command: &Command) -> String {
         Command::Damage => format!("The disk with the log of {who} is damaged"),
         Command::Repair => format!("{who} gets a new disk for its log"),
         Command::Reconfigure(change) => format!("{who} is asked to {change}"),
+        Command::AskNode(action, _) => command_caption(who, &Command::Ask(*action)),
     }
 }
 

@@ -5,7 +5,6 @@
 use super::captions::{self, range};
 use super::names::{self, nodes};
 use super::{entries, letter, letters, node};
-use crate::engine::client::Order;
 use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Occurrence, Status};
 use crate::engine::message::{ChangeStatus, Command, Item, Message, Note, Source, Timer, Why};
@@ -180,9 +179,6 @@ impl fmt::Display for Timer {
 
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(Order { action: reading, to: Some(to) }) = self.order() {
-            return write!(f, "{reading}, for {}", node(to));
-        }
         match self {
             Command::Ask(Action::Read) => f.write_str("check the machine's state"),
             Command::Ask(Action::Reset) => f.write_str("reset the machine"),
@@ -192,6 +188,7 @@ impl fmt::Display for Command {
             Command::Damage => f.write_str("the disk with its log is damaged"),
             Command::Repair => f.write_str("it gets a new disk for its log"),
             Command::Reconfigure(change) => change.fmt(f),
+            Command::AskNode(action, to) => write!(f, "{action}, for {}", node(*to)),
         }
     }
 }

@@ -8,7 +8,6 @@ mod requests;
 mod watches;
 
 use crate::checks::logs::same;
-use crate::engine::client::Order;
 use crate::engine::commands::SEPARATOR;
 use crate::engine::machine::{self, Action};
 use crate::engine::message::{Command, Note};
@@ -235,7 +234,7 @@ impl Play<Raft> for FreePlay {
         self.time_leaderless(moment, journal);
         let is_harmless = matches!(
             moment.step.event,
-            Some(Event::Command { command: Command::Ask(_), .. })
+            Some(Event::Command { command: Command::Ask(_) | Command::AskNode(..), .. })
                 | Some(Event::Fault(Fault::Restart(_) | Fault::Resume(_) | Fault::Heal))
         );
         if journal.action().is_some() && !is_harmless {
@@ -344,9 +343,6 @@ fn has_room_for_two(raft: &Raft, world: &World<Raft>) -> bool {
 }
 
 fn command_title(node: NodeId, command: Command) -> String {
-    if let Some(Order { action: reading, to: Some(to) }) = command.order() {
-        return format!("{} to {}", command_title(node, Command::Ask(reading)), text::node(to));
-    }
     match command {
         Command::Ask(ask @ Action::Reading(..)) => {
             format!("sent a reading of {}", names::request(ask).replace(' ', "\u{a0}"))
@@ -360,5 +356,8 @@ fn command_title(node: NodeId, command: Command) -> String {
         Command::Repair => format!("brought a new disk for {}", text::node(node)),
         Command::Reconfigure(Change::Add(id)) => format!("asked to add {}", text::node(id)),
         Command::Reconfigure(Change::Remove(id)) => format!("asked to remove {}", text::node(id)),
+        Command::AskNode(action, to) => {
+            format!("{} to {}", command_title(node, Command::Ask(action)), text::node(to))
+        }
     }
 }

@@ -40,7 +40,7 @@ impl Requests {
 
     pub fn observe(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let (world, since) = (moment.world, moment.step.time);
-        if let Some((at, Command::Ask(_))) = moment.command()
+        if let Some((at, Command::Ask(_) | Command::AskNode(..))) = moment.command()
             && let Some(client) = world.node(at).client().filter(|_| world.is_up(at))
         {
             // A client numbers its requests in the order of its queue.

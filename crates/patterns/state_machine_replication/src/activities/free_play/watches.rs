@@ -103,7 +103,7 @@ impl Watches {
                 Command::Repair if raft.replication == Replication::Raft => {
                     Some(Goal::CatchUp(Some(*node)))
                 }
-                Command::Repair | Command::Damage | Command::Ask(_) => None,
+                Command::Repair | Command::Damage | Command::Ask(_) | Command::AskNode(..) => None,
             },
             _ => None,
         };

@@ -37,7 +37,7 @@ pub(crate) type Order<'r> = crate::lesson::telling::Order<'r, crate::Raft>;
 
 /// Returns the request that `order` tells a client to send.
 pub(crate) fn action_of(order: &Order) -> Option<Action> {
-    Some(order.command.order()?.action)
+    order.command.action()
 }
 
 impl Request {

@@ -10,13 +10,13 @@ use crate::text::{command_caption, needs_no_repair, node};
 
 pub(super) fn command(now: &Now<'_>, id: NodeId, command: &Command) -> Option<String> {
     let who = name(now.protocol, id);
-    let order = command.order();
+    let action = command.action();
     if let Outcome::Lost(why) | Outcome::Void(why) = now.step.applied.outcome {
-        let request = request(order?.action);
+        let request = request(action?);
         return Some(format!("{who} is asked to send {request}. It has no effect: {why}"));
     }
-    if let Some(order) = order.filter(|_| !has_notes(now)) {
-        let request = request(order.action);
+    if let Some(action) = action.filter(|_| !has_notes(now)) {
+        let request = request(action);
         return Some(format!("{who} queues {request}, because an earlier request is still open"));
     }
     if *command == Command::Repair && !has_note(now, |it| matches!(it, Note::Repaired { .. })) {

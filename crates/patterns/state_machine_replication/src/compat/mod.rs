@@ -1,3 +1,0 @@
-//! To be deleted.
-
-mod directed_reading;

@@ -8,11 +8,11 @@
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer};
-use super::record::{Copy, Version};
+use super::record::Copy;
 use super::replica::{Clinic, FALLBACK_NODES};
 use crate::lesson::Moment;
 use crate::sim::fingerprint::fingerprint;
-use crate::sim::{Context, LocalTime, NodeId, OpId, Span};
+use crate::sim::{Context, NodeId, OpId, Span};
 use crate::{Handoff, Quorum};
 
 impl Quorum {
@@ -73,11 +73,11 @@ impl Quorum {
         &self,
         clinic: &mut Clinic,
         owner: NodeId,
-        acknowledged: Version,
+        ack: &Message,
         io: &mut Context<'_, Self>,
     ) {
         // Keep the hint if another write has been merged into it since it was sent.
-        let delivered = clinic.hints.get(&owner).filter(|hint| receipt(hint) == acknowledged);
+        let delivered = clinic.hints.get(&owner).filter(|hint| hint_ack(hint) == *ack);
         if let Some(version) = delivered.map(Copy::newest) {
             clinic.hints.remove(&owner);
             io.note(Note::HandedOver { owner, version });
@@ -88,23 +88,21 @@ impl Quorum {
     }
 }
 
-/// Returns the version with which a replica acknowledges the hint `copy`.
+/// Returns the message with which a replica acknowledges the hint `copy`.
 ///
 /// The newest version identifies a single value, but not a set of siblings: a hint can gain an
-/// older sibling. So siblings are acknowledged with a checksum too. `Message::Replayed` is released
-/// and cannot gain a field, so the checksum takes the place of the timestamp, which siblings lack.
-/// Echoing the whole copy instead would change exported labels and sizes. A flag in the hint could
-/// not tell which delivery a late acknowledgment answers.
-pub(crate) fn receipt(copy: &Copy) -> Version {
-    match copy.items() {
-        [only] => only.version,
-        _ => Version { time: Some(LocalTime(fingerprint(copy) as i64)), ..copy.newest() },
-    }
+/// older sibling. So siblings are acknowledged with a checksum too. A flag in the hint could not
+/// tell which delivery a late acknowledgment answers.
+pub(crate) fn hint_ack(copy: &Copy) -> Message {
+    let checksum = (copy.items().len() > 1).then(|| fingerprint(copy).cast_signed());
+    Message::Replayed { checksum, version: copy.newest() }
 }
 
 /// Whether this step keeps a hint that earlier releases dropped with an undelivered sibling.
 pub(crate) fn keeps_undelivered_sibling(now: &Moment<'_, Quorum>) -> bool {
-    let Some((owner, keeper, Message::Replayed { version })) = now.arrived() else { return false };
+    let Some((owner, keeper, Message::Replayed { version, .. })) = now.arrived() else {
+        return false;
+    };
     let hint = now.world.node(keeper).hints.get(&owner);
-    now.protocol.keeps_siblings() && hint.is_some_and(|hint| hint.newest().id() == version.id())
+    now.protocol.keeps_siblings() && hint.is_some_and(|hint| hint.newest() == *version)
 }

@@ -30,8 +30,8 @@ pub enum Message {
     /// Hint delivery: a write that the replica missed while it was unresponsive.
     Replay { copy: Copy },
     /// Hint acknowledgment. The node that keeps the hint drops it, unless the hint has changed in
-    /// the meantime. If the hint held several siblings, `version.time` is a checksum of them.
-    Replayed { version: Version },
+    /// the meantime. `version` is the hint's newest, and `checksum` is set if it held siblings.
+    Replayed { checksum: Option<i64>, version: Version },
     /// Anti-entropy: carries the sender's copy. `answer` is true in the reply, which is not
     /// answered again.
     Sync { copy: Copy, answer: bool },

@@ -26,11 +26,6 @@ pub struct Version {
 }
 
 impl Version {
-    /// Returns the counter and the clinic, which identify the version without its timestamp.
-    pub(crate) fn id(self) -> (u32, u16) {
-        (self.counter, self.clinic)
-    }
-
     /// Whether the two versions differ only in their clinic.
     pub fn ties(self, other: Version) -> bool {
         (self.time, self.counter) == (other.time, other.counter) && self.clinic != other.clinic

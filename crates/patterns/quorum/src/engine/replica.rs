@@ -10,7 +10,7 @@
 
 use super::algorithm::Line;
 use super::coordinator::Op;
-use super::hinted_handoff::receipt;
+use super::hinted_handoff::hint_ack;
 use super::message::Message;
 use super::record::Copy;
 use crate::Quorum;
@@ -72,9 +72,9 @@ impl Quorum {
             Message::Replay { copy } => {
                 io.line(Line::OnCopy);
                 self.store(clinic, &copy, io);
-                io.send(from, Message::Replayed { version: receipt(&copy) });
+                io.send(from, hint_ack(&copy));
             }
-            Message::Replayed { version } => self.on_hint_ack(clinic, from, version, io),
+            ack @ Message::Replayed { .. } => self.on_hint_ack(clinic, from, &ack, io),
             Message::Sync { copy, answer } => {
                 let local = clinic.copy.clone();
                 io.line(Line::Compare);

@@ -134,7 +134,7 @@ impl fmt::Display for Message {
             Message::Has { copy, .. } => write!(f, "HAS {copy}"),
             Message::Repair { copy } => write!(f, "REPAIR {copy}"),
             Message::Replay { copy } => write!(f, "REPLAY {copy}"),
-            Message::Replayed { version } => write!(f, "REPLAYED {version}"),
+            Message::Replayed { version, .. } => write!(f, "REPLAYED {version}"),
             Message::Sync { copy, .. } => write!(f, "SYNC {copy}"),
         }
     }

@@ -54,9 +54,11 @@ fn resumes_workload(now: &Moment<'_, Federation>) -> bool {
 
 /// The engine used to accept rows from an earlier execution of a query, whatever their keys.
 fn ignores_rows_for_other_keys(now: &Moment<'_, Federation>) -> bool {
-    let Some((_, _, Message::Rows { id, rows, .. })) = now.arrived() else { return false };
+    let Some((_, _, Message::Rows { id, request_checksum, .. })) = now.arrived() else {
+        return false;
+    };
     let running = now.world.node(ENGINE).engine().and_then(|it| it.running.get(&id.query));
     running.and_then(|it| it.sub_queries.get(usize::from(id.sub_query))).is_some_and(|sub| {
-        id.attempt_index() < sub.attempts.len() && sub.awaits_other_keys(rows.request_checksum)
+        id.attempt_index() < sub.attempts.len() && sub.awaits_other_keys(*request_checksum)
     })
 }

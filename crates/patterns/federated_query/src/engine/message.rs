@@ -59,6 +59,7 @@ pub enum Message {
     /// - `since`: when that version became current.
     /// - `as_of`: when it was last known to be current.
     /// - `served_at`: when the source finished computing the rows.
+    /// - `request_checksum`: identifies the request that the rows answer, if it has join keys.
     /// - `true_as_of`: `as_of` as it would be with `time-at-source` on. Only the checks use it.
     Rows {
         id: SubId,
@@ -67,6 +68,7 @@ pub enum Message {
         as_of: LocalTime,
         served_at: LocalTime,
         rows: Relation,
+        request_checksum: Option<u64>,
         true_as_of: LocalTime,
     },
     /// Source to engine: the sub-query is rejected, because the data is too stale.

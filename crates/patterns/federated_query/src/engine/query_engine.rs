@@ -209,7 +209,16 @@ impl Federation {
                         self.dispatch_queued(node, io);
                     }
                 }
-                Message::Rows { id, version, since, as_of, served_at: done, rows, true_as_of } => {
+                Message::Rows {
+                    id,
+                    version,
+                    since,
+                    as_of,
+                    served_at: done,
+                    rows,
+                    request_checksum,
+                    true_as_of,
+                } => {
                     let received_at = io.now();
                     let (latency, is_cached) = (Span(0), false);
                     let reply = Reply {
@@ -224,7 +233,7 @@ impl Federation {
                         is_cached,
                         true_as_of,
                     };
-                    self.on_rows(node, id, reply, io);
+                    self.on_rows(node, id, request_checksum, reply, io);
                 }
                 Message::TooOld { id, .. } => self.on_rejection(node, id, from, io),
                 _ => {}
@@ -355,7 +364,14 @@ impl Federation {
         now.since(if self.is_enabled(Line::AgeOfData) { reply.as_of } else { reply.received_at })
     }
 
-    fn on_rows(&self, node: &mut Engine, id: SubId, mut reply: Reply, io: &mut Context<'_, Self>) {
+    fn on_rows(
+        &self,
+        node: &mut Engine,
+        id: SubId,
+        request_checksum: Option<u64>,
+        mut reply: Reply,
+        io: &mut Context<'_, Self>,
+    ) {
         let now = io.monotonic_now();
         let once = io.line(Line::CountOnce);
         let Some(running) = node.running.get_mut(&id.query) else {
@@ -364,7 +380,7 @@ impl Federation {
             return io.note(Note::Ignored { id, from: reply.from, had_rows });
         };
         let Some(sub) = running.sub_queries.get_mut(id.sub_query as usize) else { return };
-        if sub.awaits_other_keys(reply.rows.request_checksum.take()) {
+        if sub.awaits_other_keys(request_checksum) {
             return;
         }
         reply.rows = self.adapt(sub.query.source, reply.rows);

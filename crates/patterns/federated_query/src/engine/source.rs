@@ -269,12 +269,21 @@ impl Federation {
 
     fn finish_job(&self, node: &mut Source, io: &mut Context<'_, Self>) {
         if let Some((job, result)) = node.serving.take() {
-            let JobResult { mut rows, version, since, as_of: true_as_of, .. } = result;
-            rows.request_checksum = job.query.checksum();
+            let JobResult { rows, version, since, as_of: true_as_of, .. } = result;
+            let request_checksum = job.query.checksum();
             node.served += 1;
             let (id, served_at) = (job.id, io.now());
             let as_of = if io.line(Line::TimeAtSource) { true_as_of } else { served_at };
-            let reply = Message::Rows { id, version, since, as_of, served_at, rows, true_as_of };
+            let reply = Message::Rows {
+                id,
+                version,
+                since,
+                as_of,
+                served_at,
+                rows,
+                request_checksum,
+                true_as_of,
+            };
             io.send(job.from, reply);
         }
         self.start_next_job(node, io);

@@ -18,9 +18,6 @@ pub type Row = Rc<[Value]>;
 pub struct Relation {
     pub(super) schema: Schema,
     pub(super) rows: Rc<[Row]>,
-    /// While the rows are in a message: the checksum of the bind join's request that they answer.
-    /// `Message::Rows` is released, so it cannot gain a field for this.
-    pub(crate) request_checksum: Option<u64>,
 }
 
 impl Relation {
@@ -45,7 +42,7 @@ impl Relation {
 
     /// Creates a relation without checking the rows against the schema.
     pub(crate) fn new_unchecked(schema: Schema, rows: Vec<Row>) -> Relation {
-        Relation { schema, rows: rows.into(), request_checksum: None }
+        Relation { schema, rows: rows.into() }
     }
 
     /// Creates a relation without rows.
@@ -85,7 +82,7 @@ impl Relation {
     /// Returns the same rows under another schema, for example to change the table alias. The new
     /// schema must have the same column types.
     pub fn renamed(&self, schema: Schema) -> Relation {
-        Relation { schema, rows: self.rows.clone(), request_checksum: None }
+        Relation { schema, rows: self.rows.clone() }
     }
 
     /// Returns the encoded size of all values, in bytes.

@@ -101,7 +101,7 @@ impl Lesson for Federation {
     }
 
     fn params() -> Params {
-        settings::params().working("freshness", settings::working_freshness)
+        Federation::settings().working("freshness", settings::working_freshness)
     }
 
     fn experiment_stops() -> &'static str {

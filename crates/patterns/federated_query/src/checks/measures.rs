@@ -80,7 +80,7 @@ pub(crate) fn theory(it: &Federation) -> Vec<Theory> {
         && it.workload == Workload::Probe
         && it.join == Join::Hash
         && it.pushdown == Switch::On
-        && it.formats() == Formats::Same
+        && it.formats == Formats::Same
         && it.hedge == Hedge::Off
         && it.centralised == Switch::Off
         && it.cache.is_none()

@@ -15,7 +15,7 @@ use crate::text::FORMATS;
 
 choice! {
     /// How the sources differ.
-    pub(crate) enum Formats with FORMATS {
+    pub enum Formats with FORMATS {
         Same = "same";
         Mixed = "mixed";
         Changed = "changed";
@@ -57,12 +57,8 @@ pub(crate) fn turn_into_files(data: &mut Data) {
 }
 
 impl Federation {
-    pub(crate) fn formats(&self) -> Formats {
-        self.split.formats
-    }
-
     pub(crate) fn format(&self, source: u8) -> Format {
-        match self.formats() {
+        match self.formats {
             Formats::Same => Format::Sql,
             _ if self.has_table(source, "positions") => Format::Csv,
             _ if self.is_feed(source) && !self.is_feed(source + 1) => Format::Json,
@@ -82,7 +78,7 @@ impl Federation {
 
     /// Returns the feed whose cents the query takes for dollars, if there is one.
     pub(crate) fn misread_feed(&self) -> Option<u8> {
-        self.queried_json_feed().filter(|_| self.formats() == Formats::Changed)
+        self.queried_json_feed().filter(|_| self.formats == Formats::Changed)
     }
 
     /// Returns `rows` in the unit in which `source` replies. A feed's decimals are all prices.
@@ -92,7 +88,7 @@ impl Federation {
 
     /// Runs the engine's adapter on a reply of `source`.
     pub(crate) fn adapt(&self, source: u8, rows: Relation) -> Relation {
-        let expects_cents = self.formats() == Formats::Mixed && self.format(source) == Format::Json;
+        let expects_cents = self.formats == Formats::Mixed && self.format(source) == Format::Json;
         if expects_cents { scaled(&rows, Scale::ToDollars) } else { rows }
     }
 
@@ -107,7 +103,7 @@ impl Federation {
             _ => None,
         })?;
         let used = cents(row.iter().find(|value| matches!(value, Value::Decimal(_)))?)?;
-        let sent = if self.formats() == Formats::Changed { used / 100 } else { used };
+        let sent = if self.formats == Formats::Changed { used / 100 } else { used };
         Some(Conversion { symbol, sent, used })
     }
 

@@ -62,7 +62,7 @@ impl Federation {
     /// Returns whether the sources apply the query's LIMIT or compute its average. CSV files
     /// cannot, and only `Movers` reads none.
     fn pushes_down(&self) -> bool {
-        let can_compute = self.formats() == Formats::Same || self.query == Asked::Movers;
+        let can_compute = self.formats == Formats::Same || self.query == Asked::Movers;
         self.pushdown == Switch::On && can_compute
     }
 

@@ -13,7 +13,6 @@
 
 use super::algorithm::Line;
 use super::evaluation_cache::{self, evaluate};
-use super::formats::Formats;
 use super::plan::{Catalog, Federated, Lineage, Plan, Range, Scan, SourceId};
 use super::relation::{Name, Relation, Row, Schema, Snapshot, Value};
 use super::sql::sql;
@@ -71,8 +70,6 @@ pub struct SplitQuery {
     /// The final step, which combines the rows of all parts. It is instrumented to track which
     /// parts contribute to each row.
     lineage: Option<Rc<Lineage>>,
-    /// The formats of the sources.
-    pub(crate) formats: Formats,
 }
 
 impl SplitQuery {
@@ -104,7 +101,7 @@ impl SplitQuery {
             }
         }
         let lineage = Lineage::of(&plan.finish).ok().map(Rc::new);
-        SplitQuery { plan: Rc::new(plan), parts, queried, pruned, lineage, formats: Formats::Same }
+        SplitQuery { plan: Rc::new(plan), parts, queried, pruned, lineage }
     }
 
     /// Returns the sub-queries that build the central copy: a full scan of every table at every
@@ -141,7 +138,7 @@ impl SplitQuery {
         };
         let plan = Rc::new(plan);
         let (parts, queried, pruned) = (Vec::new(), Vec::new(), Vec::new());
-        SplitQuery { plan, parts, queried, pruned, lineage: None, formats: Formats::Same }
+        SplitQuery { plan, parts, queried, pruned, lineage: None }
     }
 
     /// Returns whether any part waits for the keys that another one returns.

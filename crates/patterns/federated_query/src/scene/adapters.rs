@@ -55,7 +55,7 @@ fn cents(ctx: &SceneContext<'_>) -> Option<Passage> {
     let all = ctx.timeline.iter().flat_map(|it| it.sub_queries);
     let mut replies = all.filter(|it| it.query.source == feed).filter_map(|it| it.reply());
     let price = replies.find_map(|reply| lesson.conversion(feed, &reply.rows));
-    let is_changed = lesson.formats() == Formats::Changed;
+    let is_changed = lesson.formats == Formats::Changed;
     Some(Passage {
         source: lesson.source_name(feed),
         outcome: price.as_ref().map_or_else(|| "Price".to_string(), |it| it.symbol.to_string()),

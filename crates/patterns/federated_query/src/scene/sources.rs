@@ -71,7 +71,7 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
         None => {
             let version = ctx.source(node).map_or(0, |it| it.ticks.len());
             let live = || Line::state("live", Color::Answer, Sign::Check);
-            let about = if ctx.lesson.formats() == Formats::Same {
+            let about = if ctx.lesson.formats == Formats::Same {
                 Line::plain(content(ctx, source, version), Color::Ink)
             } else {
                 let format = formats::names(ctx.lesson.format(source)).map(String::from);

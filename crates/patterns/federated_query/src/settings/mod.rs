@@ -18,7 +18,7 @@ use crate::engine::split::SplitQuery;
 use crate::kit::settings::settings;
 use crate::lesson::algorithm::off;
 use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
+use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
 use crate::sim::{Lines, Span};
 use std::rc::Rc;
 
@@ -96,6 +96,8 @@ settings! {
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
+        /// How the sources differ. It is declared last because exports list settings in this order.
+        formats: Formats = formats_param(), |it: &Values| it.choice("formats");
     }
     so {
         /// The seed of the generated data.
@@ -114,14 +116,9 @@ settings! {
     }
 }
 
-/// Returns all parameters, with `formats` as the last of the pattern's own. `Federation` is
-/// released, so it has no field for that value, which is in its `split`.
-pub(super) fn params() -> Params {
-    let (declared, shared) = (Federation::settings(), Params::new(Vec::new()));
-    let own = declared.iter().filter(|param| shared.get(param.name).is_none()).cloned();
+fn formats_param() -> Param {
     let phrase = const { phrase_by_id("formats", SETTINGS) };
-    let formats = Param::choice::<Formats>(phrase.id, phrase.title).about(phrase.text);
-    Params::new(own.chain([formats]).collect())
+    Param::choice::<Formats>(phrase.id, phrase.title).about(phrase.text)
 }
 
 /// Reads the settings from the values of a link. `setup::federation` completes the result.

@@ -52,12 +52,10 @@ pub(crate) fn federation(values: &Values) -> Federation {
         lag_us: it.lag.0,
         now_us: 0,
     };
-    let (formats, latency_us) = (values.choice("formats"), it.delay.0 * 2 + it.work.0);
-    (it.data, it.known) = cached_sources(DataKey(setup, it.catalog, latency_us, formats));
+    let latency_us = it.delay.0 * 2 + it.work.0;
+    (it.data, it.known) = cached_sources(DataKey(setup, it.catalog, latency_us, it.formats));
     if let Some(plan) = it.federated(&it.options()) {
-        let mut split = SplitQuery::new(plan, &it.known);
-        split.formats = formats;
-        it.split = Rc::new(split);
+        it.split = Rc::new(SplitQuery::new(plan, &it.known));
     }
     it.shown = it.all_sources().map(|source| it.displayed_symbol(source)).collect();
     it

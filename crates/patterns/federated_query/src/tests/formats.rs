@@ -103,7 +103,7 @@ fn only_a_right_result_has_a_green_badge() {
 }
 
 #[test]
-fn formats_follow_the_released_settings() {
+fn formats_is_the_last_of_the_patterns_own_settings() {
     let names: Vec<&str> = crate::tests::lesson().params().iter().map(|it| it.name).collect();
     assert!(names.ends_with(&["mistake", "off", "formats", "loss", "dup", "seed"]), "{names:?}");
 }

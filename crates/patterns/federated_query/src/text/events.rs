@@ -243,7 +243,7 @@ pub fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> Stri
             _ => sentence(&["It retries at ", &actor(lesson, *to)]),
         },
         Note::RowsReceived { age, source, rows, .. } => {
-            let unit = match lesson.formats() {
+            let unit = match lesson.formats {
                 _ if *rows == 0 || lesson.json_feed() != Some(*source) => "",
                 Formats::Changed => ". Cents count as dollars",
                 _ => ". Cents are converted",

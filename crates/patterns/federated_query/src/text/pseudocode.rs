@@ -139,7 +139,7 @@ pub(crate) fn listing(it: &Federation) -> Algorithm {
     if let Some(feed) = it.queried_json_feed().map(|feed| it.source_name(feed)) {
         code.append(&format!("## {feed}: a JSON API{CENTS}"));
         code.append(&format!("## Adapter: in the engine\non Rows from {feed}, first:"));
-        code.append(match it.formats() {
+        code.append(match it.formats {
             Formats::Changed => "  keep rows.prices  // expects dollars",
             _ => "  rows.prices /= 100  // to dollars",
         });
@@ -150,7 +150,7 @@ pub(crate) fn listing(it: &Federation) -> Algorithm {
 /// Appends the handlers with which the engine fetches rows from the sources.
 fn append_sub_queries(it: &Federation, code: &mut Pseudocode<Line>) {
     code.append(ENGINE);
-    if it.formats() != Formats::Same {
+    if it.formats != Formats::Same {
         code.reword(Line::PushDown, "push work into subs, except to CSV");
     }
     if it.cut == Moment::Common {

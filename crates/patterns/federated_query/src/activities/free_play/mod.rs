@@ -186,7 +186,7 @@ impl Play<Federation> for FreePlay {
             journal.tell(Journal::GREETING, &text);
             let lesson = moment.protocol;
             let feed = lesson.source_name(lesson.json_feed().unwrap_or_default());
-            journal.tell(Journal::GREETING, &text::formats::greeting(lesson.formats(), &feed));
+            journal.tell(Journal::GREETING, &text::formats::greeting(lesson.formats, &feed));
         }
         let result = self.requests.observe(moment, journal);
         self.sources.observe(moment, result.as_ref(), journal);

@@ -40,7 +40,7 @@ pub(super) fn is_wanted(ctx: &SceneContext<'_>) -> bool {
     let usual_age = Span(it.tick.0 + it.lag.0 + AGE_MARGIN.0);
     let is_strict = !ctx.is_central() && it.freshness.is_some_and(|bound| bound < usual_age);
     let has_room = it.sources == 4 && it.replicas <= 2 && it.rows <= TABLE_ROWS_MAX;
-    let is_usual = has_room && it.is_sellable() && it.formats() == Formats::Same && !is_strict;
+    let is_usual = has_room && it.is_sellable() && it.formats == Formats::Same && !is_strict;
     ctx.shot.has_cue(cue::CLOSE_UP) && !ctx.layout.is_narrow() && is_usual
 }
 

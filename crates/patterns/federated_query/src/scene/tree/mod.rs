@@ -95,7 +95,7 @@ fn remarks(protocol: &Federation) -> Vec<String> {
 
 fn adapter_remark(protocol: &Federation) -> Option<String> {
     let feed = protocol.source_name(protocol.queried_json_feed()?);
-    Some(text::formats::adapter_in_plan(&feed, protocol.formats()))
+    Some(text::formats::adapter_in_plan(&feed, protocol.formats))
 }
 
 /// Returns the plans that the user can compare, each with its estimated time and bytes.

@@ -75,7 +75,7 @@ pub(super) fn sent_cents(now: &Now) -> Option<(SubId, Conversion)> {
 
 pub(super) fn cents(now: &Now) -> Option<String> {
     let (it, (_, price)) = (now.protocol, sent_cents(now)?);
-    Some(text::cents(&it.source_name(it.json_feed()?), &price, it.formats()))
+    Some(text::cents(&it.source_name(it.json_feed()?), &price, it.formats))
 }
 
 /// Returns a price from the reply in cents that the engine accepts in this step.

@@ -65,7 +65,7 @@ pub(crate) fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
 /// format, it is about that instead.
 pub(super) fn compares_orders(now: &Now) -> bool {
     let it = now.protocol;
-    it.split.parts.len() > 2 && it.cache.is_none() && it.formats() == Formats::Same
+    it.split.parts.len() > 2 && it.cache.is_none() && it.formats == Formats::Same
 }
 
 /// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially.

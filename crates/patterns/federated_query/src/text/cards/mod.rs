@@ -154,9 +154,9 @@ fn engine_card(it: &Federation, engine: &Engine) -> Card {
         rows.push(Row::volatile(wording::COPY, bytes(copied)));
     }
     if let Some(feed) = it.json_feed() {
-        let tone = if it.formats() == Formats::Changed { Tone::Bad } else { Tone::Plain };
+        let tone = if it.formats == Formats::Changed { Tone::Bad } else { Tone::Plain };
         let name = wording::adapter_for(&it.source_name(feed));
-        rows.push(Row::durable(&name, formats::adapter_work(it.formats())).tone(tone));
+        rows.push(Row::durable(&name, formats::adapter_work(it.formats)).tone(tone));
     }
     let line = match (engine.running.is_empty(), engine.queue.len()) {
         (true, 0) => wording::IDLE.to_string(),
@@ -194,7 +194,7 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
             all.iter().map(|(name, table)| (&**name, table.rows().len())).collect()
         });
     let mut rows = vec![Row::durable(wording::TABLES, wording::tables(&tables))];
-    if it.formats() != Formats::Same {
+    if it.formats != Formats::Same {
         let format = it.format(source_index);
         let unit = if format == Format::Json { ", replies in cents" } else { "" };
         rows.push(Row::durable(wording::FORMAT, format!("{}{unit}", formats::names(format)[0])));

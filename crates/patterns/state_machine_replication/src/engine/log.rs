@@ -15,7 +15,6 @@
 use super::machine::Request;
 use super::voters::Voters;
 use crate::kit::history::DisplayOnly;
-use crate::sim::NodeId;
 use std::fmt;
 
 /// The term and 1-based index of a log entry. Positions are ordered by term, then by index, which
@@ -73,9 +72,6 @@ pub struct Log {
     pub(crate) entries: Vec<Entry>,
     /// Cached index of the last configuration entry, or 0 if there is none.
     last_config: DisplayOnly<u32>,
-    /// The followers that this node, as leader, has found to have lost their copy of the log, once
-    /// for each loss. It is volatile, and is here because the released `Peer` cannot gain a field.
-    pub(super) lost_by: Vec<NodeId>,
 }
 
 impl Log {

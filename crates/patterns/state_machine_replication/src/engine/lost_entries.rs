@@ -17,7 +17,7 @@
 //! earlier number is ignored.
 
 use super::algorithm::Line;
-use super::log::{Log, Position};
+use super::log::Position;
 use super::message::Message;
 use super::rules::Answer;
 use super::state::{Peer, Role, Server};
@@ -32,8 +32,8 @@ pub(crate) fn is_recheck(round: u32) -> bool {
     round > RECHECK_ROUND / 2
 }
 
-fn recheck_round(log: &Log, follower: NodeId) -> u32 {
-    RECHECK_ROUND - log.lost_by.iter().filter(|id| **id == follower).count() as u32
+fn recheck_round(lost_by: &[NodeId], follower: NodeId) -> u32 {
+    RECHECK_ROUND - lost_by.iter().filter(|id| **id == follower).count() as u32
 }
 
 impl Peer {
@@ -68,13 +68,13 @@ impl Raft {
             peer.matched = None;
             return;
         }
-        let current_recheck = recheck_round(&s.log, follower);
+        let current_recheck = recheck_round(&s.lost_by, follower);
         let fails_recheck = is_recheck(round) && at == matched;
         if fails_recheck || cannot_be_late {
             let is_known_loss = is_recheck(round) && round != current_recheck;
             if !is_known_loss {
                 peer.matched = None;
-                s.log.lost_by.push(follower);
+                s.lost_by.push(follower);
             }
             return;
         }

@@ -193,6 +193,10 @@ pub struct Server {
     /// Monotonic time of the last restart. Set only with lease reads: a lease relies on followers
     /// remembering when they last heard from the leader, and a restart erases that.
     pub restarted: HashIfSet<Option<LocalTime>>,
+    /// The followers that this node, as leader, has found to have lost their log, once for each
+    /// loss. Volatile. It must outlive a follower's `Peer`, because a late rejection can arrive
+    /// after the follower has been removed and added again.
+    pub lost_by: Vec<NodeId>,
 }
 
 /// A client's pending request.
@@ -374,6 +378,7 @@ impl Server {
             waits_since: LocalTime(0),
             heard: None,
             restarted: HashIfSet(None),
+            lost_by: Vec::new(),
         }
     }
 

@@ -7,8 +7,9 @@ use crate::Raft;
 use crate::engine::log::Position;
 use crate::engine::lost_entries::RECHECK_ROUND;
 use crate::engine::machine::Action;
-use crate::engine::message::{Message, Timer};
+use crate::engine::message::{Command, Message, Timer};
 use crate::engine::state::Peer;
+use crate::engine::voters::Change;
 use crate::run::digest::{DigestMatch, compare, for_link};
 use crate::sim::{Input, NodeId, World};
 use std::collections::BTreeMap;
@@ -167,6 +168,22 @@ fn each_loss_is_found_once_even_while_another_recheck_is_open() {
     assert_eq!(peer(&node).matched, Some(3));
     node.receive(B, rejected(3, 1, round));
     assert_eq!(peer(&node).matched, None);
+}
+
+#[test]
+fn a_loss_stays_known_after_the_follower_is_removed_and_added_again() {
+    let reconfigure = |change| Input::Command(Command::Reconfigure(change));
+    let mut node = leader("", 3);
+    let loss = rejected(3, 1, RECHECK_ROUND);
+    node.receive(B, accepted(3, 0)).receive(B, rejected(3, 1, 1)).receive(B, loss.clone());
+
+    node.step(reconfigure(Change::Remove(B)));
+    node.receive(NodeId(2), accepted(4, 0));
+    assert!(node.server().lead().expect("a leader").peers.get(&B).is_none());
+
+    node.step(reconfigure(Change::Add(B)));
+    node.receive(B, accepted(3, 0)).receive(B, loss);
+    assert_eq!(peer(&node).matched, Some(3));
 }
 
 #[test]

@@ -24,6 +24,8 @@ pub struct Note {
     pub text: String,
     /// Whether the note reports a contradiction in the log, as opposed to a remark.
     pub is_wrong: bool,
+    /// The name of the file that contains the line, if the log consists of several files.
+    pub file: Option<String>,
 }
 
 impl Note {
@@ -37,10 +39,9 @@ impl Note {
         events.find(|(_, it)| it.line == self.line && in_file(&it.fields)).map(|(at, _)| at)
     }
 
-    /// Whether the note names `file`, or no file at all. This has to read the text, because `Note`
-    /// is a released struct and cannot get a field for the file.
+    /// Whether the note names `file`, or no file at all.
     fn may_be_about(&self, file: &str) -> bool {
-        !self.text.starts_with(IN_FILE) || self.text.starts_with(&file_prefix(file))
+        self.file.as_ref().is_none_or(|own| own == file)
     }
 }
 
@@ -48,13 +49,6 @@ impl Note {
 pub(super) fn count_of(count: usize, noun: &str) -> String {
     let ending = if count == 1 { "" } else { "s" };
     format!("{} {noun}{ending}", with_thousands_separators(count))
-}
-
-const IN_FILE: &str = "in “";
-
-/// Returns the start of a note about a line in `file`, for a log that consists of several files.
-fn file_prefix(file: &str) -> String {
-    format!("{IN_FILE}{file}”, ")
 }
 
 /// The files that make up a log. During reading, line numbers run on from one file to the next.
@@ -171,8 +165,8 @@ impl Notes {
     pub(super) fn finish(self) -> Vec<Note> {
         let remark = |(line, text): (u32, String)| {
             let (line, file) = self.files.locate(line);
-            let file = file.map_or(String::new(), file_prefix);
-            Note { line, text: file + &text, is_wrong: false }
+            let prefix = file.map_or(String::new(), |file| format!("in “{file}”, "));
+            Note { line, text: prefix + &text, is_wrong: false, file: file.map(String::from) }
         };
         let mut contradictions = self.contradictions;
         if self.unlisted > 0 {

@@ -23,6 +23,7 @@ use crate::sim::search::FastHasher;
 fingerprints! {
     enum Node { Server(server), Sensor(client), Stream(stream), Database(subscriber), Desk(desk) }
     struct Client { sequence, open, queue, leader, told }
+    struct Operators { client, subscriber }
     struct Stream { items, transitions, reports, subscribers }
     struct Subscriber { wants, next, last }
     struct Log { base, entries }
@@ -102,15 +103,6 @@ fn with_equal_rechecks(outbox: &[(NodeId, Message)]) -> Vec<(NodeId, Message)> {
         }
     }
     outbox
-}
-
-// Digests do not cover `Operators::awaits_noted`, so its marker is left out of the queue.
-impl Fingerprint for Operators {
-    fn feed(&self, hasher: &mut FastHasher) {
-        let client = Client { queue: self.client.queued().to_vec(), ..self.client };
-        client.feed(hasher);
-        self.subscriber.feed(hasher);
-    }
 }
 
 // Fields of type `HashIfSet` were added after links with digests had been shared. They are hashed

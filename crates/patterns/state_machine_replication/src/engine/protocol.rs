@@ -73,9 +73,7 @@ impl Protocol for Raft {
             Some(Node::Server(server)) => Node::Server(Box::new(self.reboot(server))),
             Some(Node::Sensor(client)) => Node::Sensor(client.reboot()),
             Some(Node::Desk(operators)) => {
-                let mut operators = operators.clone();
-                operators.update_client(|client| *client = client.reboot());
-                Node::Desk(operators)
+                Node::Desk(Operators { client: operators.client.reboot(), ..operators.clone() })
             }
             Some(node @ (Node::Stream(_) | Node::Database(_))) => node.clone(),
             None => self.first_boot(me),
@@ -171,7 +169,7 @@ impl Raft {
                 ..Stream::default()
             }),
             _ if me == self.database() => Node::Database(subscriber),
-            _ => Node::Desk(Operators { client, subscriber }),
+            _ => Node::Desk(Operators { client, subscriber, awaits_noted: false }),
         }
     }
 }

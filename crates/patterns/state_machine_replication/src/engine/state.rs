@@ -3,7 +3,7 @@
 
 use super::lease::Lease;
 use super::log::{Log, Position};
-use super::machine::{Action, Machine, Quantity, Request, View};
+use super::machine::{Action, Machine, Request, View};
 use super::message::{Item, Message, Snapshot};
 use super::rules::Answer;
 use super::voters::{Changes, HashIfSet};
@@ -218,8 +218,7 @@ pub struct Client {
     pub sequence: u32,
     /// The pending request.
     pub open: Option<PendingRequest>,
-    /// Operations waiting to be sent. While the operators' subscription is unacknowledged, their
-    /// queue ends with a marker: a temperature reading of `i32::MIN`, which is never sent.
+    /// Operations waiting to be sent.
     pub queue: Vec<Action>,
     /// The node that the client believes is the leader.
     pub leader: NodeId,
@@ -254,50 +253,9 @@ pub struct Operators {
     pub client: Client,
     /// Their state as a subscriber.
     pub subscriber: Subscriber,
-}
-
-/// The last item of the operators' queue while [`Operators::awaits_noted`] holds. It is not an
-/// operation: no command has this value, and it is never sent.
-///
-/// `Operators` and all its members are released types with only public fields, so none of them can
-/// gain a field for this flag. A timer cannot replace it, because a crash clears timers. Nor can
-/// the operators repeat their request after every restart, because stored links would change.
-const AWAITS_NOTED: Action = Action::Reading(Quantity::Temperature, i32::MIN);
-
-impl Client {
-    /// Returns the operations waiting to be sent.
-    pub(crate) fn queued(&self) -> &[Action] {
-        self.queue.strip_suffix(&[AWAITS_NOTED]).unwrap_or(&self.queue)
-    }
-}
-
-impl Operators {
-    /// Whether the event stream has yet to acknowledge their subscription or its end. Durable.
-    pub(crate) fn awaits_noted(&self) -> bool {
-        self.client.queue.last() == Some(&AWAITS_NOTED)
-    }
-
-    pub(crate) fn await_noted(&mut self) {
-        if !self.awaits_noted() {
-            self.client.queue.push(AWAITS_NOTED);
-        }
-    }
-
-    pub(crate) fn stop_awaiting_noted(&mut self) {
-        if self.awaits_noted() {
-            self.client.queue.pop();
-        }
-    }
-
-    /// Calls `update` with the client, whose queue then holds only operations.
-    pub(crate) fn update_client(&mut self, update: impl FnOnce(&mut Client)) {
-        let awaits_noted = self.awaits_noted();
-        self.stop_awaiting_noted();
-        update(&mut self.client);
-        if awaits_noted {
-            self.await_noted();
-        }
-    }
+    /// Whether the event stream has yet to acknowledge their subscription or its end. Durable, so
+    /// that they repeat the request after a crash, which clears the retry timer.
+    pub awaits_noted: bool,
 }
 
 /// The event stream, a node that notifies subscribers when the factory machine's status changes or

@@ -148,10 +148,10 @@ impl Raft {
             }
             Input::Timer(Timer::Subscribe) => self.send_subscription(operators, io),
             // A crash cancels the retry timer.
-            Input::Boot if operators.awaits_noted() => self.send_subscription(operators, io),
+            Input::Boot if operators.awaits_noted => self.send_subscription(operators, io),
             Input::Message { message: Message::Noted { wants }, .. } => {
                 if wants == operators.subscriber.wants {
-                    operators.stop_awaiting_noted();
+                    operators.awaits_noted = false;
                     io.disarm(Timer::Subscribe);
                 } else if wants == Subscription::Nothing {
                     // A late `Unsubscribe` may have canceled the newer subscription, even if the
@@ -162,13 +162,13 @@ impl Raft {
             Input::Message { message: Message::Event { .. }, .. } => {
                 self.step_subscriber(&mut operators.subscriber, input, io);
             }
-            input => operators.update_client(|client| self.step_client(client, input, io)),
+            input => self.step_client(&mut operators.client, input, io),
         }
     }
 
     /// Sends `Subscribe` or `Unsubscribe` to the event stream, and retries until acknowledged.
     fn send_subscription(&self, operators: &mut Operators, io: &mut Context<'_, Self>) {
-        operators.await_noted();
+        operators.awaits_noted = true;
         let subscriber = &operators.subscriber;
         let message = match subscriber.wants {
             Subscription::Events => Message::Subscribe { next: subscriber.next },

@@ -197,7 +197,7 @@ impl Play<Raft> for FreePlay {
         let number = (self.turns % u32::from(raft.sensors)) as u16 + 1;
         self.turns += 1;
         let id = raft.sensor(number);
-        let has_room = world.node(id).client().is_some_and(|it| it.queued().len() < QUEUE_MAX);
+        let has_room = world.node(id).client().is_some_and(|it| it.queue.len() < QUEUE_MAX);
         Vec::from_iter((has_room && world.is_up(id)).then(|| reading(raft, world, number, None)))
     }
 
@@ -314,7 +314,7 @@ fn running_sensor(raft: &Raft, world: &World<Raft>) -> Option<u16> {
 /// apart in the logs, and none is high enough to slow the machine.
 fn reading(raft: &Raft, world: &World<Raft>, sensor: u16, to: Option<NodeId>) -> Act {
     let clients = world.nodes().filter_map(|(_, node)| node.client());
-    let sent: usize = clients.map(|it| it.sequence as usize + it.queued().len()).sum();
+    let sent: usize = clients.map(|it| it.sequence as usize + it.queue.len()).sum();
     let degrees = Arg::Number(70 + (1 + 3 * sent as i64) % 10);
     let to = to.map(|id| format!("{SEPARATOR}{}", text::letter(id))).unwrap_or_default();
     Act::command(raft.sensor(sensor), "reading", [Arg::Word(format!("temperature{to}")), degrees])

@@ -44,9 +44,9 @@ impl Requests {
             && let Some(client) = world.node(at).client().filter(|_| world.is_up(at))
         {
             // A client numbers its requests in the order of its queue.
-            let op = OpId { at, number: client.sequence + client.queued().len() as u32 };
+            let op = OpId { at, number: client.sequence + client.queue.len() as u32 };
             self.open.push(OpenRequest { op, entry: journal.action(), since, tries: 1 });
-            let ahead = client.queued().iter().rev().nth(1).copied();
+            let ahead = client.queue.iter().rev().nth(1).copied();
             if let Some(ahead) = ahead.or(client.open.map(|it| it.ask)) {
                 journal.pend(journal.action(), &format!("Queued behind {}", describe(ahead)));
             }

@@ -53,7 +53,7 @@ fn failures(run: &Finished<'_, Raft>) -> Vec<String> {
     let mut open: Vec<_> = sent.map(|call| (name(call.op.at), call.ask)).collect();
     // A client sends one request at a time, so later ones are held up by an unanswered one.
     for (id, client) in run.world.nodes().filter_map(|(id, node)| Some((id, node.client()?))) {
-        open.extend(client.queued().iter().map(|action| (name(id), *action)));
+        open.extend(client.queue.iter().map(|action| (name(id), *action)));
     }
     let dropped = run.notes.iter().filter(|(.., note)| is_dropped_change(note)).count();
     text::unanswered(&open).into_iter().chain(text::dropped_changes(dropped)).collect()

@@ -84,7 +84,7 @@ fn has_notes(now: &Now<'_>) -> bool {
 fn forgotten<'n>(now: &Now<'n>, who: NodeId) -> Option<Forgotten<'n>> {
     let node = now.world.node(who);
     if let Some(client) = node.client() {
-        let (open, queued) = (client.open?.sequence, client.queued().len());
+        let (open, queued) = (client.open?.sequence, client.queue.len());
         return Some(Forgotten::Requests { open, queued });
     }
     let queue = &node.server()?.lead()?.changes.0.queue;

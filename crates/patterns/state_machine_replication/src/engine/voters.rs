@@ -67,8 +67,8 @@ impl Voters {
 
 /// Wraps state that few runs use. Its default value adds nothing to a hash.
 ///
-/// This type exists only because fields of the released API use it. New fields do not need it to
-/// keep run digests stable, because digests cover only the fields that `fingerprint.rs` lists.
+/// Digests need it: they cover these fields only when set, so that the digests in stored links stay
+/// valid. A new field does not need it, because digests cover only what `fingerprint.rs` lists.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct HashIfSet<T>(pub T);
 

@@ -16,8 +16,8 @@ mod trees;
 
 use patternscope::lesson::{
     About, Arg, Beat, Card, Chart, CommandSpec, Cue, Detail, Distribution, Experiment, Group,
-    Lasting, Lesson, Level, Line, MessageRole, Metric, Moment, Param, Params, Row, Run, Shade, Sweep,
-    Theory, Tone, Tree, Value, Values, choice,
+    Lasting, Lesson, Level, Line, MessageRole, Metric, Moment, Param, Params, Row, Run, Shade,
+    Sweep, Theory, Tone, Tree, Value, Values, choice,
 };
 use patternscope::sim::protocol::{judged, promised};
 use patternscope::sim::{
@@ -221,7 +221,6 @@ impl Lesson for Ring {
             title: "The token moves",
             when: |moment: &Moment<'_, Ring>| moment.arrived().map(|(.., token)| token.to_string()),
             absent: "The token never moved.",
-            predict: None,
         }]
     }
 

@@ -8,8 +8,8 @@
 
 use patternscope::lesson::choice;
 use patternscope::lesson::{
-    About, Arg, ArgKind, ArgSpec, Beat, Card, Cell, CommandSpec, Cue, Durability, Experiment,
-    Group, Lesson, MessageRole, Metric, Moment, Param, Params, Row, Run, Tone, Value, Values,
+    About, Arg, ArgKind, ArgSpec, Card, Cell, CommandSpec, Cue, Durability, Experiment, Group,
+    Lesson, MessageRole, Metric, Moment, Param, Params, Row, Run, Tone, Value, Values,
 };
 use patternscope::sim::{
     Context, Delay, Input, Intervention, Network, NodeId, Property, Protocol, Role, Span, Time,
@@ -167,10 +167,6 @@ impl Lesson for Notes {
             Cue::once(arrives, Span::ms(2), Intervention::Command(last, Write(first))),
             Cue::at(Time(20_000), Intervention::Command(second, Write(self.user()))),
         ]
-    }
-
-    fn beats(&self) -> Vec<Beat<Notes>> {
-        Vec::new()
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -6,8 +6,8 @@ use crate::kit::cards::with_status;
 use crate::kit::words::listed;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Experiment, Lesson, MessageRole,
-    Metric, Moment, Params, Phrases, Row, Run, Shot, Tone, Values,
+    About, Arg, Card, Check, Checking, CommandSpec, Cue, Experiment, Lesson, MessageRole, Metric,
+    Moment, Params, Phrases, Row, Run, Shot, Tone, Values,
 };
 use crate::protocol::{Command, HOP, Message, Node, Note, PATIENCE, Scripted, Trigger};
 use crate::requests::RequestKind;
@@ -50,10 +50,6 @@ impl Lesson for Scripted {
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
-        Vec::new()
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
         Vec::new()
     }
 

@@ -1,5 +1,5 @@
 //! Preserves the fields of saved JSON that a later version has added, at any depth. They are kept
-//! beside the parsed data, because released structs cannot gain a field for them.
+//! beside the parsed data, so that no type in it needs a field for them.
 //!
 //! An entry of a list is identified by its `ids`, the fields that name it. Its unknown fields thus
 //! follow it when the list is reordered, and disappear when it is removed.

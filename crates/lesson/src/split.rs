@@ -1,7 +1,7 @@
 //! Chunks: the parts of the WebAssembly binary that a release page loads on demand.
 //!
 //! `chunk!` declares a [`Chunk`], whose functions are available only once it has loaded. Code
-//! behind a released signature, such as `Catalog::get`, cannot report a missing chunk. It uses
+//! behind an infallible signature, such as `Catalog::get`, cannot report a missing chunk. It uses
 //! [`Chunk::require`] or `split_point!`, which panic instead. They do so in every build, so the
 //! development page and native tests notice a call that comes too early.
 

@@ -17,8 +17,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, NarrationTable, Params,
-    Run, Shot, Tone, Values,
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, NarrationTable, Params, Run,
+    Shot, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Ignores, Update};
@@ -61,10 +61,6 @@ impl Lesson for SequenceNumber {
 
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script()
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        Vec::new()
     }
 
     fn narration_table() -> NarrationTable<Self> {

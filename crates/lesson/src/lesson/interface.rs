@@ -46,7 +46,7 @@ pub struct Run<'r, L: Lesson> {
 
 /// A pattern with its settings: a [`Protocol`], plus everything that the page needs to teach it.
 ///
-/// The 14 required methods give a complete, playable lesson. All other methods have defaults. Each
+/// The 13 required methods give a complete, playable lesson. All other methods have defaults. Each
 /// group of them in the table below adds one feature, so a pattern can adopt the groups one at a
 /// time. `docs/adding-a-pattern.md` has a small example.
 ///
@@ -59,13 +59,14 @@ pub struct Run<'r, L: Lesson> {
 /// | Group | What the learner gets | Methods |
 /// |---|---|---|
 /// | **Required** | The overview and the settings | [`about`], [`params`], [`new`] |
-/// | | A default run and its story | [`network`], [`script`], [`beats`] |
+/// | | A default run | [`network`], [`script`] |
 /// | | Experiments and commands | [`experiments`], [`commands`], [`command`] |
 /// | | Visible nodes and messages | [`card`], [`badge`], [`look`] |
 /// | | Costs and metrics | [`bytes`], [`metrics`] |
 /// | Wording | Titles and plain verdicts | [`phrases`], [`statements`] |
 /// | | Specific captions | [`tell`], [`tell_note`], [`message_title`] |
-/// | Story | A shorter way into the story | [`opens_with_story`], [`joins_later`] |
+/// | Story | Parts that adapt to any run | [`beats`] |
+/// | | A shorter way into the story | [`opens_with_story`], [`joins_later`] |
 /// | | Experiments grouped by topic | [`topics`] |
 /// | Scene | Chapters with their own picture | [`storyboard`], [`scene`], [`poster`] |
 /// | Stage | Topology, groups and countdowns | [`linked`], [`outlines`], [`awaits`] |
@@ -167,14 +168,10 @@ pub trait Lesson: Protocol {
     /// `loss` and `dup` settings.
     fn network(&self) -> Network;
 
-    // Required: story and experiments
+    // Required: script and experiments
 
     /// Returns the commands and faults of the default run. A link can skip any of them.
     fn script(&self) -> Vec<Cue<Self>>;
-
-    /// Returns the parts of the story. Each part is narrated when its trigger condition occurs, not
-    /// at a fixed event, so the story adapts to any run.
-    fn beats(&self) -> Vec<Beat<Self>>;
 
     /// Returns the experiments. Together they should demonstrate every claim and every deliberately
     /// broken variant.
@@ -257,6 +254,12 @@ pub trait Lesson: Protocol {
     }
 
     // Story
+
+    /// Returns the parts of the adaptive story. Each part is narrated when its trigger condition
+    /// occurs, not at a fixed event, so the story adapts to any run. A new pattern needs none.
+    fn beats(&self) -> Vec<Beat<Self>> {
+        Vec::new()
+    }
 
     /// Returns the story's questions, its ending, and the other declarations that adapt the
     /// [parts](Self::beats) to a run.

@@ -54,7 +54,7 @@ pub use number_format::{group_digits, with_thousands_separators};
 pub use outline::Outline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
 pub use shot::{SentMessage, Shot};
-pub use story::{Beat, Cue, Moment, Prediction};
+pub use story::{Beat, Cue, Moment};
 pub use study::Study;
 pub use sweep::{MetricKind, Plot, Setting, Spacing, Sweep};
 pub use text::pluralize;

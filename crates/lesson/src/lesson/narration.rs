@@ -38,7 +38,7 @@ impl<P: Protocol> Narration<P> {
     }
 
     /// Adds a part. Unlike those of `Lesson::beats`, it comes at the end of the exported list, so
-    /// the released entries keep their positions.
+    /// the entries of stored exports keep their positions.
     pub fn part(mut self, part: Beat<P>) -> Self {
         self.parts.push(part);
         self

@@ -1,5 +1,5 @@
-//! The types in which a pattern declares a story that adapts to any run: its script, narration and
-//! prediction questions. Chapters, which narrate one fixed run, are in `storyboard.rs`.
+//! The types in which a pattern declares a story that adapts to any run: its script and its parts.
+//! Their questions are in `narration.rs`, and chapters are in `telling/mod.rs`.
 //!
 //! The script lists the interventions that happen by default. The narration is divided into parts,
 //! each of which is shown once its condition holds in the run.
@@ -146,21 +146,4 @@ pub struct Beat<P: Protocol> {
     /// The text to show if the part never occurs. If empty, the part is listed only in runs in
     /// which it occurs.
     pub absent: &'static str,
-    /// A prediction question at which playback stops. The built-in patterns keep theirs for
-    /// compatibility, but ask other questions, which are in a run's `Trace::beats`.
-    pub predict: Option<Prediction<P>>,
-}
-
-/// A question that asks the learner to predict what happens next. The correct answer is not fixed,
-/// but is read from the rest of the run.
-pub struct Prediction<P: Protocol> {
-    /// The question.
-    pub question: &'static str,
-    /// Whether the question's premise holds. If not, the question is not asked.
-    pub premise: fn(&Moment<'_, P>) -> bool,
-    /// The answers to choose from.
-    pub options: &'static [&'static str],
-    /// Called for each step after the part, until it returns the index of the option that turned
-    /// out to be correct.
-    pub settle: fn(&Moment<'_, P>) -> Option<usize>,
 }

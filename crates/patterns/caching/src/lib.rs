@@ -24,8 +24,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
-    Params, Run, Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
+    Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::{Message, Note};
@@ -94,10 +94,6 @@ impl Lesson for Caching {
 
     fn algorithm(&self) -> Algorithm {
         text::pseudocode::algorithm(self)
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        Vec::new()
     }
 
     fn narration_table() -> NarrationTable<Self> {

@@ -22,8 +22,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
-    Params, Run, Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
+    Run, Shot, Study, Tone, Values,
 };
 use crate::run::digest::Release;
 use crate::sim::{Delay, Network, NodeId, Span, World};
@@ -103,10 +103,6 @@ impl Lesson for Isolation {
 
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         text::pseudocode::PART_LINES
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        Vec::new()
     }
 
     fn narration_table() -> NarrationTable<Self> {

@@ -25,8 +25,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment,
-    NarrationTable, Params, Run, Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, NarrationTable,
+    Params, Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::commands::Command;
@@ -65,10 +65,6 @@ impl Lesson for MessageQueue {
 
     fn script(&self) -> Vec<Cue<Self>> {
         story::script::script(self)
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        Vec::new()
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -24,8 +24,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::kit::trade_offs::TradeOffs;
 use crate::lesson::telling::Story;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
-    Params, Phrase, Run, Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
+    Phrase, Run, Shot, Study, Tone, Values,
 };
 use crate::sim::{Network, NodeId, World};
 use engine::message::{Message, Note};
@@ -96,10 +96,6 @@ impl Lesson for Paxos {
 
     fn algorithm(&self) -> Algorithm {
         text::pseudocode::algorithm(&self.0)
-    }
-
-    fn beats(&self) -> Vec<Beat<Self>> {
-        Vec::new()
     }
 
     fn usual_word(node: NodeId) -> Option<&'static str> {

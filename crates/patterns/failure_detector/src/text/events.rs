@@ -61,7 +61,7 @@ pub fn message_name(message: &Message) -> &'static str {
 }
 
 /// Returns the title of a message on the page. It is separate from the message's `Display` text,
-/// which has been released and therefore does not change.
+/// which exports contain and which therefore does not change.
 pub fn message_title(message: &Message) -> String {
     match message {
         Message::Route { service, .. } | Message::Replace { service, .. } => {

@@ -12,11 +12,11 @@
 //! Suspicions trigger no failover (`action=alert`), so all detectors judge the same heartbeats. The
 //! last table estimates the downtime in a year of faults.
 
-use patternscope::lesson::{Costs, Lesson, Run, limits};
+use lesson::{Costs, Lesson, Run, limits};
 use patternscope::patterns::failure_detector::FailureDetector;
 use patternscope::patterns::failure_detector::message::{Command, FIRST, LinkQuality};
-use patternscope::sim::simulation::Priority as When;
-use patternscope::sim::{Intervention, NodeId, Simulation, Span, Time};
+use sim::simulation::Priority as When;
+use sim::{Intervention, NodeId, Simulation, Span, Time};
 
 /// Runs per setting, each with its own seed and one crash.
 const SEEDS: u64 = 40;

@@ -4,13 +4,13 @@
 //! `rsvg-convert` (librsvg) and the font Noto Sans. The images are committed, so a build needs
 //! neither.
 
+use course::catalog::Catalog;
+use lesson::draw::{Room, text};
 use maud::{PreEscaped, html};
-use patternscope::draw::{Room, text};
 use patternscope::guide::home::{HEADLINE, LIVE_PATTERN, TAGLINE, hook};
 use patternscope::guide::recap::recaps;
-use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
+use session::Session;
 use std::io::Write;
 use std::path::Path;
 use std::process::{Command, ExitCode, Stdio};

@@ -33,9 +33,7 @@
 //! the [failure detectors](patterns::failure_detector::watch) and the
 //! [CRDTs](patterns::vector_clock::crdt).
 //!
-//! The modules that only the page and the command-line program use are public, but hidden from this
-//! documentation: `session`, `guide`, `native` and parts of `view`. In the other modules, the items
-//! that only the page uses are hidden too.
+//! The names on this page and in the tutorial are stable. Any other item may change in a release.
 //!
 //! # Further reading
 //!
@@ -54,12 +52,8 @@ pub mod patterns;
 
 #[doc(inline)]
 pub use ::lesson::{check, choice, draw, encoding, lines, link, run};
-#[doc(hidden)]
-pub use ::lesson::{chunk, live, split, split_point};
 #[doc(inline)]
 pub use course::{exercise, worksheet};
-#[doc(hidden)]
-pub use {challenges, fault_search, session};
 #[doc(inline)]
 pub use {export, logs, sim, view};
 

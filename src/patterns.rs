@@ -29,12 +29,10 @@ macro_rules! with_patterns {
     };
 }
 
-#[doc(inline)]
-pub use ::lesson::kit;
-
-use crate::lesson::{Catalog, CatalogEntry, Lesson, Shows, sort_by_key};
-use ::lesson::kit::trade_offs::TradeOffs;
-use ::lesson::registry::Profile;
+use course::catalog::{Catalog, CatalogEntry};
+use lesson::kit::trade_offs::TradeOffs;
+use lesson::registry::Profile;
+use lesson::{Lesson, Shows, sort_by_key};
 
 macro_rules! export {
     ($($folder:ident,)*) => { $(#[doc(inline)] pub use ::$folder;)* };

@@ -4,16 +4,17 @@
 #[path = "support/notes.rs"]
 mod notes;
 
+use course::catalog::{Catalog, CatalogEntry};
+use export::json::Document;
+use lesson::Durability;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind::{self, Command, Deliver, Start};
+use lesson::run::trace::Relation;
 use notes::Notes;
-use patternscope::export::json::Document;
-use patternscope::lesson::{Catalog, CatalogEntry, Durability};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::RecordKind::{self, Command, Deliver, Start};
-use patternscope::run::trace::Relation;
-use patternscope::session::{Action, Agreement, Session};
-use patternscope::sim::NodeId;
-use patternscope::view::{
+use session::{Action, Agreement, Session};
+use sim::NodeId;
+use view::{
     Axis, Group as Drawn, Shape, SpacetimeOptions, Target, TopologyOptions, spacetime, topology,
 };
 

@@ -3,12 +3,12 @@
 
 use crate::guide::facts::false_facts;
 use crate::scenes::scenes_on_the_way;
-use patternscope::draw::Room;
-use patternscope::lesson::storyboard::Chapter;
-use patternscope::lesson::telling::ToldPart;
-use patternscope::link::Link;
-use patternscope::session::progress::Progress;
-use patternscope::session::{Action, Session};
+use lesson::draw::Room;
+use lesson::link::Link;
+use lesson::storyboard::Chapter;
+use lesson::telling::ToldPart;
+use saved_work::progress::Progress;
+use session::{Action, Session};
 use test_catalog::{catalog, is_example};
 use testing::page::{play_out, send};
 

@@ -15,12 +15,12 @@
 
 use testing::support;
 
-use patternscope::export::json::transcript;
-use patternscope::export::mermaid::mermaid;
-use patternscope::export::shiviz::shiviz;
-use patternscope::lesson::{AnyLesson, Kind, Shows, Value};
-use patternscope::link::Link;
-use patternscope::run::digest::digest;
+use export::json::transcript;
+use export::mermaid::mermaid;
+use export::shiviz::shiviz;
+use lesson::link::Link;
+use lesson::run::digest::digest;
+use lesson::{AnyLesson, Kind, Shows, Value};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;

@@ -2,20 +2,20 @@
 //! complaint. The links that a search finds are followed by the tests of that search.
 
 use challenges::texts::CARDS;
-use patternscope::exercise::assignment::{reference_solution, variant_count};
-use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
-use patternscope::exercise::{declared, has_practice_variants};
+use course::exercise::assignment::{reference_solution, variant_count};
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use course::exercise::{declared, has_practice_variants};
+use course::worksheet::{Item, Worksheet};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use measure::survey::Survey;
 use patternscope::guide::interview::{self, Place};
 use patternscope::guide::write::UrlContext::Lab;
 use patternscope::guide::{
     self, Page, closing, header, home, offered_links, pages, plan, recap, summary, text_lessons,
 };
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::session::progress::Progress;
-use patternscope::session::survey::Survey;
-use patternscope::session::{Embed, Route, Session};
-use patternscope::worksheet::{Item, Worksheet};
+use saved_work::progress::Progress;
+use session::{Embed, Route, Session};
 use std::collections::BTreeSet;
 use test_catalog::{builtin_worksheets, catalog};
 

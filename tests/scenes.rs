@@ -6,16 +6,17 @@ mod splits;
 
 use testing::support;
 
-use patternscope::draw::{POSTER, Room, Scene, Subject, layout_problems};
-use patternscope::lesson::storyboard::{Chapter, Storyboard};
-use patternscope::lesson::telling::ToldPart;
-use patternscope::lesson::{AnyLesson, Direction, SortedMap};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::session::{Action, Guess, NodeId, Session};
-use patternscope::view::stage;
+use lesson::draw::{POSTER, Room, Scene, Subject, layout_problems};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::storyboard::{Chapter, Storyboard};
+use lesson::telling::ToldPart;
+use lesson::{AnyLesson, Direction, SortedMap};
+use session::{Action, Guess, Session};
+use sim::NodeId;
 use support::Rules;
 use test_catalog::{catalog, is_complete};
+use view::stage;
 
 /// Long runs are checked up to this event.
 const EVENTS: u32 = 80;

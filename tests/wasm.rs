@@ -4,11 +4,11 @@
 //! natively. One file per pattern thus ties the native build to every browser.
 #![cfg(target_arch = "wasm32")]
 
-use patternscope::link::Link;
+use lesson::link::Link;
+use lesson::run::digest::{DigestMatch, compare, digest};
 use patternscope::patterns::catalog;
-use patternscope::run::digest::{DigestMatch, compare, digest};
-use patternscope::session::{Action, Route};
-use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
+use session::{Action, Route};
+use view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);

@@ -1,15 +1,15 @@
 //! Tests the worksheet formats: files, links and hand-ins preserve all text, and damaged or
 //! oversized input is rejected.
 
-use patternscope::exercise::assignment::reference_solution;
+use course::exercise::assignment::reference_solution;
+use course::worksheet::limits::{FILE_MAX, ITEMS_MAX, TEXT_MAX};
+use course::worksheet::{Answer, Item, Kind, Submission, Worksheet};
+use lesson::link::{Link, encode};
 use patternscope::guide::text_lessons::worksheet::shown_title;
-use patternscope::link::{Link, encode};
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::session::Session;
-use patternscope::worksheet::limits::{FILE_MAX, ITEMS_MAX, TEXT_MAX};
-use patternscope::worksheet::{Answer, Item, Kind, Submission, Worksheet};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use session::Session;
 
 const FILE: &str = "\
 worksheet 1
@@ -336,7 +336,7 @@ fn an_exercise_opens_before_its_action_unless_a_request_at_its_end_solves_it() {
     let mut at_the_end = Vec::new();
     for listed in catalog.listed().iter().filter(|it| test_catalog::is_complete(it.about.name)) {
         let pattern = listed.about.name;
-        for exercise in patternscope::exercise::declared(pattern, listed.exercises) {
+        for exercise in course::exercise::declared(pattern, listed.exercises) {
             for suffix in ["", ".1", ".id.ada"] {
                 let link = format!("{pattern}?exercise={}{suffix}", exercise.id);
                 let session = Session::open(&catalog, Link::parse(&link)).expect("a run");

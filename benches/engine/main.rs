@@ -13,18 +13,17 @@
 
 mod scale;
 
-use patternscope::lesson::{
-    AnyLesson, Catalog, CatalogEntry, Check, Entry, Expected, Lesson, limits,
-};
-use patternscope::link::Link;
+use course::catalog::{Catalog, CatalogEntry};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::{AnyLesson, Check, Entry, Expected, Lesson, limits};
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::message::Command;
 use patternscope::patterns::state_machine_replication::Raft;
-use patternscope::run::Trace;
-use patternscope::session::Session;
-use patternscope::sim::random::{Random, Tag, below};
-use patternscope::sim::simulation::Priority;
-use patternscope::sim::{Intervention, NodeId, Simulation, Time};
+use session::Session;
+use sim::random::{Random, Tag, below};
+use sim::simulation::Priority;
+use sim::{Intervention, NodeId, Simulation, Time};
 use std::fmt::Write;
 use std::hint::black_box;
 

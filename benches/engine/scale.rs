@@ -2,13 +2,14 @@
 //! memory limits are in `tests/e2e/src/bin/bench/engine.rs`.
 
 use super::{Reporter, samples, timed};
-use patternscope::check::STATES_MAX;
-use patternscope::exercise::assignment::{reference_solution, variant_id};
-use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
-use patternscope::lesson::{AnyLesson, Bounds, Catalog, CatalogEntry, Check, CheckResult, Entry};
-use patternscope::link::Link;
+use course::catalog::{Catalog, CatalogEntry};
+use course::exercise::assignment::{reference_solution, variant_id};
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use lesson::check::STATES_MAX;
+use lesson::link::Link;
+use lesson::{AnyLesson, Bounds, Check, CheckResult, Entry};
+use measure::survey::{Survey, Tally};
 use patternscope::patterns::quorum::Quorum;
-use patternscope::session::survey::{Survey, Tally};
 
 const QUORUM: &dyn AnyLesson = &Entry::<Quorum>::new();
 /// The page stops at its state limit, but the native command does not.
@@ -67,7 +68,7 @@ fn explore(states: u32) -> u32 {
 #[cfg(not(target_arch = "wasm32"))]
 fn explore_on_two_threads(states: u32) -> u32 {
     let threads = std::num::NonZero::new(2).expect("not 0");
-    patternscope::check::run_on_threads(QUORUM, &large_check(), states, threads).states
+    lesson::check::run_on_threads(QUORUM, &large_check(), states, threads).states
 }
 
 /// Returns the peak memory of this process. Available only on Linux.

@@ -3,7 +3,7 @@
 
 use crate::browser::{find, is_visible, window};
 use gloo_timers::callback::Timeout;
-use patternscope::session::Session;
+use session::Session;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -8,7 +8,7 @@ use crate::focus::expect_heading;
 use crate::stage::announcer::{passages, spoken};
 use crate::widgets::live_region::LiveRegion;
 use gloo_timers::callback::Timeout;
-use patternscope::session::Session;
+use session::Session;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -5,7 +5,7 @@
 
 use js_sys::{Array, Reflect};
 use js_sys::{Promise, Uint8Array};
-use patternscope::link::Link;
+use lesson::link::Link;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

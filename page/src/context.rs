@@ -1,8 +1,8 @@
 //! Defines the Yew contexts through which the root component shares the catalog of patterns, and
 //! what it knows of a live run's origin.
 
-use patternscope::lesson::Catalog;
-use patternscope::session::Authors;
+use course::catalog::Catalog;
+use session::Authors;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -10,7 +10,7 @@
 
 use crate::after_paint::use_after_scene;
 use crate::panel::Panel;
-use patternscope::session::Session;
+use session::Session;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -11,8 +11,8 @@ use crate::stage::{Props, Stage, lanes_style};
 use crate::story;
 use crate::trade_offs::Part;
 use crate::what_if::what_if_card;
-use patternscope::exercise::assignment::{is_assignment, student_of};
-use patternscope::session::Embed;
+use course::exercise::assignment::{is_assignment, student_of};
+use session::Embed;
 use yew::prelude::*;
 
 /// The layout for embedding in an iframe.

@@ -4,10 +4,10 @@
 use crate::browser::href;
 use crate::drawer::{Change, use_drawer};
 use crate::widgets::icon::icon;
+use lesson::link::Link;
 use patternscope::guide::settings::example;
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::{Session, experiment_link};
+use session::{Session, experiment_link};
 use std::cell::Cell;
 use yew::prelude::*;
 

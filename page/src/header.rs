@@ -11,7 +11,7 @@ use crate::saved_progress::BOOKMARK;
 use crate::shortcuts::use_keys;
 use crate::widgets::icon::icon;
 use patternscope::guide::search;
-use patternscope::session::{Action, Session};
+use session::{Action, Session};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -10,14 +10,14 @@ use crate::chunks::{is_loaded, with_all_code};
 use crate::context::AppContext;
 use crate::owner::tab;
 use crate::text::raw;
+use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
+use lesson::link::Link;
 use patternscope::guide::challenges::Standings;
 use patternscope::guide::home::{
     LIVE, LIVE_PATTERN, StoryProgress, entries, home_with_challenges, live_scene,
 };
 use patternscope::guide::pictures;
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;

@@ -2,7 +2,7 @@
 //! this tab shows and saves.
 
 use crate::browser::window;
-use patternscope::session::ownership::{Area, Storage, Tab};
+use saved_work::ownership::{Area, Storage, Tab};
 
 thread_local! {
     static TAB: &'static Tab = Box::leak(Box::new(Tab::new(Box::new(WebStorage))));

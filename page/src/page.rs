@@ -24,7 +24,7 @@ use crate::drawer::{Change, Drawer, Tab, use_linked_place, use_needed_tab, use_n
 use crate::lazy::{Lazy, LazyView, lazy};
 use crate::measure::place::{uncovering, use_requested_values};
 use crate::shortcuts::intercept;
-use patternscope::session::{Action, Embed, Session};
+use session::{Action, Embed, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 //! highlighting on hover, the "event 12" button that jumps to an event, and `Memo`, which avoids
 //! redrawing a view on every step.
 
-use patternscope::session::{Action, Emphasis, Session};
-use patternscope::view::Target;
+use session::{Action, Emphasis, Session};
 use std::rc::Rc;
+use view::Target;
 use yew::prelude::*;
 
 /// The properties of a panel.

@@ -8,11 +8,11 @@ use crate::panel::Panel;
 use crate::stage::subtitle::time;
 use crate::widgets::icon::icon;
 use crate::widgets::undo::UndoButton;
+use lesson::SortedSet;
+use lesson::run::trace::RecordKind;
 use patternscope::guide::offered_links::full_page;
-use patternscope::lesson::SortedSet;
-use patternscope::run::trace::RecordKind;
-use patternscope::session::{Action, SPEEDS, Session};
-use patternscope::view::number;
+use session::{Action, SPEEDS, Session};
+use view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::app::navigate;
 use crate::shortcuts::{capture, is_inside, unclaimed_key};
 use crate::stage::Props as Run;
 use gloo_timers::callback::Timeout;
-use patternscope::session::Action;
+use session::Action;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -20,7 +20,7 @@ use crate::browser::{
     focus, is_dialog_open, is_present, read_preference, window, write_preference,
 };
 use gloo_timers::callback::Timeout;
-use patternscope::session::{Action, Kind};
+use session::{Action, Kind};
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};

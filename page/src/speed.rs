@@ -3,7 +3,7 @@
 
 use crate::browser::{read_preference, write_preference};
 use crate::code;
-use patternscope::session::{Action, SPEEDS, Session};
+use session::{Action, SPEEDS, Session};
 use std::cell::Cell;
 use yew::prelude::*;
 

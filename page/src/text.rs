@@ -1,9 +1,9 @@
 //! Formats simulated times and the readings of node clocks for the page. Also keeps a vector such
 //! as `[1, 0]` from breaking across lines.
 
-pub use patternscope::lesson::text::capitalize;
-use patternscope::lesson::text::split_vectors;
-use patternscope::session::{LocalTime, Time};
+pub use lesson::text::capitalize;
+use lesson::text::split_vectors;
+use sim::{LocalTime, Time};
 use yew::prelude::*;
 
 /// Renders text so that no vector, such as `[1, 0]`, breaks across lines.

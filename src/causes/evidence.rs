@@ -10,14 +10,14 @@
 //! | `unpromised` | The settings do not promise such a guarantee | The reason |
 //! | `unintended` | The goals are met, but not in the way that the task asks for | |
 
-use crate::exercise::Goal;
-use crate::exercise::goal::verdict;
-use crate::lesson::{Arg, sort_by_key};
-use crate::live::Act;
-use crate::run::Trace;
-use crate::run::trace::{PlannedIntervention, PropertyStatus, Source};
-use crate::session::Session;
-use crate::session::evidence::{Evidence, of_run};
+use course::exercise::Goal;
+use course::exercise::goal::verdict;
+use lesson::live::Act;
+use lesson::run::Trace;
+use lesson::run::trace::{PlannedIntervention, PropertyStatus, Source};
+use lesson::{Arg, sort_by_key};
+use session::Session;
+use session::evidence::{Evidence, of_run};
 
 /// Returns the evidence in the order of events. `missed` are the goals that the attempt misses.
 pub(super) fn collect(session: &Session, missed: &[&Goal]) -> Vec<Evidence> {

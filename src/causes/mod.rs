@@ -7,10 +7,10 @@
 
 mod evidence;
 
-use crate::exercise::Outcome;
-use crate::exercise::assignment::base_name;
-use crate::session::Session;
-use crate::session::evidence::Rule;
+use course::exercise::Outcome;
+use course::exercise::assignment::base_name;
+use session::Session;
+use session::evidence::Rule;
 
 const CAUSES: &str = include_str!("causes.txt");
 

@@ -9,7 +9,7 @@
 //! separate constant, so that a chunk contains only the texts that it uses.
 
 use crate::patterns::PROFILES;
-use ::lesson::registry::{Profile, split_line};
+use lesson::registry::{Profile, split_line};
 
 const COUNT: usize = PROFILES.len();
 /// Maximum number of pieces in an assembled text.

@@ -3,9 +3,9 @@
 
 use super::Page;
 use super::write::UrlContext;
-use crate::session::progress::Progress;
 use challenges::texts::{CARDS, Card, GROUPS};
 use maud::{Markup, html};
+use saved_work::progress::Progress;
 
 /// The learner's progress in one challenge.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]

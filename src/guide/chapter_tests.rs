@@ -3,10 +3,10 @@
 
 use super::home::{StoryProgress, entries, home_with_bookmarks};
 use super::recap::{lines, recaps};
-use crate::draw::Room;
 use crate::patterns::catalog;
-use crate::session::Session;
-use crate::view::stage::poster;
+use lesson::draw::Room;
+use session::Session;
+use view::stage::poster;
 
 #[test]
 fn every_card_has_a_poster_and_opens_the_first_chapter() {

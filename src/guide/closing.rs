@@ -6,7 +6,7 @@
 use super::read::Item;
 use super::write::UrlContext;
 use super::{CLOSINGS, closing};
-use crate::lesson::Catalog;
+use course::catalog::Catalog;
 use maud::{Markup, html};
 
 /// A key moment of the story, which the closing page recaps.
@@ -25,7 +25,7 @@ pub fn key_moments(pattern: &str) -> Vec<(KeyMoment, &'static str)> {
     let all = closing(pattern);
     let items = all.iter().filter(|section| section.kind == "seen").flat_map(|it| &it.items);
     let moment = |item: &Item<'static>| {
-        let link = crate::link::Link::parse(item.shown.first()?.link);
+        let link = lesson::link::Link::parse(item.shown.first()?.link);
         let at = link.at?.parse().ok()?;
         let [title, text] = [0, 1].map(|part| item.part(part).to_string());
         Some((KeyMoment { title, text, at }, item.part(2)))

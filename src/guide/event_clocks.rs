@@ -1,8 +1,8 @@
 //! Draws the events of two nodes with their vector clocks. It is the picture for a sentence about
 //! event clocks, because the scene of the likes shows only the version vector of the post.
 
-use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
-use crate::run::Trace;
+use lesson::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
+use lesson::run::Trace;
 
 /// The area of the picture.
 pub const AREA: Rect = Room::Narrow.area();

@@ -4,9 +4,9 @@ use super::home::entries;
 use super::read::{Item, Section, sections};
 use super::whiteboard::Whiteboard;
 use super::{Page, closing, designs, plan, text_lessons};
-use crate::lesson::Catalog;
-use crate::link::Link;
-use session::progress::{Point, Progress};
+use course::catalog::Catalog;
+use lesson::link::Link;
+use saved_work::progress::{Point, Progress};
 use sim::sorted::sort_by_key;
 
 /// The reworded sentences of each answer. A line has a sentence's first words, and its original.

@@ -2,12 +2,12 @@
 //! the page, so that `tests/offered_links.rs` can follow each of them natively.
 
 use super::Page;
-use crate::exercise::assignment::{
+use course::exercise::assignment::{
     assignment_id, base_name, student_of, variant_count, variant_id,
 };
-use crate::lesson::Rule;
-use crate::link::Link;
-use crate::session::Session;
+use lesson::Rule;
+use lesson::link::Link;
+use session::Session;
 
 /// Returns the link to a run that a pattern declares as a query, such as `n=3&r=1`.
 pub fn run(pattern: &str, query: &str) -> Link {

@@ -51,9 +51,9 @@ impl Page {
             Page::Interview => page_names::INTERVIEW,
             Page::Exercises => page_names::EXERCISES,
             Page::Mark => page_names::MARK,
-            Page::Log => crate::run::imported::NAME,
+            Page::Log => lesson::run::imported::NAME,
             Page::Glossary => page_names::GLOSSARY,
-            Page::Worksheet => crate::worksheet::NAME,
+            Page::Worksheet => course::worksheet::NAME,
             Page::Challenges => page_names::CHALLENGES,
             Page::Comparison(id) => id,
         }

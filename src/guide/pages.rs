@@ -9,8 +9,8 @@ use super::home::entries;
 use super::read::{Item, sections};
 use super::write::{UrlContext, question, run_links, see_links, sources, strip_citations};
 use super::{COMPARISONS, Page, WHICH, challenges, closing, designs, reasons, text_lessons};
-use crate::exercise::declared;
-use crate::lesson::Catalog;
+use course::catalog::Catalog;
+use course::exercise::declared;
 use maud::{Markup, html};
 use session::page_names::COMPARISON_IDS;
 

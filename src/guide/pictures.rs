@@ -1,12 +1,12 @@
 //! Renders a pattern's scenes as inline SVG for the guide's pages. Colors are CSS variables, so a
 //! picture follows the page's theme.
 
-use crate::draw::{Item, POSTER, Rect, Room, Shape};
-use crate::lesson::{AnyLesson, Direction};
-use crate::run::Trace;
-use crate::view::stage::{self, code_attributes, element, opacity_attribute};
-use crate::view::{Sheet, number, svg, thumbnail};
+use lesson::draw::{Item, POSTER, Rect, Room, Shape};
+use lesson::run::Trace;
+use lesson::{AnyLesson, Direction};
 use maud::{Markup, PreEscaped, html};
+use view::stage::{self, code_attributes, element, opacity_attribute};
+use view::{Sheet, number, svg, thumbnail};
 
 /// The width and height of the row of node cards that is drawn for a run without a scene.
 const CARDS: (f64, f64) = (360.0, 130.0);

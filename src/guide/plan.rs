@@ -10,10 +10,10 @@ use super::home::entries;
 use super::interview::{Place, questions_of, title};
 use super::read::{Item, sections};
 use super::{Page, text_lessons};
-use crate::exercise::declared;
-use crate::lesson::Catalog;
-use crate::link::Link;
-use session::progress::Progress;
+use course::catalog::Catalog;
+use course::exercise::declared;
+use lesson::link::Link;
+use saved_work::progress::Progress;
 
 pub const TEXT: &str = include_str!("texts/plan.txt");
 

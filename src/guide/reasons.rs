@@ -5,8 +5,8 @@ use super::pages::anchor;
 use super::read::{Item, sections};
 use super::write::strip_citations;
 use super::{GLOSSARY, Page, WHICH, text_lessons};
-use crate::link::Link;
-use crate::session::Reason;
+use lesson::link::Link;
+use session::Reason;
 
 /// The address of the log viewer with a small diagram, whose events show their logical clocks.
 pub(super) const CLOCK_EXAMPLE: &str = "your-log?example=clocks";
@@ -116,7 +116,7 @@ pub fn explanation(id: &str) -> Option<Explanation> {
 mod tests {
     use super::*;
     use crate::patterns::catalog;
-    use crate::session::{Action, Session};
+    use session::{Action, Session};
 
     fn open(link: &str) -> Session {
         Session::open(&catalog(), Link::parse(link)).expect("a pattern")

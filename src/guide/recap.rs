@@ -9,11 +9,11 @@ use super::assemble::RECAPS;
 use super::pictures;
 use super::read::{Item, sections};
 use super::write::UrlContext;
-use crate::lesson::Catalog;
-use crate::lesson::storyboard::Chapter;
-use crate::link::Link;
-use crate::session::Session;
+use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::storyboard::Chapter;
 use maud::{Markup, html};
+use session::Session;
 
 /// Returns the lines of the `recap.txt` of `pattern`, one for each chapter. The fields of a line
 /// are the id of the story part to show, a title and a text.

@@ -4,8 +4,8 @@
 use super::closing;
 use super::read::{Item, Section};
 use super::write::{UrlContext, strip_citations};
-use crate::view::icons;
 use maud::{Markup, html};
+use view::icons;
 
 /// Renders the table of `pattern`, if it has one.
 pub fn run_table(pattern: &str, context: UrlContext) -> Markup {

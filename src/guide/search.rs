@@ -30,14 +30,15 @@ use super::recap::part_link;
 use super::text_lessons::{self, TextLesson};
 use super::write::strip_citations;
 use super::{COMPARISONS, Page, closing, designs};
-use crate::exercise::declared;
-use crate::lesson::storyboard::{Chapter, Part};
-use crate::lesson::{AnyLesson, Catalog, CatalogEntry};
-use crate::link::Link;
-use crate::session::Session;
 use challenges::texts::{CARDS, Card, task};
+use course::catalog::{Catalog, CatalogEntry};
+use course::exercise::declared;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::storyboard::{Chapter, Part};
 use maud::{Markup, html};
 use serde_json::{Value, json};
+use session::Session;
 use session::page_names::TEACHERS;
 
 const NOT_COVERED: &str = include_str!("texts/not_covered.txt");
@@ -373,7 +374,7 @@ fn experiments(lesson: &dyn AnyLesson) -> impl Iterator<Item = Entry> {
                 ..Entry::new(
                     "experiment",
                     experiment.title,
-                    &crate::session::experiment_link(lesson, experiment).address(),
+                    &session::experiment_link(lesson, experiment).address(),
                 )
             }
         },

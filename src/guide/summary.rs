@@ -11,10 +11,10 @@ use super::recap::recaps;
 use super::run_table::run_table;
 use super::write::{UrlContext, question, run_links, sentences, strip_citations};
 use super::{CLOSINGS, closing};
-use crate::lesson::Catalog;
-use crate::link::Link;
-use crate::session::Session;
+use course::catalog::Catalog;
+use lesson::link::Link;
 use maud::{Markup, html};
+use session::Session;
 
 /// The index of the chapter that shows the pattern at work.
 const MAIN_CHAPTER: usize = 1;

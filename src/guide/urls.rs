@@ -17,7 +17,7 @@ pub enum UrlContext {
 impl UrlContext {
     /// Returns the URL of a run.
     pub fn run(self, link: &str) -> String {
-        let link = crate::link::Link::parse(link).address();
+        let link = lesson::link::Link::parse(link).address();
         match self {
             UrlContext::Lab => format!("#{link}"),
             UrlContext::Document => format!("{LAB}#{link}"),

@@ -1,8 +1,8 @@
 //! Implements `--break`, which searches for a run that breaks a guarantee under a link's settings.
 
-use crate::lesson::AnyLesson;
-use crate::link::Link;
 use fault_search::{FAULTS_TRIED, FEWER_RUNS, NOT_COUNTED, RUNS, Search};
+use lesson::AnyLesson;
+use lesson::link::Link;
 use std::io::{self, Write};
 
 /// Searches, and prints the link that was found or says that there is none.

@@ -4,14 +4,14 @@
 mod engine;
 
 use super::threads::cores;
-use crate::encoding::text_of;
-use crate::link::Link;
-use crate::session::code_grading::{cost_sentence, sentences, without_test};
 use challenges::check::{Test, Verdict};
 use challenges::texts::task;
 use challenges::{Challenge, PATTERN, challenge_of, opening_link, source_of, with_code};
 pub(super) use engine::{Build, install_chosen, install_engine};
+use lesson::encoding::text_of;
+use lesson::link::Link;
 use script::limits::SOURCE_BYTES;
+use session::code_grading::{cost_sentence, sentences, without_test};
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};

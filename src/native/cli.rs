@@ -3,10 +3,10 @@
 
 use super::story::{Change, parse_change};
 use super::threads::{default_threads, parse_threads};
-use crate::draw::Room;
-use crate::exercise::gradebook::Repeats;
 use clap::{ArgGroup, Args, Parser};
 use clap_complete::Shell;
+use course::exercise::gradebook::Repeats;
+use lesson::draw::Room;
 use std::num::NonZeroUsize;
 use std::ops::{Range, RangeInclusive};
 use std::path::PathBuf;

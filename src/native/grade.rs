@@ -8,8 +8,8 @@ mod files;
 
 use super::challenge::{Build, install_chosen, install_engine};
 use super::cli::Grading;
-use crate::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Targets};
-use crate::lesson::Catalog;
+use course::catalog::Catalog;
+use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Targets};
 use files::read_text;
 use std::fs;
 use std::io::Write;

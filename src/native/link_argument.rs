@@ -5,9 +5,10 @@
 use super::cli::Cli;
 use super::story::Change;
 use crate::guide::text_lessons::{self, TextLesson};
-use crate::lesson::{AnyLesson, Catalog};
-use crate::link::{LENGTH_MAX, Link, length};
 use clap::CommandFactory;
+use course::catalog::Catalog;
+use lesson::AnyLesson;
+use lesson::link::{LENGTH_MAX, Link, length};
 
 pub(super) fn only_link(args: &[String]) -> Result<Link, String> {
     match args {

@@ -4,16 +4,16 @@
 
 use super::cli::Cli;
 use super::print::DRAWING_CSS;
-use crate::export::mermaid::{mermaid, size_warning};
-use crate::lesson::pluralize;
-use crate::link::Link;
-use crate::logs::{BYTES_MAX, Execution, Expressions, Log, LogReader, Meaning, Source, export};
-use crate::sim::sorted::sort_by_key;
-use crate::view::{Axis, Sheet, SpacetimeOptions, spacetime, svg};
+use ::export::mermaid::{mermaid, size_warning};
+use lesson::link::Link;
+use lesson::pluralize;
+use logs::{BYTES_MAX, Execution, Expressions, Log, LogReader, Meaning, Source, export};
+use sim::sorted::sort_by_key;
 use std::fmt::Write as _;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
+use view::{Axis, Sheet, SpacetimeOptions, spacetime, svg};
 
 /// The width that each event takes in the SVG, in pixels.
 const EVENT_WIDTH: f64 = 28.0;
@@ -156,7 +156,7 @@ fn listing(execution: &Execution) -> String {
     let trace = &execution.trace;
     let mut senders = vec![Vec::new(); trace.records.len()];
     for message in &trace.letters {
-        if let crate::run::trace::Ending::Arrived(event) = message.ending {
+        if let lesson::run::trace::Ending::Arrived(event) = message.ending {
             senders[event as usize].push(message.sent_by);
         }
     }

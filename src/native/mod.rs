@@ -15,14 +15,14 @@ mod site;
 mod story;
 mod threads;
 
-use crate::lesson::AnyLesson;
 use crate::patterns::catalog;
-use crate::session::Session;
 use clap::CommandFactory;
 use cli::Cli;
+use lesson::AnyLesson;
 use link_argument::{find_lesson, only_link, warn_of_unused_settings};
 use output::OutputFile;
 use print::{output_format, print};
+use session::Session;
 use std::io::{self, Write};
 use std::path::Path;
 use std::process::ExitCode;

@@ -4,11 +4,11 @@
 
 use super::cli::rejected;
 use super::threads::in_given_order;
-use crate::check::parallel::{run_on_threads, run_with_spare};
-use crate::lesson::{
+use lesson::check::parallel::{run_on_threads, run_with_spare};
+use lesson::kit::words::pluralize;
+use lesson::{
     AnyLesson, Check, CheckResult, Checked, Counterexample, Expected, format_number, sort_by_key,
 };
-use crate::patterns::kit::words::pluralize;
 use std::cmp::Reverse;
 use std::io::{self, Write};
 use std::num::NonZeroUsize;

@@ -22,9 +22,10 @@ mod tests;
 
 use crate::guide::home::{LIVE, StoryProgress, home, live_scene};
 use crate::guide::{pictures, search};
-use crate::lesson::{AnyLesson, Catalog};
 use crate::patterns::catalog;
+use course::catalog::Catalog;
 use documents::{documents, links, render};
+use lesson::AnyLesson;
 use maud::html;
 use metadata::{SiteUrl, with_open_graph};
 use serde_json::json;

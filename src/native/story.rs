@@ -1,8 +1,8 @@
 //! Opens a link as the page does, for `--story`, `--scene` and `--json`, and applies each `--set`.
 
-use crate::link::Link;
 use crate::patterns::catalog;
-use crate::session::{Action, Session};
+use lesson::link::Link;
+use session::{Action, Session};
 
 /// A setting's name and the text of its new value.
 pub(super) type Change = (String, String);

@@ -1,8 +1,8 @@
 //! An ordered parallel map, with which the command line runs seeds, sweeps and model checks on
 //! several cores. Includes the default and the maximum of `--threads`.
 
-use crate::lesson::{AnyLesson, SortedMap};
-use crate::session::survey::{Batch, Survey, Tally};
+use lesson::{AnyLesson, SortedMap};
+use measure::survey::{Batch, Survey, Tally};
 use std::io;
 use std::num::{NonZero, NonZeroUsize};
 use std::sync::{Mutex, mpsc};
@@ -92,9 +92,9 @@ pub fn parse_threads(text: &str) -> Result<NonZeroUsize, String> {
 #[cfg(test)]
 mod tests {
     use super::{in_order, measure};
-    use crate::link::Link;
     use crate::patterns::catalog;
-    use crate::session::survey::Survey;
+    use lesson::link::Link;
+    use measure::survey::Survey;
     use std::io;
     use std::thread::sleep;
     use std::time::Duration;

@@ -9,13 +9,13 @@ mod rule;
 use crate::docs::assert_no_problems;
 use crate::docs::reference::table;
 use class::{Grader, Variant};
-use patternscope::exercise::assignment::{is_practice_only, variant_count};
-use patternscope::exercise::declared;
+use course::catalog::{Catalog, CatalogEntry};
+use course::exercise::assignment::{is_practice_only, variant_count};
+use course::exercise::declared;
+use lesson::link::Link;
 use patternscope::guide::home::entries;
-use patternscope::lesson::{Catalog, CatalogEntry};
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::sim::random::{Random, Tag, below};
+use sim::random::{Random, Tag, below};
 use std::sync::LazyLock;
 
 /// Solutions that students would pass around because they fit as many variants as possible: very

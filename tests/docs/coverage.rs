@@ -3,13 +3,13 @@
 
 use crate::docs::assert_no_problems;
 use crate::docs::manual::Page;
-use patternscope::exercise::hand_in::HEAD;
-use patternscope::export::json::Document;
-use patternscope::link::Link;
+use course::exercise::hand_in::HEAD;
+use export::json::Document;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
 use regex::Regex;
 use serde_json::Value;
+use session::Session;
 use std::collections::BTreeSet;
 use std::process::Command;
 

@@ -3,15 +3,15 @@
 use crate::docs::assert_no_problems;
 use crate::docs::manual::{Page, pages};
 use crate::docs::tutorial::names_the_example;
-use patternscope::exercise::Goal;
+use course::catalog::Catalog;
+use course::exercise::Goal;
+use lesson::link::Link;
+use lesson::run::digest::DigestMatch;
+use lesson::run::trace::Source;
 use patternscope::guide::text_lessons;
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::digest::DigestMatch;
-use patternscope::run::trace::Source;
-use patternscope::session::{Route, Session};
 use regex::Regex;
+use session::{Route, Session};
 
 /// Returns the links in inline code, code blocks and link destinations. A link is either `#/name`
 /// with an optional query, or `name?key=value` at the start of a word.

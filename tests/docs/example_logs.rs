@@ -1,7 +1,7 @@
 //! Checks that the example logs in docs/your-own-logs.md parse and show the same message exchange.
 
 use crate::docs::manual::Page;
-use patternscope::logs::{Expressions, Input};
+use logs::{Expressions, Input};
 
 #[test]
 fn the_example_table_and_json_log_have_two_hosts_and_two_messages() {

@@ -3,7 +3,7 @@
 use crate::docs::copying;
 use crate::docs::manual::{read, root};
 use crate::docs::reference::{self, code_list, table};
-use patternscope::exercise::declared;
+use course::exercise::declared;
 use patternscope::guide::home::entries;
 use patternscope::guide::{interview, text_lessons};
 use patternscope::patterns::catalog;

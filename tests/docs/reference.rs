@@ -1,11 +1,10 @@
 //! Generates the pattern reference of docs/reference.md from what the patterns declare.
 
 use crate::docs::manual::anchor;
-use patternscope::lesson::{
-    AnyLesson, ArgKind, ArgSpec, Catalog, CatalogEntry, Kind, Param, Params, Value, Values,
-};
-use patternscope::link::Link;
-use patternscope::run::Trace;
+use course::catalog::{Catalog, CatalogEntry};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::{AnyLesson, ArgKind, ArgSpec, Kind, Param, Params, Value, Values};
 
 /// Settings as the name-value pairs of a link.
 type Settings = Vec<(String, String)>;

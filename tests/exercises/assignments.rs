@@ -2,14 +2,14 @@
 //! variants.
 
 use crate::exercises::class::{Grader, Variant, variants};
-use patternscope::exercise::assignment::{
+use course::exercise::assignment::{
     ID_LENGTH_MAX, assignment_id, base_name, is_assignment, normalize_id, student_of,
     variant_count, variant_id, variant_index,
 };
-use patternscope::exercise::{Exercise, declared, has_practice_variants, named};
-use patternscope::link::Link;
-use patternscope::session::progress::Progress;
-use patternscope::session::{Action, Session};
+use course::exercise::{Exercise, declared, has_practice_variants, named};
+use lesson::link::Link;
+use saved_work::progress::Progress;
+use session::{Action, Session};
 use test_catalog::{catalog, is_complete};
 
 fn open(link: &str) -> Session {

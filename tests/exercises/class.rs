@@ -1,12 +1,12 @@
 //! Test helper: a class with one student for each variant of an exercise.
 
-use patternscope::exercise::Exercise;
-use patternscope::exercise::assignment::{
+use course::catalog::{Catalog, CatalogEntry};
+use course::exercise::Exercise;
+use course::exercise::assignment::{
     assignment_id, reference_solution, variant_count, variant_id, variant_index,
 };
-use patternscope::exercise::hand_in::{ExerciseGrader, Row};
-use patternscope::lesson::{Catalog, CatalogEntry};
-use patternscope::link::Link;
+use course::exercise::hand_in::{ExerciseGrader, Row};
+use lesson::link::Link;
 
 /// Returns the link of each variant of the exercise `name`, in the order of their indexes.
 pub fn variants(listed: &CatalogEntry, name: &str) -> Vec<Link> {

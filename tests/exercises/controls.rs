@@ -1,18 +1,19 @@
 //! Solves every exercise with nothing but the choices that its controls offer.
 
 use super::{HAND_INS, count_like_lines};
-use patternscope::exercise::assignment::{reference_solution, variant_id};
-use patternscope::exercise::declared;
-use patternscope::lesson::{Arg, ArgKind, Value};
-use patternscope::link::Link;
-use patternscope::live::{Act, Target as Aim};
-use patternscope::run::trace::StretchKind;
-use patternscope::session::controls::{self, Control, Filter, Pick, WAITS_MS, slider_stops};
-use patternscope::session::{Action, NodeId, Session, Span, Time};
-use patternscope::sim::fault::MessageFault;
-use patternscope::view::Target;
+use course::exercise::assignment::{reference_solution, variant_id};
+use course::exercise::declared;
+use lesson::link::Link;
+use lesson::live::{Act, Target as Aim};
+use lesson::run::trace::StretchKind;
+use lesson::{Arg, ArgKind, Value};
+use session::controls::{self, Control, Filter, Pick, WAITS_MS, slider_stops};
+use session::{Action, Session};
+use sim::fault::MessageFault;
+use sim::{NodeId, Span, Time};
 use test_catalog::catalog;
 use testing::page::send;
+use view::Target;
 
 fn open(link: &str) -> Session {
     Session::open(&catalog(), catalog().normalize(Link::parse(link))).expect(link)

@@ -1,8 +1,8 @@
 //! Tests parsing lists of hand-ins in the formats that spreadsheets and learning platforms export.
 
-use patternscope::encoding::text_of;
-use patternscope::exercise::hand_in::{ExerciseGrader, Row, csv};
-use patternscope::link::Link;
+use course::exercise::hand_in::{ExerciseGrader, Row, csv};
+use lesson::encoding::text_of;
+use lesson::link::Link;
 use std::io::Write;
 use std::process::{Command, Stdio};
 use test_catalog::catalog;

@@ -8,13 +8,13 @@ mod outcomes;
 mod progress;
 mod proofs;
 
-use patternscope::encoding::text_of;
-use patternscope::exercise::hand_in::{ExerciseGrader, Row, csv};
-use patternscope::exercise::solver::Solver;
-use patternscope::exercise::{Attempt, declared, has_practice_variants, named};
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::session::Session;
+use course::exercise::hand_in::{ExerciseGrader, Row, csv};
+use course::exercise::solver::Solver;
+use course::exercise::{Attempt, declared, has_practice_variants, named};
+use lesson::AnyLesson;
+use lesson::encoding::text_of;
+use lesson::link::Link;
+use session::Session;
 use std::sync::LazyLock;
 use test_catalog::{catalog, complete, is_complete};
 

@@ -1,10 +1,10 @@
 //! Tests what a failed attempt says about its run.
 
 use super::HAND_INS;
+use course::exercise::Outcome;
+use lesson::link::Link;
 use patternscope::causes::{cause, invalid_rules};
-use patternscope::exercise::Outcome;
-use patternscope::link::Link;
-use patternscope::session::Session;
+use session::Session;
 use test_catalog::catalog;
 
 fn results(link: &str) -> Vec<String> {

@@ -1,11 +1,11 @@
 //! Tests that only the learner's own solutions count as progress, and that forms do not reveal
 //! answers.
 
-use patternscope::exercise::declared;
-use patternscope::lesson::ArgKind;
-use patternscope::link::Link;
-use patternscope::session::progress::Progress;
-use patternscope::session::{Action, Session};
+use course::exercise::declared;
+use lesson::ArgKind;
+use lesson::link::Link;
+use saved_work::progress::Progress;
+use session::{Action, Session};
 use test_catalog::catalog;
 
 const START: &str = "quorum?exercise=lost-write";

@@ -1,8 +1,8 @@
 //! Tests the proofs that an exercise cannot be solved with fewer interventions.
 
-use patternscope::exercise::{Exercise, Par, declared, proof};
-use patternscope::lesson::CheckResult;
-use patternscope::link::Link;
+use course::exercise::{Exercise, Par, declared, proof};
+use lesson::CheckResult;
+use lesson::link::Link;
 use test_catalog::catalog;
 
 /// Returns the result of the proof for `count` interventions, or `None` if no proof method applies.

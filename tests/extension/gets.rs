@@ -3,9 +3,9 @@
 use super::{Ring, Word};
 use patternscope::lesson::{Catalog, CatalogEntry, Lesson};
 use patternscope::link::Link;
-use patternscope::session::{Action, Route};
 use patternscope::sim::{Checker, NodeId};
 use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
+use session::{Action, Route};
 
 pub(super) fn catalog() -> Catalog {
     Catalog::new(vec![CatalogEntry::new::<Ring>()])

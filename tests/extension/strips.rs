@@ -6,9 +6,9 @@ use super::gets::catalog;
 use patternscope::lesson::{AnyLesson, Cell, Durability, Entry, Mark};
 use patternscope::link::Link;
 use patternscope::run::Trace;
-use patternscope::session::{Action, Route, Session};
 use patternscope::sim::{NodeId, Protocol, Time, World};
 use patternscope::view::{Group, Scene, Shape, Sheet, Target, TopologyOptions, svg, topology};
+use session::{Action, Route, Session};
 
 impl Ring {
     /// The tokens a station had, as a strip: each is of the group of its round.

@@ -2,8 +2,8 @@
 //! intervals, beside its own theory; a chart and a table come of it.
 
 use super::Ring;
+use measure::survey::Survey;
 use patternscope::lesson::{AnyLesson, Entry, Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
-use patternscope::session::survey::Survey;
 use patternscope::sim::{Protocol, Time};
 use patternscope::view::chart::sweep::{Graph, GraphLine, graph};
 

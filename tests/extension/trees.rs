@@ -7,12 +7,12 @@
 //! ```
 
 use super::{NodeId, Ring, World};
+use measure::alternatives;
 use patternscope::lesson::{
     Alternative, AnyLesson, Detail, Entry, Operator, Progress, Reading, Table, Tree,
 };
 use patternscope::link::Link;
 use patternscope::run::Trace;
-use patternscope::session::alternatives;
 use patternscope::sim::Protocol;
 use patternscope::view::{Shape, tree::rows};
 

@@ -2,11 +2,11 @@
 
 use crate::grading::command::folder;
 use challenges::{Challenge, opening_link, source_of};
-use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats, Status};
-use patternscope::link::Link;
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Status};
+use course::worksheet::{Answer, Item, Submission, Worksheet};
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::code_grading::{Tested, challenge_name};
-use patternscope::worksheet::{Answer, Item, Submission, Worksheet};
+use session::code_grading::{Tested, challenge_name};
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};

@@ -2,11 +2,11 @@
 
 use crate::grading::flagged;
 use challenges::{Challenge, opening_link, source_of};
-use patternscope::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats};
-use patternscope::link::Link;
+use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats};
+use course::worksheet::{Answer, Submission, Worksheet};
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::code_grading::{Tested, fingerprint};
-use patternscope::worksheet::{Answer, Submission, Worksheet};
+use session::code_grading::{Tested, fingerprint};
 use std::fs;
 
 fn book(tasks: &str, list: &str) -> Gradebook {

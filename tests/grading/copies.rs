@@ -1,11 +1,11 @@
 //! Tests copy detection: near copies are flagged, and independent solutions are not.
 
 use crate::grading::{book, flagged};
-use patternscope::exercise::hand_in::ExerciseGrader;
-use patternscope::link::Link;
+use course::exercise::hand_in::ExerciseGrader;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::sim::random::below;
 use rand_pcg::Pcg32;
+use sim::random::below;
 
 const LOST_WRITE: &str = "quorum?exercise=lost-write";
 const SOLUTION: &str =

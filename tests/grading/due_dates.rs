@@ -3,7 +3,7 @@
 use crate::grading::import::{column, fill, warns};
 use crate::grading::uploads::book;
 use crate::grading::{RIGHT, STALE, warns_of};
-use patternscope::exercise::gradebook::{Gradebook, Student};
+use course::exercise::gradebook::{Gradebook, Student};
 
 const HEAD: &str = "Identifier,Full name,Status,Allow submissions from,Due date,Cut-off date,\
     Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade)";

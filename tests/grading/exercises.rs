@@ -1,12 +1,12 @@
 //! Tests grading lists of links to exercises and their variants.
 
 use crate::grading::{LAB, STALE, book, flagged, graded, records, solution, totals};
-use patternscope::exercise::Altered;
-use patternscope::exercise::gradebook::{Ids, Repeats, Status};
-use patternscope::exercise::hand_in::ExerciseGrader;
-use patternscope::link::Link;
+use course::exercise::Altered;
+use course::exercise::gradebook::{Ids, Repeats, Status};
+use course::exercise::hand_in::ExerciseGrader;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::{Action, Session};
+use session::{Action, Session};
 
 const ASSIGNED: &str = "quorum?exercise=lost-write.assigned";
 const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\

@@ -3,9 +3,9 @@
 
 use crate::grading::uploads::graded;
 use crate::grading::{RIGHT, STALE, warns_of};
-use patternscope::exercise::gradebook::{Ids, Repeats};
-use patternscope::sim::random::below;
+use course::exercise::gradebook::{Ids, Repeats};
 use rand_pcg::Pcg32;
+use sim::random::below;
 
 /// Names as a list has them, and as a download may. Some belong to two students.
 const NAMES: [(&str, &str); 12] = [

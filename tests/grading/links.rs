@@ -4,7 +4,7 @@ use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{LAB, RIGHT, STALE, book, stale_reads, totals};
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
-use patternscope::link::encode;
+use lesson::link::encode;
 
 const SLOPPY: &str = "quorum?exercise=sloppy-quorum";
 

@@ -4,14 +4,12 @@
 use crate::grading::uploads::{self, BAD, GOOD, NUMBERS};
 use crate::grading::worksheets::sheet;
 use crate::grading::{RIGHT, STALE, WRONG, graded, records, totals};
-use patternscope::exercise::gradebook::marking::{
-    Attachment, Desk, Kept, Marked, Marking, Marks, Store,
-};
-use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
-use patternscope::link::Link;
-use patternscope::session::code_grading::Tested;
-use patternscope::worksheet::{Answer, Kind, Submission, Worksheet};
+use course::exercise::gradebook::marking::{Attachment, Desk, Kept, Marked, Marking, Marks, Store};
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
+use course::worksheet::{Answer, Kind, Submission, Worksheet};
+use lesson::link::Link;
 use serde_json::{Value, json};
+use session::code_grading::Tested;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 

@@ -4,7 +4,7 @@ use crate::grading::command::{folder, run};
 use crate::grading::import::{GRADEBOOK, WORKSHEET_HEAD, column, fill, warns};
 use crate::grading::uploads::{book, graded};
 use crate::grading::{RIGHT, STALE, records};
-use patternscope::exercise::gradebook::{Ids, Repeats, Targets};
+use course::exercise::gradebook::{Ids, Repeats, Targets};
 
 #[test]
 fn an_extension_holds_back_a_zero_in_any_language() {

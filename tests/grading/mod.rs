@@ -20,9 +20,9 @@ mod text_lessons;
 mod uploads;
 mod worksheets;
 
-use patternscope::exercise::assignment::{reference_solution, variant_id};
-use patternscope::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats, Student};
-use patternscope::link::Link;
+use course::exercise::assignment::{reference_solution, variant_id};
+use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats, Student};
+use lesson::link::Link;
 use patternscope::patterns::catalog;
 
 const LAB: &str = "https://lab.example.edu/#";

@@ -1,11 +1,11 @@
 //! Tests the chapters of a text lesson as items of a worksheet, from a pasted link to the grades.
 
 use crate::grading::{LAB, book, totals};
+use course::worksheet::{Answer, Item, Kind, Submission, Worksheet};
+use lesson::link::Link;
 use patternscope::guide::text_lessons::named;
 use patternscope::guide::text_lessons::worksheet::{Position, item_from_link, unknown_target};
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::worksheet::{Answer, Item, Kind, Submission, Worksheet};
 
 const LESSON: &str = "consistency";
 

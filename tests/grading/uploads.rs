@@ -4,9 +4,9 @@ use crate::grading::command::folder;
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, flagged, records, totals, warns_of};
 use challenges::{challenge_of, source_of};
-use patternscope::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats, Upload};
+use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats, Upload};
 use patternscope::patterns::catalog;
-use patternscope::session::code_grading::{Tested, packed};
+use session::code_grading::{Tested, packed};
 use std::process::Command;
 
 pub const NUMBERS: &str = "write?challenge=order-numbers&test=2";

@@ -1,9 +1,9 @@
 //! Tests grading the hand-ins of a worksheet.
 
 use crate::grading::{LAB, book, flagged, graded, records, solution, totals, warns_of};
-use patternscope::exercise::gradebook::{Gradebook, Ids, Repeats, Status};
-use patternscope::link::Link;
-use patternscope::worksheet::{Answer, Item, Kind, Submission, Worksheet};
+use course::exercise::gradebook::{Gradebook, Ids, Repeats, Status};
+use course::worksheet::{Answer, Item, Kind, Submission, Worksheet};
+use lesson::link::Link;
 use serde_json::{Value, json};
 
 pub fn sheet() -> Worksheet {

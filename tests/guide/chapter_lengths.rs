@@ -3,7 +3,7 @@
 
 use patternscope::guide::home::{StoryProgress, home};
 use patternscope::patterns::catalog;
-use patternscope::session::{Action, Session};
+use session::{Action, Session};
 
 #[test]
 fn continue_names_the_part_that_the_lesson_shows() {

@@ -24,9 +24,9 @@
 //!
 //! Numbers are compared at the precision with which they are written.
 
-use patternscope::run::trace::{PropertyStatus, Relation, Trace};
-use patternscope::sim::NodeId;
-use patternscope::sim::world::Status;
+use lesson::run::trace::{PropertyStatus, Relation, Trace};
+use sim::NodeId;
+use sim::world::Status;
 
 /// Returns the facts that are false at event `at`, each with the actual value.
 pub fn false_facts(trace: &Trace, at: u32, facts: &str) -> Vec<String> {

@@ -1,17 +1,17 @@
 //! Checks the interview's questions, its addresses and the seven-day plan.
 
-use patternscope::draw::{Item, Room};
+use lesson::Direction;
+use lesson::draw::{Item, Room};
+use lesson::link::Link;
 use patternscope::guide::interview::{
     Place, Question, Shown, questions, questions_of, questions_to_ask, topics,
 };
 use patternscope::guide::plan::{self, Task};
 use patternscope::guide::read::sections;
-use patternscope::lesson::Direction;
-use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::session::progress::Progress;
-use patternscope::view::stage;
+use saved_work::progress::Progress;
 use test_catalog::is_complete;
+use view::stage;
 
 #[test]
 fn every_sentence_has_its_own_tick_and_every_run_an_address() {

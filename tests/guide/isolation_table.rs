@@ -1,10 +1,10 @@
 //! Derives each cell of isolation's table of levels and anomalies from the run that it opens.
 
+use lesson::link::Link;
+use lesson::run::trace::Ending;
 use patternscope::guide::{self, run_table::run_table, write::UrlContext};
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::Ending;
-use patternscope::session::Session;
+use session::Session;
 
 const LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "snapshot", "serializable"];
 

@@ -11,11 +11,11 @@ mod text_lessons;
 mod ticks;
 mod worksheets;
 
+use lesson::link::Link;
+use lesson::run::trace::Trace;
 use patternscope::guide;
 use patternscope::guide::read::{self, ExampleRun};
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::Trace;
 use std::collections::BTreeMap;
 
 /// Returns the event at which `link` opens its run.

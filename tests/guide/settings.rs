@@ -1,11 +1,11 @@
 //! Checks the places, names and examples of the settings in the tab Settings.
 
+use lesson::link::Link;
+use lesson::{Param, Value};
 use patternscope::guide::settings::{entries, example, places, tuned_guarantee};
-use patternscope::lesson::{Param, Value};
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::change::value_name;
-use patternscope::session::{Action, Session, experiment_link};
+use session::change::value_name;
+use session::{Action, Session, experiment_link};
 
 fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).expect("a known pattern")

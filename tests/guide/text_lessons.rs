@@ -2,11 +2,11 @@
 //! Also checks what their pictures mark, and their layout.
 
 use super::facts::false_facts;
-use patternscope::draw::{Capsule, Color, Form, layout_problems};
+use lesson::draw::{Capsule, Color, Form, layout_problems};
 use patternscope::guide::text_lessons::pictures::{Pictures, SCENE};
 use patternscope::guide::text_lessons::{Part, all, named};
 use patternscope::patterns::catalog;
-use patternscope::session::trade_offs::{Excerpt, Playback, Side};
+use session::trade_offs::{Excerpt, Playback, Side};
 
 fn sides(part: &Part) -> Vec<Side> {
     let (catalog, excerpts) = (catalog(), part.excerpts());

@@ -2,7 +2,7 @@
 
 use patternscope::guide::interview::{Question, REWORDED};
 use patternscope::guide::read::sections;
-use patternscope::session::progress::Reply;
+use saved_work::progress::Reply;
 use serde_json::{Value, json};
 
 /// One reply to each question of 0.6.0, and to those on Paxos and isolation of 0.7.0, with every

@@ -2,13 +2,14 @@
 //! makes a claim, which a run in `worksheet_claims.txt` must show.
 
 use crate::guide::{facts, opening_event};
-use patternscope::exercise::assignment::is_practice_only;
+use course::catalog::Catalog;
+use course::exercise::assignment::is_practice_only;
+use course::worksheet::{Item, Kind, Worksheet};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::trace::Trace;
 use patternscope::guide::read::{ExampleRun, sections};
-use patternscope::lesson::{AnyLesson, Catalog};
-use patternscope::link::Link;
-use patternscope::run::trace::Trace;
-use patternscope::session::Session;
-use patternscope::worksheet::{Item, Kind, Worksheet};
+use session::Session;
 use std::sync::LazyLock;
 use test_catalog::{builtin_worksheets, catalog, is_complete};
 

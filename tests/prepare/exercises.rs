@@ -1,10 +1,10 @@
 //! Tests writing a custom exercise, reopening it, and describing its goals.
 
 use super::{Author, STALE, open};
-use patternscope::exercise::{Exercise, Goal, declared, describe_goals};
-use patternscope::link::Link;
-use patternscope::session::Action;
-use patternscope::session::draft::{Role, Solvability};
+use course::exercise::{Exercise, Goal, declared, describe_goals};
+use lesson::link::Link;
+use session::Action;
+use session::draft::{Role, Solvability};
 use test_catalog::catalog;
 
 fn exercise(link: &str) -> Author {

@@ -3,9 +3,9 @@
 mod exercises;
 mod notes;
 
-use patternscope::link::Link;
-use patternscope::session::draft::{Draft, Drafts, Review, Runs};
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use session::draft::{Draft, Drafts, Review, Runs};
+use session::{Action, Session};
 use test_catalog::catalog;
 
 /// A run in which the last intervention, a read, returns stale data.

@@ -1,10 +1,10 @@
 //! Tests writing notes and playing a run that has notes.
 
 use super::{Author, STALE, open};
-use patternscope::link::Link;
-use patternscope::session::draft::Drafts;
-use patternscope::session::notes::{CHARS_MAX, NOTES_MAX};
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use session::draft::Drafts;
+use session::notes::{CHARS_MAX, NOTES_MAX};
+use session::{Action, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
 

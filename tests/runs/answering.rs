@@ -1,8 +1,8 @@
 //! Tests that an answer to a story's question plays on.
 
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
-use patternscope::session::{Action, Guess, Session};
+use course::catalog::Catalog;
+use lesson::link::Link;
+use session::{Action, Guess, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
 

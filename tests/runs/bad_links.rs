@@ -3,17 +3,17 @@
 //! The inputs are thousands of mutated links, and a table of bad links with their expected
 //! complaints.
 
-use patternscope::link::Link;
-use patternscope::run::limits::{ACTS_MAX, EVENTS_MAX};
-use patternscope::session::{Route, Session};
-use patternscope::sim::random::below;
-use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
+use lesson::link::Link;
+use lesson::run::limits::{ACTS_MAX, EVENTS_MAX};
 use rand_pcg::Pcg32;
+use session::{Route, Session};
+use sim::random::below;
 use std::rc::Rc;
 use test_catalog::catalog;
 use testing::support::{
     Rules, check_invariants, pick, random_link, seeded_rng, stories, with_random_interventions,
 };
+use view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 
 /// Total number of links at full effort, split across the shards.
 const LINKS: u64 = 10_000;

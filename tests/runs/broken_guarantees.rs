@@ -9,9 +9,9 @@
 //! one_owner | test a_history_with_two_owners_is_rejected
 //! ```
 
-use patternscope::lesson::{AnyLesson, Kind};
-use patternscope::link::Link;
-use patternscope::run::trace::PropertyStatus;
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
+use lesson::{AnyLesson, Kind};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

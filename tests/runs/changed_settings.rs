@@ -1,11 +1,11 @@
 //! Tests the card that follows a changed setting, and the explanation of a run that **Break it**
 //! found.
 
-use patternscope::fault_search::{RUNS, Search};
-use patternscope::lesson::{Kind, Param, Value, Values};
-use patternscope::link::Link;
-use patternscope::run::fault_kinds::FaultKind;
-use patternscope::session::{Action, Session};
+use fault_search::{RUNS, Search};
+use lesson::link::Link;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::{Kind, Param, Value, Values};
+use session::{Action, Session};
 use test_catalog::{catalog, trade_offs};
 
 fn open(link: Link) -> Session {

@@ -1,10 +1,10 @@
 //! Runs every declared model check. Each must give its expected result, and each counterexample
 //! must be a shortest one that opens as a link.
 
-use patternscope::lesson::{AnyLesson, Check, CheckResult, Expected};
-use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message, PropertyStatus, RecordKind};
-use patternscope::sim::{Loss, NodeId};
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, PropertyStatus, RecordKind};
+use lesson::{AnyLesson, Check, CheckResult, Expected};
+use sim::{Loss, NodeId};
 use std::collections::BTreeSet;
 use test_catalog::{catalog, has_quotas, is_complete};
 

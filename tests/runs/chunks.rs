@@ -1,13 +1,13 @@
 //! Checks that a link needs no code beyond the chunks that the page loads for it, wherever it is
 //! entered: in the address, in the worksheet builder or in the grader.
 
-use patternscope::exercise::declared;
-use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
+use course::exercise::declared;
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use course::worksheet::Item;
+use lesson::AnyLesson;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::{Action, Session};
-use patternscope::worksheet::Item;
+use session::{Action, Session};
 use test_catalog::chunks::with_only;
 use testing::page::send;
 
@@ -39,7 +39,7 @@ fn an_early_call_panics_in_a_build_without_chunk_files() {
 
 #[test]
 fn a_chunk_provides_its_functions_only_once_it_has_loaded() {
-    let chunk = patternscope::chunk!("free_play__label", fn(u32) -> u32, |it| it + 1);
+    let chunk = lesson::chunk!("free_play__label", fn(u32) -> u32, |it| it + 1);
     assert_eq!(chunk.name(), "free-play");
     assert!(with_only(Vec::new(), || chunk.get()).is_none());
     assert_eq!(with_only(vec![chunk.name()], || chunk.get()).map(|add| add(1)), Some(2));

@@ -2,8 +2,8 @@
 //! would give away an answer.
 
 use crate::scenes::{Problems, scenes_on_the_way};
-use patternscope::link::Link;
-use patternscope::session::{Action, Guess, Session};
+use lesson::link::Link;
+use session::{Action, Guess, Session};
 use test_catalog::catalog;
 use testing::page::{play_out, send};
 

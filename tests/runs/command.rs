@@ -1,8 +1,8 @@
 //! Tests the output and the errors of the native command.
 
-use patternscope::link::Link;
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::PropertyStatus;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};

@@ -1,7 +1,7 @@
 //! Tests how a cut is parsed, and the sentence that judges it.
 
-use patternscope::link::Link;
-use patternscope::run::{Cut, Trace};
+use lesson::link::Link;
+use lesson::run::{Cut, Trace};
 
 /// Returns a run with these numbered events: A sends a write (1). B (2), A (3) and C (4) apply
 /// it. The ACKs of C (5), B (6) and A (7) arrive at A.

@@ -1,11 +1,11 @@
 //! Tests cuts on random runs of every pattern: a cut is consistent exactly when it is closed under
 //! happened-before, and the causal order of events matches the records.
 
-use patternscope::run::trace::{Ending, RecordKind, Relation};
-use patternscope::run::{Cut, Trace};
-use patternscope::sim::NodeId;
-use patternscope::sim::random::below;
+use lesson::run::trace::{Ending, RecordKind, Relation};
+use lesson::run::{Cut, Trace};
 use rand_pcg::Pcg32;
+use sim::NodeId;
+use sim::random::below;
 use test_catalog::catalog;
 use testing::support::{Rules, pick, random_link, seeded_rng, with_random_interventions};
 

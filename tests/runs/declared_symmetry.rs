@@ -1,12 +1,12 @@
 //! Tests the symmetry that patterns declare for the model checker. If a pattern says that some
 //! nodes are interchangeable, its event handlers must treat them alike, whatever their ids.
 
-use patternscope::lesson::Lesson;
-use patternscope::link::Link;
+use lesson::Lesson;
+use lesson::link::Link;
 use patternscope::patterns::quorum::{self, Quorum};
 use patternscope::patterns::two_phase_commit::{self, TwoPhaseCommit};
-use patternscope::sim::search::assert_symmetric;
-use patternscope::sim::{Checker, DeliveryMode, NodeId};
+use sim::search::assert_symmetric;
+use sim::{Checker, DeliveryMode, NodeId};
 
 fn checker<L: Lesson>(query: &str, commands: Vec<(NodeId, L::Command)>) -> Checker<L> {
     let (values, complaints) = L::params().resolve(&Link::parse(&format!("any?{query}")).params);

@@ -1,9 +1,9 @@
 //! Tests that the shared narrator's ending says what users did not get, and what was not judged.
 
-use patternscope::export::narrator;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{PropertyStatus, RecordKind};
+use export::narrator;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, RecordKind};
 use test_catalog::catalog;
 use testing::support::Rules;
 use testing::support::grammar::disagreement;

@@ -4,10 +4,10 @@
 //! at a node, and a send before its receipt. `Trace::relation` also has causal edges through users.
 //! Those edges are omitted here, because no message carries them.
 
-use patternscope::lesson::AnyLesson;
-use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Record};
-use patternscope::sim::VectorClock;
+use lesson::AnyLesson;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Record};
+use sim::VectorClock;
 use std::cmp::Ordering;
 use test_catalog::catalog;
 use testing::support::{Rules, random_link, seeded_rng, stories, with_random_interventions};

@@ -1,17 +1,17 @@
 //! Checks each export format against the rules of the tool that reads it.
 
-use patternscope::export::mermaid::mermaid;
-use patternscope::export::shiviz::shiviz;
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::limits::EVENTS_MAX;
-use patternscope::run::trace::{Ending, RecordKind};
-use patternscope::view::shapes::{Anchor, Group, Point, Scene, Shape};
-use patternscope::view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
+use export::mermaid::mermaid;
+use export::shiviz::shiviz;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::limits::EVENTS_MAX;
+use lesson::run::trace::{Ending, RecordKind};
 use std::collections::BTreeMap;
 use test_catalog::catalog;
 use testing::support::{Rules, random_link, seeded_rng, stories, with_random_interventions};
+use view::shapes::{Anchor, Group, Point, Scene, Shape};
+use view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
 
 /// Calls `each` with the stories, experiments and random links of every pattern, and their runs.
 fn for_each_run(each: impl Fn(&Link, &Trace)) {
@@ -177,9 +177,8 @@ fn shiviz_accepts_every_log_and_its_clocks_match_the_messages() {
                 assert!(right, "{link}: {a} is no reason for {b} here");
             }
         }
-        let lost = |message: &&patternscope::run::trace::Message| {
-            matches!(message.ending, Ending::Lost(..))
-        };
+        let lost =
+            |message: &&lesson::run::trace::Message| matches!(message.ending, Ending::Lost(..));
         assert_eq!(
             text.matches("is never received: ").count(),
             trace.letters.iter().filter(lost).count(),
@@ -216,7 +215,7 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
 /// Mermaid rejects long diagrams by default, so the export warns the user and suggests remedies.
 #[test]
 fn text_that_is_too_long_for_mermaid_gets_a_warning() {
-    use patternscope::export::mermaid::size_warning;
+    use export::mermaid::size_warning;
     for_each_run(|link, trace| {
         let text = mermaid(link, trace);
         let long = text.encode_utf16().count() > 50_000;
@@ -283,9 +282,8 @@ fn mermaid_lists_every_message_and_every_other_event_once() {
                 panic!("{link}: {why}");
             }
         }
-        let ended = |message: &&patternscope::run::trace::Message| {
-            !matches!(message.ending, Ending::Open(_))
-        };
+        let ended =
+            |message: &&lesson::run::trace::Message| !matches!(message.ending, Ending::Open(_));
         let arrows = listed.iter().filter(|line| !line.starts_with("    Note ")).count();
         assert_eq!(arrows, trace.letters.iter().filter(ended).count(), "{link}");
         let others = trace

@@ -6,11 +6,11 @@ mod harm;
 mod settings;
 
 use effort::Effort;
-use patternscope::fault_search::{Finding, RUNS, Scenario, Search, promised_by};
-use patternscope::lesson::algorithm::Rule;
-use patternscope::lesson::{AnyLesson, Group};
-use patternscope::link::Link;
-use patternscope::run::trace::{PropertyStatus, Verdict};
+use fault_search::{Finding, RUNS, Scenario, Search, promised_by};
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::{AnyLesson, Group};
 use test_catalog::catalog;
 
 fn search(link: &Link, runs: u32) -> Option<Finding> {

@@ -1,8 +1,8 @@
 //! Tests the field `story` of `--json`, which holds the parts and questions of `--story`.
 
 use super::command::{command, stdout};
-use patternscope::export::json::Document;
-use patternscope::link::Link;
+use export::json::Document;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
 use serde_json::{Value, json};
 

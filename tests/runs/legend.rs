@@ -1,6 +1,6 @@
 //! Tests the symbols that a trace's legend lists.
 
-use patternscope::link::Link;
+use lesson::link::Link;
 use test_catalog::catalog;
 
 #[test]

@@ -4,11 +4,11 @@
 mod forms;
 
 use forms::{AROUND, Form, SHARED, WITHIN};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::digest::DigestMatch;
-use patternscope::session::{Action, Route, Session};
-use patternscope::sim::random::below;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::digest::DigestMatch;
+use session::{Action, Route, Session};
+use sim::random::below;
 use std::collections::BTreeSet;
 use std::process::Command;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Tests that the ways of simulating a link agree: recording, measuring and running in slices.
 
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
+use lesson::AnyLesson;
+use lesson::link::Link;
 use test_catalog::catalog;
 
 /// Measuring gives the same metrics and verdicts as recording, whatever the interventions.

@@ -1,13 +1,13 @@
 //! Tests that memoizing the steps of a model check does not change its result.
 
-use patternscope::lesson::Lesson;
-use patternscope::link::Link;
+use lesson::Lesson;
+use lesson::link::Link;
 use patternscope::patterns::lease::Lease;
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::message::Command;
-use patternscope::sim::search::Search;
-use patternscope::sim::time::{NodeId, Span};
-use patternscope::sim::{Checker, TimedChecker};
+use sim::search::Search;
+use sim::time::{NodeId, Span};
+use sim::{Checker, TimedChecker};
 
 fn lesson<L: Lesson>(query: &str) -> L {
     L::new(&L::params().resolve(&Link::parse(query).params).0)

@@ -1,9 +1,9 @@
 //! Tests that the page names messages in standard terms, while exports keep the released labels.
 
-use patternscope::export::json::Document;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::PropertyStatus;
+use export::json::Document;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
 use test_catalog::catalog;
 
 fn run(link: &str) -> Trace {

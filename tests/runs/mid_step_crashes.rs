@@ -1,8 +1,8 @@
 //! Crashes each kind of step of every pattern after each of its messages.
 
-use patternscope::lesson::AnyLesson;
-use patternscope::run::trace::Record;
-use patternscope::sim::lines::Lines;
+use lesson::AnyLesson;
+use lesson::run::trace::Record;
+use sim::lines::Lines;
 use std::collections::BTreeSet;
 use test_catalog::{catalog, has_quotas};
 use testing::support::{stories, violated_guarantee};

@@ -1,14 +1,14 @@
 //! Checks that the story on the page tells every fault that took effect, and what is not repaired
 //! at the end. The command prints the same parts.
 
-use patternscope::export::json::{Document, transcript};
-use patternscope::export::narrator;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message, NarratedPart, PropertyStatus, StretchKind};
-use patternscope::session::{Action, Session};
-use patternscope::sim::NodeId;
-use patternscope::sim::simulation::Loss;
+use export::json::{Document, transcript};
+use export::narrator;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, NarratedPart, PropertyStatus, StretchKind};
+use session::{Action, Session};
+use sim::NodeId;
+use sim::simulation::Loss;
 use test_catalog::{catalog, has_quotas, is_complete};
 
 const FAILOVER: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\

@@ -3,10 +3,10 @@
 //!
 //! A failure prints its link.
 
-use patternscope::lesson::{AnyLesson, Kind};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::sim::random::below;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::{AnyLesson, Kind};
+use sim::random::below;
 use std::collections::BTreeMap;
 use testing::support::grammar::{disagreement, texts};
 use testing::support::nemesis::schedule;

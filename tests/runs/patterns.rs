@@ -5,15 +5,15 @@
 //! that a user can cause. Each is written as a link and parsed again. A failure prints the whole
 //! link, and `cargo run -- '<link>'` reproduces it.
 
-use patternscope::export::json::transcript;
-use patternscope::lesson::{AnyLesson, Experiment, Kind, Shows, Value, Values};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::limits::EVENTS_MAX;
-use patternscope::run::trace::PropertyStatus;
-use patternscope::session::survey::Survey;
-use patternscope::session::variants::Variants;
-use patternscope::sim::{End, Time};
+use export::json::transcript;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::limits::EVENTS_MAX;
+use lesson::run::trace::PropertyStatus;
+use lesson::{AnyLesson, Experiment, Kind, Shows, Value, Values};
+use measure::survey::Survey;
+use measure::variants::Variants;
+use sim::{End, Time};
 use std::collections::BTreeSet;
 use test_catalog::{catalog, complete, is_complete};
 use testing::support::{
@@ -139,7 +139,7 @@ fn an_intervention_changes_nothing_before_it() {
             modified.acts.push(intervention.clone());
             let after = lesson.run_within(&modified, drawn.events_max);
             let (at, _) =
-                patternscope::link::intervention::split_time(&intervention).expect("it has a time");
+                lesson::link::intervention::split_time(&intervention).expect("it has a time");
             assert_same_until(&modified, at, &before, &after);
         }
     }

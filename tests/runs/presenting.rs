@@ -1,13 +1,14 @@
 //! Tests a lecturer's actions on the slides of every pattern: where the run stops, how a clicker
 //! moves on and back, and how the diagram's window fits such a run.
 
-use patternscope::link::Link;
-use patternscope::live::Act;
-use patternscope::session::{Action, NodeId, Session, Time};
-use patternscope::sim::fault::MessageFault;
-use patternscope::view::Axis;
-use patternscope::view::diagram::fit;
+use lesson::link::Link;
+use lesson::live::Act;
+use session::{Action, Session};
+use sim::fault::MessageFault;
+use sim::{NodeId, Time};
 use test_catalog::{catalog, has_quotas};
+use view::Axis;
+use view::diagram::fit;
 
 fn after(session: &Session, action: Action) -> Session {
     session.update(&catalog(), action)

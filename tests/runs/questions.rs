@@ -1,9 +1,9 @@
 //! Tests the story's questions in runs that are not chapters. The next story part must answer each
 //! question, and the position of the correct option must vary.
 
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::session::Session;
+use lesson::link::Link;
+use lesson::run::Trace;
+use session::Session;
 use test_catalog::catalog;
 
 /// Runs that use the general story instead of a chapter: each pattern's typical run, and some runs

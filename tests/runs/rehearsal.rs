@@ -1,10 +1,10 @@
 //! Tests the rehearsal of changed settings, with which the page warms up.
 
-use patternscope::link::Link;
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::PropertyStatus;
-use patternscope::session::Session;
-use patternscope::session::rehearsal::{Rehearsal, Step};
+use session::Session;
+use session::rehearsal::{Rehearsal, Step};
 use std::rc::Rc;
 use test_catalog::chunks::with_only;
 

@@ -7,11 +7,11 @@
 //! rewrite them. If a bug fix changes a run, add its link to [`CORRECTED`] and to the CHANGELOG.
 //! If it changes only a verdict, list that in `corrected_verdicts.txt`.
 
-use patternscope::export::json::{kind_word, standing_word};
-use patternscope::link::Link;
+use export::json::{kind_word, standing_word};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::digest::{DigestMatch, compare, digest};
 use patternscope::patterns::catalog;
-use patternscope::run::Trace;
-use patternscope::run::digest::{DigestMatch, compare, digest};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;

@@ -4,14 +4,13 @@
 //! link a second time without a recorder, and compare the live state with the trace's state after
 //! every step.
 
-use patternscope::lesson::intervention;
-use patternscope::lesson::story::{Cue, Moment};
-use patternscope::lesson::{AnyLesson, Lesson};
-use patternscope::link::Link;
-use patternscope::run::limits::{ACTS_MAX, EVENTS_MAX, limits_within};
-use patternscope::sim::random::{Random, Tag, below};
-use patternscope::sim::search::hash;
-use patternscope::sim::simulation::{Priority, Simulation};
+use lesson::link::Link;
+use lesson::run::limits::{ACTS_MAX, EVENTS_MAX, limits_within};
+use lesson::story::{Cue, Moment};
+use lesson::{AnyLesson, Lesson, intervention};
+use sim::random::{Random, Tag, below};
+use sim::search::hash;
+use sim::simulation::{Priority, Simulation};
 
 /// Event limit of most random runs at full effort. Faults are drawn from this part of a run.
 const EVENTS: u32 = 1_500;
@@ -43,7 +42,7 @@ patternscope::with_patterns!(register);
 /// Compares the live and the replayed state after each event of `link`, up to the limit `events`.
 /// The error names the first event that differs.
 fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
-    let trace = patternscope::run::recorder::record_within::<L>(link, events);
+    let trace = lesson::run::recorder::record_within::<L>(link, events);
     let mut step = 0;
     let mut live_hashes = Vec::new();
     run_live::<L>(link, events, |state_hash| {
@@ -113,7 +112,7 @@ fn run_live<L: Lesson>(
 
 /// Schedules the interventions that have a fixed time, and returns those that wait for a trigger.
 fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) -> Vec<Cue<L>> {
-    let cast = patternscope::run::recorder::cast(lesson);
+    let cast = lesson::run::recorder::cast(lesson);
     for text in link.acts.iter().take(ACTS_MAX) {
         let (time, intervention) =
             intervention::parse(lesson, &cast, text).expect("only good interventions are drawn");

@@ -2,13 +2,13 @@
 //! longer, and that must not repair a guarantee. A timed fault plays out, and a fault that lasts
 //! does not send a run to the event limit.
 
-use patternscope::lesson::{AnyLesson, Group, Kind};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::digest::{DigestMatch, compare, digest, for_link};
-use patternscope::run::trace::{Ending, PropertyStatus, Verdict};
-use patternscope::sim::End;
-use patternscope::sim::random::below;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::digest::{DigestMatch, compare, digest, for_link};
+use lesson::run::trace::{Ending, PropertyStatus, Verdict};
+use lesson::{AnyLesson, Group, Kind};
+use sim::End;
+use sim::random::below;
 use test_catalog::catalog;
 use testing::support::nemesis::settings;
 use testing::support::{

@@ -1,10 +1,11 @@
 //! Tests what a screen reader gets: descriptions of scenes, names of nodes, and free play's news.
 
-use patternscope::draw::Room;
-use patternscope::link::Link;
-use patternscope::session::{Action, Announcements, NodeId, Session, Time};
-use patternscope::view::{TopologyOptions, labels, topology};
+use lesson::draw::Room;
+use lesson::link::Link;
+use session::{Action, Announcements, Session};
+use sim::{NodeId, Time};
 use test_catalog::{catalog, is_complete};
+use view::{TopologyOptions, labels, topology};
 
 const LIVE_QUORUM: &str = "quorum?workload=empty&delay=20ms&timeout=200ms&live=on";
 

@@ -1,9 +1,9 @@
 //! Tests the parts of a shared address that only the page reads: the open tab and the latest
 //! change.
 
-use patternscope::lesson::{Kind, Value};
-use patternscope::link::{Link, TAB, WAS};
-use patternscope::session::{Action, Session, SharedView};
+use lesson::link::{Link, TAB, WAS};
+use lesson::{Kind, Value};
+use session::{Action, Session, SharedView};
 use test_catalog::catalog;
 
 fn open(text: &str) -> Session {

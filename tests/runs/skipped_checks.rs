@@ -3,8 +3,9 @@
 //! A check reads the rules from the settings that it is given. So each random run has all rules on,
 //! and is judged twice: with its own settings, and with a copy in which the rule is off.
 
-use patternscope::lesson::Lesson;
-use patternscope::link::Link;
+use lesson::Lesson;
+use lesson::link::Link;
+use lesson::run::watch;
 use patternscope::patterns::federated_query::Federation;
 use patternscope::patterns::federated_query::algorithm::Line::ProveFirst;
 use patternscope::patterns::state_machine_replication::Raft;
@@ -13,7 +14,6 @@ use patternscope::patterns::vector_clock::VectorClocks;
 use patternscope::patterns::vector_clock::algorithm::Line::NewEntry;
 use patternscope::patterns::version_vector::VersionVectors;
 use patternscope::patterns::version_vector::algorithm::Line::NumberOnce;
-use patternscope::run::watch;
 use testing::support::Rules;
 use testing::support::nemesis::schedule;
 

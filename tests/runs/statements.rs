@@ -1,9 +1,9 @@
 //! Tests that a pattern with statements has one for every guarantee and goal.
 
-use patternscope::exercise::{Goal, declared, named};
-use patternscope::lesson::AnyLesson;
-use patternscope::lesson::statement::violation_by_title;
-use patternscope::link::Link;
+use course::exercise::{Goal, declared, named};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::statement::violation_by_title;
 use test_catalog::{catalog, has_quotas};
 
 /// Without any statements, verdicts quote the titles of the guarantees.

@@ -1,10 +1,10 @@
 //! Checks that the stories of changed runs are readable, and that their endings and questions are
 //! fair to the run.
 
-use patternscope::export::json::transcript;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::session::Session;
+use export::json::transcript;
+use lesson::link::Link;
+use lesson::run::Trace;
+use session::Session;
 use test_catalog::{catalog, is_complete};
 
 const FAILED_WRITE: &str = "read_repair=off&latency=constant&skip=all&do=0.delay.A-D.2.30ms~\

@@ -1,7 +1,7 @@
 //! Tests that the sweeps of all patterns are well formed.
 
-use patternscope::lesson::{MetricKind, Setting, Sweep};
-use patternscope::session::survey::Survey;
+use lesson::{MetricKind, Setting, Sweep};
+use measure::survey::Survey;
 use std::collections::BTreeSet;
 use test_catalog::catalog;
 
@@ -13,8 +13,8 @@ fn every_sweep_can_be_measured() {
             .experiments()
             .iter()
             .filter_map(|experiment| match experiment.shows {
-                patternscope::lesson::Shows::Claim(claim) => Some(claim),
-                patternscope::lesson::Shows::Mistake => None,
+                lesson::Shows::Claim(claim) => Some(claim),
+                lesson::Shows::Mistake => None,
             })
             .collect();
         let mut names = BTreeSet::new();

@@ -1,11 +1,11 @@
 //! Applies `testing::clutter` to every story part, and shows that each of its checks finds a fault.
 
 use super::{open, stops, storyboards};
-use patternscope::draw::{
+use lesson::draw::{
     CapsuleContent, Flight, Item, Point, Progress, Rect, Room, Scene, Shape, Track,
 };
-use patternscope::link::Link;
-use patternscope::session::Session;
+use lesson::link::Link;
+use session::Session;
 use testing::clutter::{self, PartMoment};
 
 /// Messages that stay on purpose, so that the scene shows every attempt at one payment.

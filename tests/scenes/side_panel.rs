@@ -1,12 +1,12 @@
 //! Checks that no label is cut off in the room that a scene has beside the side panel.
 
 use super::{EVENTS, stops, storyboards};
-use patternscope::draw::{Room, Scene};
-use patternscope::lesson::{AnyLesson, Direction, Kind, Value};
-use patternscope::link::Link;
-use patternscope::view::stage;
+use lesson::draw::{Room, Scene};
+use lesson::link::Link;
+use lesson::{AnyLesson, Direction, Kind, Value};
 use std::collections::BTreeMap;
 use testing::{scenes, support};
+use view::stage;
 
 /// The room beside the panel in a laptop's window.
 const ROOM: Room = Room::Presenting;

@@ -1,10 +1,10 @@
 //! Checks that the quorum scene never draws a crack between clinics that can talk.
 
-use patternscope::draw::{Room, Scene};
-use patternscope::lesson::Direction;
-use patternscope::link::Link;
-use patternscope::view::stage;
+use lesson::Direction;
+use lesson::draw::{Room, Scene};
+use lesson::link::Link;
 use test_catalog::catalog;
+use view::stage;
 
 fn last_scene(acts: &str, room: Room) -> Scene {
     let link = Link::parse(&format!("quorum?n=7&r=2&w=2&skip=all&do={acts}"));

@@ -6,12 +6,11 @@
 //! S1 ──note──▶ U ──note──▶ S3        U has no clock, so this dependency is lost too
 //! ```
 
-use patternscope::lesson::choice;
-use patternscope::lesson::{
+use lesson::{
     About, Arg, ArgKind, ArgSpec, Card, Cell, CommandSpec, Cue, Durability, Experiment, Group,
-    Lesson, MessageRole, Metric, Moment, Param, Params, Row, Run, Tone, Value, Values,
+    Lesson, MessageRole, Metric, Moment, Param, Params, Row, Run, Tone, Value, Values, choice,
 };
-use patternscope::sim::{
+use sim::{
     Context, Delay, Input, Intervention, Network, NodeId, Property, Protocol, Role, Span, Time,
     VectorClock, World,
 };

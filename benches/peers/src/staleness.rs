@@ -10,8 +10,8 @@
 //! four delays per replica, sorted. The engine runs the whole protocol instead, with messages,
 //! history and properties, and computes much more than this one figure.
 
-use patternscope::lesson::Lesson;
-use patternscope::link::Link;
+use lesson::Lesson;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::measures::wars_means;

@@ -1,8 +1,8 @@
 //! The list of challenges, and the form of their nodes, requests and assumptions.
 
-use crate::lesson::{Choice, choice};
 use crate::requests::{self, RequestKind};
-use crate::sim::{NodeId, Span};
+use lesson::{Choice, choice};
+use sim::{NodeId, Span};
 use std::ops::Range;
 
 choice! {

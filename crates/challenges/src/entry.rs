@@ -2,16 +2,15 @@
 //! names that a pattern called `write` would have.
 
 use crate::free_play::FreePlay;
-use crate::lesson::{AnyLesson, Entry, Lesson};
-use crate::live::{self, Engine, Play};
 use crate::protocol::Scripted;
-use ::lesson::split_point;
+use lesson::live::{self, Engine, Play};
+use lesson::{AnyLesson, Entry, Lesson, split_point};
 
 fn erased() -> &'static dyn AnyLesson {
     static LESSON: &dyn AnyLesson = &Entry::<Scripted>::with_parts(
         Scripted::begin_check,
         play,
-        || Some(crate::run::recorder::derive::<Scripted>),
+        || Some(lesson::run::recorder::derive::<Scripted>),
         <FreePlay as Play<Scripted>>::SETUP,
         <FreePlay as Play<Scripted>>::FAULTS,
     );

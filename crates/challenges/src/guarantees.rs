@@ -1,10 +1,10 @@
 //! The ids and titles of all guarantees. `definitions` has their rules.
 
 use crate::challenge::Challenge;
-use crate::kit::guarantees::guarantee;
-use crate::lesson::{Phrase, phrase};
 use crate::protocol::Scripted;
-use crate::sim::{Property, When, World};
+use lesson::kit::guarantees::guarantee;
+use lesson::{Phrase, phrase};
+use sim::{Property, When, World};
 
 /// Declares each guarantee's id as a constant, with its phrase and its property.
 macro_rules! guarantees {

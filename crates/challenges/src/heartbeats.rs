@@ -4,8 +4,8 @@
 //! leaves the disk as it is, and changes at most numbers in the memory, such as a time or a round.
 
 use crate::protocol::{HOP, Handled, Note, Scripted};
-use crate::run::Trace;
-use crate::run::trace::RecordKind;
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
 
 /// Returns the events of `trace` that are not heartbeats, in order.
 pub fn notable_events(trace: &Trace) -> Vec<u32> {
@@ -56,8 +56,8 @@ fn without_digits(text: &str) -> impl Iterator<Item = u8> {
 #[cfg(test)]
 mod tests {
     use super::notable_events;
-    use crate::link::Link;
     use crate::{Challenge, handled, lesson, opening_link};
+    use lesson::link::Link;
 
     #[test]
     #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]

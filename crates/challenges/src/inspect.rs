@@ -5,15 +5,15 @@ use crate::challenge::Challenge;
 use crate::changes::changes;
 use crate::history::Violation;
 use crate::judges;
-use crate::lesson::Shot;
 use crate::protocol::{Handled, Message, Note, Scripted, Trigger};
-use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, RecordKind};
 use crate::scene::values::literal;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Span, Time};
 use crate::texts::phrases::clock;
+use lesson::Shot;
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, RecordKind};
 use script::{Action, Error, ErrorKind, Warning};
+use sim::sorted::sort_by_key;
+use sim::{NodeId, Span, Time};
 use std::fmt;
 
 /// Maximum number of conflicting answers that are marked in the code.

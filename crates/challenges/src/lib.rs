@@ -5,8 +5,6 @@
 //! `judges` applies the rules in `definitions` to that record, and `check` tests the code in many
 //! runs.
 
-use ::lesson::{draw, kit, lesson, link, live, run, sim};
-
 mod challenge;
 mod changes;
 pub mod check;

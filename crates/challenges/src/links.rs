@@ -2,9 +2,9 @@
 //! source.
 
 use crate::challenge::Challenge;
-use crate::lesson::{Choice, Param, Params, choice};
-use crate::link::Link;
-use crate::live::MODE;
+use lesson::link::Link;
+use lesson::live::MODE;
+use lesson::{Choice, Param, Params, choice};
 use script::UnpackError;
 
 /// The pattern's name in links.

@@ -1,19 +1,19 @@
 //! The challenges as a `Lesson`: their settings, commands, cards and captions.
 
 use crate::challenge::Challenge;
-use crate::draw::{Room, Scene};
-use crate::kit::cards::with_status;
-use crate::kit::words::listed;
-use crate::lesson::storyboard::Storyboard;
-use crate::lesson::{
+use crate::protocol::{Command, HOP, Message, Node, Note, PATIENCE, Scripted, Trigger};
+use crate::requests::RequestKind;
+use crate::texts::phrases;
+use crate::{guarantees, json, links, scene};
+use lesson::draw::{Room, Scene};
+use lesson::kit::cards::with_status;
+use lesson::kit::words::listed;
+use lesson::storyboard::Storyboard;
+use lesson::{
     About, Arg, Card, Check, Checking, CommandSpec, Cue, Experiment, Lesson, MessageRole, Metric,
     Moment, Params, Phrases, Row, Run, Shot, Tone, Values,
 };
-use crate::protocol::{Command, HOP, Message, Node, Note, PATIENCE, Scripted, Trigger};
-use crate::requests::RequestKind;
-use crate::sim::{Delay, Event, Fault, Network, NodeId, Span, World};
-use crate::texts::phrases;
-use crate::{guarantees, json, links, scene};
+use sim::{Delay, Event, Fault, Network, NodeId, Span, World};
 
 static STORYBOARD: Storyboard =
     Storyboard { chapters: &[], settings: &[], value_names: &[], words: &[], suggested: &[] };

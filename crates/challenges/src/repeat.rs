@@ -8,10 +8,10 @@ use crate::heartbeats::notable_events;
 use crate::inspect::{Failure, HandlerStep, handled};
 use crate::json;
 use crate::protocol::{Message, Note, Scripted, Trigger};
-use crate::run::Trace;
-use crate::sim::SortedSet;
 use crate::texts::phrases::clock;
+use lesson::run::Trace;
 use script::Warning;
+use sim::SortedSet;
 
 /// The guarantees that a repeated effect breaks.
 const AT_MOST_ONCE: [&str; 8] =

@@ -4,11 +4,11 @@
 //! such requests, and then the values: `write.c1.B.sulfa`, `pay.c2.k1.40`.
 
 use crate::challenge::Challenge;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
-use crate::live::Act;
 use crate::protocol::Command;
-use crate::sim::NodeId;
+use lesson::live::Act;
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use serde_json::Value;
+use sim::NodeId;
 
 /// The kind of node that makes requests.
 pub(crate) const CLIENT: &str = "client";

@@ -1,9 +1,9 @@
 //! `Claim`, a run with assertions that can be chained. A failure prints the run's link.
 
-use crate::draw::Room;
-use crate::lesson::{AnyLesson, Direction};
-use crate::link::Link;
-use crate::run::trace::{PropertyStatus, Trace};
+use lesson::draw::Room;
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::{AnyLesson, Direction};
 use testing::{Tested, metric, scenes, support, times_of};
 
 /// A run, and the moment of it that the claims about the scene refer to.

@@ -5,15 +5,13 @@
 //! Claim::experiment::<Caching>("lifetime").metrics(&[("db_queries", 2)]).breaks(&["fresh"]);
 //! ```
 
-use ::lesson::*;
-
 mod claim;
 
 pub use claim::Claim;
 
-use crate::lesson::Rule;
-use crate::link::Link;
-use crate::run::trace::{PropertyStatus, Verdict};
+use lesson::Rule;
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Verdict};
 use testing::support::{Rules, link, random_link, seeded_rng, with_random_interventions};
 use testing::{Tested, is_upheld, measure_and_check, promised, rules, run};
 

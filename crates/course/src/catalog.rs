@@ -4,12 +4,11 @@
 
 use crate::exercise::assignment::{base_name, is_assignment};
 use crate::exercise::{self, Exercise};
-use crate::lesson::{About, AnyLesson, Entry, Experiment, Lesson};
-use crate::link::Link;
-use crate::link::complaint::Complaint;
-use crate::link::spelling::{find_equivalent, fold, nearest};
-use crate::run::trace::Trace;
-use crate::split_point;
+use lesson::link::Link;
+use lesson::link::complaint::Complaint;
+use lesson::link::spelling::{find_equivalent, fold, nearest};
+use lesson::run::trace::Trace;
+use lesson::{About, AnyLesson, Entry, Experiment, Lesson, split_point};
 use std::cell::RefCell;
 
 // A story needs no code for exercises, so the page loads it later.

@@ -8,9 +8,9 @@
 //! This crate cannot run code. The grader's caller does, and reports each result as [`Tested`].
 
 use crate::catalog::Catalog;
-use crate::lesson::text::capitalize;
-use crate::link::Link;
-use crate::link::params::Kind;
+use lesson::link::Link;
+use lesson::link::params::Kind;
+use lesson::text::capitalize;
 use serde::{Deserialize, Serialize};
 
 /// The pattern's name in links.

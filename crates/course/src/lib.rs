@@ -8,5 +8,3 @@ pub mod exercise;
 #[doc(hidden)]
 pub mod unknown_fields;
 pub mod worksheet;
-
-use ::lesson::*;

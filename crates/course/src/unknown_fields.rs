@@ -4,8 +4,8 @@
 //! An entry of a list is identified by its `ids`, the fields that name it. Its unknown fields thus
 //! follow it when the list is reordered, and disappear when it is removed.
 
-use crate::sim::sorted::SortedMap;
 use serde_json::{Map, Value};
+use sim::sorted::SortedMap;
 
 /// The unknown fields of each object, by the object's path.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Host names and vector clocks for the log viewer ShiViz, and the hosts at which each event is
 //! logged. Shared by the exports of runs and of imported logs.
 
-use crate::run::trace::{Record, RecordKind, Trace};
+use lesson::run::trace::{Record, RecordKind, Trace};
 use std::ops::Range;
 
 /// The vector clock of each host, while a trace is replayed event by event.
@@ -96,8 +96,8 @@ pub fn single_line(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::host_names;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     #[test]
     fn host_names_are_unique_and_have_no_javascript_spaces() {

@@ -7,18 +7,18 @@
 //! may be added, but are never changed or removed.
 
 use super::questions::{added_parts, questions};
-use crate::lesson::inspect::Card;
-use crate::lesson::metric::{Costs, Metric};
-use crate::link::Link;
-use crate::link::complaint::Complaint;
-use crate::run::digest::digest;
-use crate::run::trace::{
+use lesson::inspect::Card;
+use lesson::link::Link;
+use lesson::link::complaint::Complaint;
+use lesson::metric::{Costs, Metric};
+use lesson::run::digest::digest;
+use lesson::run::trace::{
     Ending, MessageRole, PropertyStatus, Record, RecordKind, Stretch, StretchKind, Trace, Verdict,
 };
-use crate::sim::lines::Lines;
-use crate::sim::simulation::{End, Loss};
-use crate::sim::time::NodeId;
 use serde::Serialize;
+use sim::lines::Lines;
+use sim::simulation::{End, Loss};
+use sim::time::NodeId;
 use std::collections::BTreeMap;
 
 pub use super::questions::{AddedPart, QuestionLine};

@@ -37,9 +37,9 @@ fn in_order<S: Serializer, V: Serialize>(
 
 #[cfg(test)]
 mod tests {
-    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::seed_line::SeedLine;
+    use lesson::link::Link;
 
     #[test]
     fn an_added_guarantee_comes_last_in_a_seeds_line() {

@@ -1,7 +1,6 @@
 //! Text formats of a run: JSON, CSV, Mermaid, ShiViz and a plain transcript. SVG is in
 //! `view`. Also has the narrator that adds to every story, in these formats and on the page.
 
-use ::lesson::*;
 #[cfg(test)]
 use patternscope::patterns;
 

@@ -18,10 +18,10 @@
 //! ends. By default, Mermaid rejects a source of more than 50,000 characters: see [`size_warning`].
 
 use super::json::{end_word, loss_word};
-use crate::lesson::with_thousands_separators;
-use crate::link::Link;
-use crate::run::trace::{Ending, Message, MessageRole, PropertyStatus, RecordKind, Trace};
-use crate::sim::time::NodeId;
+use lesson::link::Link;
+use lesson::run::trace::{Ending, Message, MessageRole, PropertyStatus, RecordKind, Trace};
+use lesson::with_thousands_separators;
+use sim::time::NodeId;
 use std::fmt::Write;
 
 /// Keywords of Mermaid's sequence diagrams, which are case-insensitive.

@@ -2,7 +2,7 @@
 //! the shared narrator adds.
 
 use super::narrator;
-use crate::run::trace::{NarratedPart, Trace};
+use lesson::run::trace::{NarratedPart, Trace};
 use serde::Serialize;
 
 /// A part that the shared narrator adds to the story.

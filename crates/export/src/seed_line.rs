@@ -1,8 +1,8 @@
 //! The line of JSON that `--seeds` prints for each seed.
 
 use super::json::{metrics, standing_word};
-use crate::run::digest::digest;
-use crate::run::trace::{Trace, Verdict};
+use lesson::run::digest::digest;
+use lesson::run::trace::{Trace, Verdict};
 use serde::Serialize;
 use std::collections::BTreeMap;
 

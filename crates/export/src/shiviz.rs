@@ -21,8 +21,8 @@
 
 use super::host_clocks::{HostClocks, event_hosts, host_names, single_line};
 use super::json::loss_word;
-use crate::run::trace::{Ending, Record, RecordKind, Trace};
-use crate::sim::time::NodeId;
+use lesson::run::trace::{Ending, Record, RecordKind, Trace};
+use sim::time::NodeId;
 use std::fmt::Write;
 
 /// The regular expression that parses the log. It is ShiViz's default.

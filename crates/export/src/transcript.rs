@@ -3,10 +3,10 @@
 
 use super::json::{end_word, standing_word};
 use super::narrator;
-use crate::lesson::metric::Costs;
-use crate::link::Link;
-use crate::run::digest::digest;
-use crate::run::trace::{PropertyStatus, Trace};
+use lesson::link::Link;
+use lesson::metric::Costs;
+use lesson::run::digest::digest;
+use lesson::run::trace::{PropertyStatus, Trace};
 use std::fmt::Write;
 
 /// Returns a readable transcript of the run. The golden files use this format.

@@ -1,15 +1,15 @@
 //! A failing run that the search found.
 
 use super::scenario::Scenario;
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::Act;
-use crate::live::MODE;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
-use crate::run::trial::Breach;
-use crate::sim::time::Time;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::link::intervention::Act;
+use lesson::live::MODE;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use lesson::run::trial::Breach;
 use serde::{Deserialize, Serialize};
+use sim::time::Time;
 
 /// The start of the `note=` that marks a link as a finding. The guarantee's name follows.
 pub const FOUND: &str = "breaks.";

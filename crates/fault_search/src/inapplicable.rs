@@ -2,9 +2,9 @@
 //! concept. Without replication, for example, there are no terms with one leader each.
 
 use crate::EVENTS;
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::run::trace::{PropertyStatus, Verdict};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Verdict};
 
 /// Returns the name of each such guarantee, with the reason. A reason counts if it leaves an
 /// invariant unjudged before the first event, and still applies after the whole story.

@@ -8,14 +8,13 @@ use super::EVENTS;
 use super::scenario::Scenario;
 use super::targets::{Target, Targets};
 use super::work::Work;
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::Act;
-use crate::link::intervention::OptionalCommand;
-use crate::run::trace::PropertyStatus;
-use crate::run::trial::{Breach, Observation, Trial};
-use crate::sim::fault::MessageFault;
-use crate::sim::time::Time;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::link::intervention::{Act, OptionalCommand};
+use lesson::run::trace::PropertyStatus;
+use lesson::run::trial::{Breach, Observation, Trial};
+use sim::fault::MessageFault;
+use sim::time::Time;
 use std::cell::Cell;
 
 /// The other paces at which an excused run is replayed, in percent of its own times.

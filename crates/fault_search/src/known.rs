@@ -5,13 +5,13 @@
 
 use super::finding::FOUND;
 use super::targets::{all_guarantees, rules_off};
-use crate::lesson::algorithm::Rule;
-use crate::lesson::{AnyLesson, Shows};
-use crate::link::Link;
-use crate::link::intervention::split_time;
-use crate::run::trace::PropertyStatus;
-use crate::sim::sorted::sort_by_key;
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::link::intervention::split_time;
+use lesson::run::trace::PropertyStatus;
+use lesson::{AnyLesson, Shows};
 use serde::{Deserialize, Serialize};
+use sim::sorted::sort_by_key;
 
 /// A prepared run that breaks a guarantee. It may have other settings than the search.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]

@@ -6,8 +6,6 @@
 //! depends only on the link and on the runs before it, and `work.rs` limits the search without a
 //! clock. The result is therefore the same however the work is divided.
 
-use ::lesson::{lesson, link, live, run, sim};
-
 mod finding;
 mod inapplicable;
 mod judge;
@@ -28,18 +26,18 @@ pub use scenario::Scenario;
 pub use shortening::Shortening;
 pub use targets::{given_up, keeps_every_rule, link_to_search, promised_by, rules_off};
 
-use crate::lesson::algorithm::Rule;
-use crate::lesson::{AnyLesson, with_thousands_separators};
-use crate::link::Link;
-use crate::link::intervention::OptionalCommand;
-use crate::live::{MODE, is_live};
-use crate::run::trace::Verdict;
-use crate::run::trial::{Observation, Trial};
-use crate::sim::sorted::sort_by_key;
 use inapplicable::inapplicable;
 use judge::{Judge, Rank};
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::link::intervention::OptionalCommand;
+use lesson::live::{MODE, is_live};
+use lesson::run::trace::Verdict;
+use lesson::run::trial::{Observation, Trial};
+use lesson::{AnyLesson, with_thousands_separators};
 use serde::{Deserialize, Serialize};
 use shrink::Shrinker;
+use sim::sorted::sort_by_key;
 use targets::{rules_to_expose, used_option};
 use work::WORK_PER_RUN;
 

@@ -10,14 +10,14 @@ use super::requests::Requests;
 use super::scales::Scales;
 use super::scenario::Scenario;
 use super::targets::used_option;
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::{Act, CommandSpec, OptionalCommand};
-use crate::live::Dice;
-use crate::run::trace::Actor;
-use crate::run::trial::{Observation, Sent, Trial};
-use crate::sim::fault::{MessageFault, MessageName};
-use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::link::intervention::{Act, CommandSpec, OptionalCommand};
+use lesson::live::Dice;
+use lesson::run::trace::Actor;
+use lesson::run::trial::{Observation, Sent, Trial};
+use sim::fault::{MessageFault, MessageName};
+use sim::time::{NodeId, Span, TRUE_RATE_PPM, Time};
 
 /// The nemesis's number among the generators that share the link's seed.
 const GENERATOR: u64 = 2;
@@ -183,7 +183,7 @@ impl<'r> Run<'r> {
     }
 
     fn into_scenario(mut self, base: &Link) -> Scenario {
-        crate::sim::sorted::sort_by_key(&mut self.acts, |(time, _)| *time);
+        sim::sorted::sort_by_key(&mut self.acts, |(time, _)| *time);
         Scenario { base: base.clone(), cast: self.nemesis.cast.clone(), acts: self.acts }
     }
 
@@ -237,7 +237,7 @@ impl<'r> Run<'r> {
             self.request(time);
         }
         let mut times: Vec<u64> = (0..self.dice.between(0, 3)).map(|_| self.moment()).collect();
-        crate::sim::sorted::sort_by_key(&mut times, |time| *time);
+        sim::sorted::sort_by_key(&mut times, |time| *time);
         for time in times {
             let node = self.any_node();
             self.outage(time, node);

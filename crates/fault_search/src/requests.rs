@@ -1,9 +1,9 @@
 //! Draws requests from the declarations of a pattern's commands.
 
-use crate::link::intervention::{Act, Arg, ArgKind, CommandSpec};
-use crate::live::Dice;
-use crate::run::trace::Actor;
-use crate::sim::time::NodeId;
+use lesson::link::intervention::{Act, Arg, ArgKind, CommandSpec};
+use lesson::live::Dice;
+use lesson::run::trace::Actor;
+use sim::time::NodeId;
 
 /// The requests of one run. Each run uses only some of the commands (swarm testing), so that rare
 /// combinations become frequent in some runs.

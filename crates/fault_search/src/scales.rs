@@ -2,10 +2,10 @@
 //! of its timers. Faults are drawn around these scales, so that they end just before or just after
 //! a timeout, a term or a lease.
 
-use crate::link::Link;
-use crate::live::Dice;
-use crate::run::trial::{Observation, Trial};
-use crate::sim::sorted::sort_by_key;
+use lesson::link::Link;
+use lesson::live::Dice;
+use lesson::run::trial::{Observation, Trial};
+use sim::sorted::sort_by_key;
 
 /// Number of the story's steps that are measured.
 const STEPS: usize = 600;

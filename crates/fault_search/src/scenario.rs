@@ -1,16 +1,16 @@
 //! [`Scenario`], a run whose interventions are typed values. It is read from a link once, and
 //! written as a link once.
 
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::{Act, Target};
-use crate::live::FaultName;
-use crate::run::limits::ACTS_MAX;
-use crate::run::trace::Actor;
-use crate::run::trial::Trial;
-use crate::sim::fault::{MessageFault, MessageName};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{NodeId, Time};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::link::intervention::{Act, Target};
+use lesson::live::FaultName;
+use lesson::run::limits::ACTS_MAX;
+use lesson::run::trace::Actor;
+use lesson::run::trial::Trial;
+use sim::fault::{MessageFault, MessageName};
+use sim::sorted::sort_by_key;
+use sim::time::{NodeId, Time};
 
 /// The settings and interventions of a run.
 #[derive(Clone, Debug)]

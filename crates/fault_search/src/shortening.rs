@@ -4,8 +4,8 @@ use super::finding::live_at;
 use super::judge::{Failure, Judge, Rank};
 use super::scenario::Scenario;
 use super::shrink::Shrinker;
-use crate::lesson::AnyLesson;
-use crate::run::trial::{Breach, Trial};
+use lesson::AnyLesson;
+use lesson::run::trial::{Breach, Trial};
 
 /// A failing run that is shortened one attempt at a time.
 pub struct Shortening<'l> {

@@ -5,11 +5,11 @@
 use super::judge::{Failure, Judge};
 use super::requests::{with_earlier_verb, with_usual_number};
 use super::scenario::Scenario;
-use crate::lesson::AnyLesson;
-use crate::link::intervention::{Act, CommandSpec};
-use crate::run::trial::Trial;
-use crate::sim::fault::{MessageFault, MessageName};
-use crate::sim::time::Time;
+use lesson::AnyLesson;
+use lesson::link::intervention::{Act, CommandSpec};
+use lesson::run::trial::Trial;
+use sim::fault::{MessageFault, MessageName};
+use sim::time::Time;
 
 /// Pairs are removed only from runs with at most this many interventions.
 const PAIRS_UP_TO: usize = 16;

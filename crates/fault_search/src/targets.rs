@@ -4,11 +4,11 @@
 //! those, so they are tested only on request. Using a command that the search draws only on request
 //! counts as asking for the guarantee about that command.
 
-use crate::lesson::algorithm::Rule;
-use crate::lesson::{AnyLesson, Group};
-use crate::link::Link;
-use crate::link::intervention::OptionalCommand;
-use crate::run::trace::Verdict;
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::link::intervention::OptionalCommand;
+use lesson::run::trace::Verdict;
+use lesson::{AnyLesson, Group};
 use std::cell::Cell;
 
 /// Returns the guarantees of a run with the settings of `link`, before its first event.
@@ -123,7 +123,7 @@ impl Targets {
         let mut verdicts = guarantees(lesson, base);
         // Only free play shows a violation as it happens, and it has no end.
         let statements = lesson.statements();
-        crate::sim::sorted::sort_by_key(&mut verdicts, |verdict| {
+        sim::sorted::sort_by_key(&mut verdicts, |verdict| {
             (verdict.when == "finally", statements.rank(verdict.name))
         });
         let target = |verdict: &Verdict| {

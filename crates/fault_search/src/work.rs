@@ -4,9 +4,9 @@
 //! The weights are fitted to the CPU time of all patterns, with each setting at the ends of its
 //! range.
 
-use crate::lesson::{AnyLesson, Param, Value};
-use crate::link::Link;
-use crate::run::trial::{RunSize, Trial};
+use lesson::link::Link;
+use lesson::run::trial::{RunSize, Trial};
+use lesson::{AnyLesson, Param, Value};
 use std::cell::Cell;
 
 /// The work that a search allows for each of its runs: about 1.5 ms of a native release build.

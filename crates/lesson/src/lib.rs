@@ -1,6 +1,9 @@
 //! Everything that a pattern builds on: links, the `Lesson` trait, scenes, the recorder and model
-//! checks. The crate `patternscope` re-exports the public modules, and only those paths are stable.
+//! checks. The items of the module [`lesson`], such as [`Lesson`], are at the root too.
 
+#[doc(inline)]
+pub use self::lesson::*;
+// The exported macros reach `sim` by this path, and so do patterns that do not depend on it.
 pub use sim;
 
 pub mod check;

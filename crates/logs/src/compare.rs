@@ -2,11 +2,11 @@
 //! other execution has no counterpart with the same host and text.
 
 use super::Execution;
-use crate::lesson::inspect::Tone;
-use crate::run::Trace;
-use crate::run::imported::ImportedRun;
-use crate::run::trace::Announcement;
-use crate::sim::sorted::sort_by;
+use lesson::inspect::Tone;
+use lesson::run::Trace;
+use lesson::run::imported::ImportedRun;
+use lesson::run::trace::Announcement;
+use sim::sorted::sort_by;
 use std::cmp::Ordering;
 use std::rc::Rc;
 

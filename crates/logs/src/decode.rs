@@ -4,7 +4,7 @@
 
 use super::notes::Notes;
 use super::time_slices::{checkpoint, yield_now};
-use crate::encoding;
+use lesson::encoding;
 
 /// The leading bytes (magic numbers) of file types that cannot be read, each with the text that
 /// completes the error message "The file is …".

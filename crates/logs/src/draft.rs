@@ -7,7 +7,7 @@
 use super::edge::Edge;
 use super::entry::Entry;
 use super::notes::Notes;
-use crate::sim::sorted::sort_by;
+use sim::sorted::sort_by;
 
 /// An execution as a format's parser produces it, with its entries not yet ordered.
 #[derive(Debug, Default)]

@@ -7,7 +7,7 @@ use super::columns::{Meaning, unit_of};
 use super::decode::without_colors;
 use super::notes::Notes;
 use super::words::{is_in, prefix};
-use crate::lesson::with_thousands_separators;
+use lesson::with_thousands_separators;
 
 /// Maximum length of an event's text or field, in bytes. Longer values are cut, because they would
 /// slow the page down.

@@ -14,12 +14,12 @@ use super::times::skew::{is_newest_first, report_skew, sort_lanes};
 use super::trace_builder::TraceBuilder;
 use super::truncate::{LeftOut, truncate};
 use super::{clocks, instances, message_pairs, message_rows, order, request_ids};
-use crate::lesson::with_thousands_separators;
-use crate::run::Trace;
-use crate::run::imported::ImportedRun;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::parse_us;
+use lesson::run::Trace;
+use lesson::run::imported::ImportedRun;
+use lesson::with_thousands_separators;
 use serde::{Deserialize, Serialize};
+use sim::sorted::sort_by_key;
+use sim::time::parse_us;
 use std::fmt;
 use std::rc::Rc;
 

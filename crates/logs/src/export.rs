@@ -6,11 +6,11 @@
 //! vector clocks are recomputed, because other tools require clocks that count from 1.
 
 use super::{EventDetails, Execution, FIELDS_MAX};
-use crate::link::Link;
-use crate::run::trace::{Ending, Trace};
 use ::export::csv::{self, BOM};
 use ::export::host_clocks::{HostClocks, event_hosts, host_names, single_line};
 use ::export::json::Document;
+use lesson::link::Link;
+use lesson::run::trace::{Ending, Trace};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt::Write;

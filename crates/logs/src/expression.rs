@@ -19,7 +19,7 @@ use super::time_slices::{block_on, checkpoint};
 use super::times::split_leading;
 use super::words::is_level;
 use super::{FIELDS_MAX, Log, execution};
-use crate::lesson::with_thousands_separators;
+use lesson::with_thousands_separators;
 use serde::{Deserialize, Serialize};
 
 /// The separator between executions in ShiViz's examples.

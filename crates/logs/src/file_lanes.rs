@@ -2,7 +2,7 @@
 //! files allow, so that it matches a host that another file mentions.
 
 use super::words::is_in;
-use crate::sim::sorted::sort_by;
+use sim::sorted::sort_by;
 
 /// Returns a lane name for each path: the file's name without folder and extension. If that does
 /// not tell the files apart, the name is the part of the path in which they differ, such as `n1`

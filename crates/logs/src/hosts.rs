@@ -5,8 +5,8 @@
 use super::HOSTS_MAX;
 use super::entry::{Entry, excerpt};
 use super::notes::Notes;
-use crate::lesson::with_thousands_separators;
-use crate::sim::sorted::{sort_by, sort_by_key};
+use lesson::with_thousands_separators;
+use sim::sorted::{sort_by, sort_by_key};
 
 /// The hosts of a log, numbered in order of first appearance.
 pub(super) struct Hosts {

@@ -6,7 +6,7 @@ use super::entry::{Entry, excerpt};
 use super::file_lanes::lane_names;
 use super::notes::Notes;
 use super::words::{is_in, prefix};
-use crate::sim::sorted::sort_by;
+use sim::sorted::sort_by;
 
 /// The attributes that tell the instances of a service apart, with the more readable ones first.
 pub(super) const ATTRIBUTES: [&str; 7] = [

@@ -15,9 +15,8 @@
 //! log could mislead the user with a wrong message arrow or a wrong event order. So every step
 //! reports what it guesses, drops or truncates, as a [`Note`].
 
-use ::lesson::*;
 #[cfg(test)]
-use {patternscope::view, test_catalog as patterns};
+use test_catalog as patterns;
 
 mod clocks;
 mod columns;

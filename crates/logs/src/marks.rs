@@ -6,8 +6,8 @@ use super::Execution;
 use super::columns::leaf;
 use super::entry::is_blank;
 use super::words::{is_in, words};
-use crate::lesson::inspect::Tone;
-use crate::run::trace::{Announcement, Record};
+use lesson::inspect::Tone;
+use lesson::run::trace::{Announcement, Record};
 
 const ERROR_LEVELS: &str =
     "e f err error eror fatal crit critical alert emerg emergency panic dpanic severe";

@@ -9,7 +9,7 @@ use super::direction::{Role, is_planned, role, role_of_word};
 use super::entry::{Entry, is_default_number};
 use super::hosts::Hosts;
 use super::words::{is_in, prefix, words};
-use crate::sim::sorted::{SortedMap, sort_by};
+use sim::sorted::{SortedMap, sort_by};
 use std::borrow::Cow;
 
 /// Words that do not tell one kind of message from another.

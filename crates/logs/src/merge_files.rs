@@ -48,7 +48,7 @@ impl Merger {
                 };
                 let mut key: Vec<_> = named.filter(|(_, meaning)| is_key(meaning)).collect();
                 key.extend(table.host.map(|at| (table.names[at].clone(), Meaning::Host)));
-                crate::sim::sorted::sort_by(&mut key, |a, b| a.0.cmp(&b.0));
+                sim::sorted::sort_by(&mut key, |a, b| a.0.cmp(&b.0));
                 table.rows.iter_mut().for_each(|row| row.line += offset);
                 match self.tables.iter_mut().find(|(other, _)| *other == key) {
                     Some((_, first)) => first.append(table, &mut self.notes).await,

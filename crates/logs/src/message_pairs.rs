@@ -15,7 +15,7 @@ use super::message_rows::TO_ITSELF;
 use super::notes::{Notes, count_of};
 use super::time_slices::{checkpoint, yield_now};
 use super::truncate::LeftOut;
-use crate::sim::sorted::{sort_by, sort_by_key};
+use sim::sorted::{sort_by, sort_by_key};
 
 /// Maximum number of sends that a receipt is compared with. If more sends share its ID or content,
 /// the messages are paired in chronological order.

@@ -9,7 +9,7 @@ use super::entry::{Entry, excerpt};
 use super::limits::RECORDS_MAX;
 use super::time_slices::checkpoint;
 use super::words::{is_in, prefix, words};
-use crate::sim::sorted::SortedSet;
+use sim::sorted::SortedSet;
 
 /// The prefix that `add_message` puts before the text of a send event.
 const SENDS: &str = "sends ";

@@ -3,7 +3,7 @@
 //! are listed. The text of most notes is in the file that finds the problem.
 
 use super::Execution;
-use crate::lesson::with_thousands_separators;
+use lesson::with_thousands_separators;
 use std::rc::Rc;
 
 /// Maximum number of contradictions to list. The rest are only counted.

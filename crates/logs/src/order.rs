@@ -9,7 +9,7 @@ use super::edge::Edge;
 use super::entry::Entry;
 use super::notes::Notes;
 use super::time_slices::yield_now;
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 

@@ -5,7 +5,7 @@ use super::edge::{Edge, EdgeKind};
 use super::entry::Entry;
 use super::hosts::Hosts;
 use super::notes::{Notes, count_of};
-use crate::sim::sorted::sort_by;
+use sim::sorted::sort_by;
 
 /// Follows each request ID from host to host. Sorts the events of a request by `times`, and returns
 /// an arrow between each two consecutive events that are at different hosts.

@@ -11,8 +11,8 @@ use super::limits::{FIELDS_MAX, RECORDS_MAX};
 use super::message_rows::add_message;
 use super::notes::{Files, Notes};
 use super::time_slices::checkpoint;
-use crate::lesson::with_thousands_separators;
-use crate::sim::sorted::{SortedMap, sort_by};
+use lesson::with_thousands_separators;
+use sim::sorted::{SortedMap, sort_by};
 
 /// Maximum length of a column name, in bytes.
 const NAME_MAX: usize = 200;

@@ -1,7 +1,7 @@
 //! Lets the page read a large log in short time slices. Long loops call `checkpoint`, which
 //! regularly pauses the work and returns control to the caller.
 
-pub(super) use crate::run::yield_now;
+pub(super) use lesson::run::yield_now;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 

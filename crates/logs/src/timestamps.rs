@@ -5,9 +5,9 @@
 //! logged.
 
 use crate::CLOCKS_MAX;
-use crate::run::Trace;
-use crate::run::imported::ImportedRun;
-use crate::sim::time::NodeId;
+use lesson::run::Trace;
+use lesson::run::imported::ImportedRun;
+use sim::time::NodeId;
 
 /// Maximum number of events of a log whose diagram gets computed clocks. The work is quadratic.
 const EVENTS_MAX: u32 = 500;

@@ -11,12 +11,12 @@ use super::hosts::Hosts;
 use super::marks::{Mark, is_error};
 use super::notes::{FILE, Files};
 use super::time_slices::{checkpoint, yield_now};
-use crate::run::imported::ImportedRun;
-use crate::run::trace::{Actor, Ending, Message, MessageRole, Record, RecordKind};
-use crate::sim::fault::MessageName;
-use crate::sim::lines::Lines;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{NodeId, Time};
+use lesson::run::imported::ImportedRun;
+use lesson::run::trace::{Actor, Ending, Message, MessageRole, Record, RecordKind};
+use sim::fault::MessageName;
+use sim::lines::Lines;
+use sim::sorted::sort_by_key;
+use sim::time::{NodeId, Time};
 
 pub(super) struct TraceBuilder<'e> {
     pub(super) entries: &'e [Entry],
@@ -119,7 +119,7 @@ impl TraceBuilder<'_> {
         EventDetails { line, when: entry.when.clone(), fields }
     }
 
-    fn clock(&self, at: u32) -> Option<crate::sim::VectorClock> {
+    fn clock(&self, at: u32) -> Option<sim::VectorClock> {
         let is_small = self.hosts.count <= CLOCKS_MAX;
         self.entries[at as usize].clock.as_ref().filter(|_| is_small)?;
         let clock = &self.order.clocks[at as usize];

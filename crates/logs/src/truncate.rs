@@ -12,8 +12,8 @@ use super::notes::{Files, Notes, count_of};
 use super::time_slices::{checkpoint, yield_now};
 use super::times::missing::{fill_gaps, read_times};
 use super::times::skew::is_newest_first;
-use crate::lesson::with_thousands_separators;
-use crate::sim::sorted::sort_by;
+use lesson::with_thousands_separators;
+use sim::sorted::sort_by;
 
 /// The events that are not shown.
 #[derive(Default)]

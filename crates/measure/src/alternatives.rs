@@ -1,9 +1,9 @@
 //! Measures the actual cost of each alternative query plan in the **Plan** panel. It repeats the
 //! current run once per plan, with the same seed.
 
-use crate::lesson::{Alternative, AnyLesson, format_number};
-use crate::link::Link;
-use crate::run::Trace;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::{Alternative, AnyLesson, format_number};
 
 /// Returns the link that repeats the run of `link` with the settings of `plan`.
 pub fn experiment(link: &Link, plan: &Alternative) -> Link {

@@ -10,7 +10,6 @@
 //! A measurement starts from a link. It lists its pending runs and takes their results in any
 //! order, so the caller decides where they run. [`time_left`] estimates how long that will take.
 
-use ::lesson::{kit, lesson, link, run, sim};
 #[cfg(test)]
 use test_catalog as patterns;
 

@@ -1,8 +1,8 @@
 //! Builds a node's card for the inspector from its rows.
 
-use crate::kit::cards::with_status;
-use crate::lesson::{Card, Row};
-use crate::sim::Status;
+use lesson::kit::cards::with_status;
+use lesson::{Card, Row};
+use sim::Status;
 
 /// Maximum number of entries that a row spells out.
 pub const LISTED_MAX: usize = 6;

@@ -1,9 +1,9 @@
 //! The `describe!` macro, which declares each note or message in one line, and the two kinds of
 //! description.
 
-use crate::draw::CapsuleContent;
-use crate::lesson::{MessageRole, Milestone, Tone};
-use crate::sim::OpId;
+use lesson::draw::CapsuleContent;
+use lesson::{MessageRole, Milestone, Tone};
+use sim::OpId;
 use std::fmt::Display;
 
 /// The nominal size of a message without its payload.

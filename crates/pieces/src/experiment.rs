@@ -1,6 +1,6 @@
 //! Declares a pattern's list of experiments.
 
-use crate::lesson::Experiment;
+use lesson::Experiment;
 
 /// Creates [`Experiments`] in a constant, from a list of [`Experiment`]s.
 #[macro_export]

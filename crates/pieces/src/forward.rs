@@ -1,6 +1,6 @@
 //! The `forward!` macro, which connects a pattern's declarations to the methods of its traits.
 
-/// Writes several methods of [`Lesson`](crate::lesson::Lesson) from one declaration, inside its
+/// Writes several methods of [`Lesson`](lesson::Lesson) from one declaration, inside its
 /// `impl`. The other methods are written by hand beside it.
 ///
 /// ```text

@@ -1,8 +1,8 @@
 //! Declares a guarantee with its wording, its check and its excuses, and a rule that protects one.
 
-use crate::lesson::statement::{Statement, statement};
-use crate::lesson::{Phrase, Rule, phrase};
-use crate::sim::{Property, Protocol, World};
+use lesson::statement::{Statement, statement};
+use lesson::{Phrase, Rule, phrase};
+use sim::{Property, Protocol, World};
 
 /// Creates [`Guarantees`] in a constant. If a run breaks several, the first one is reported, unless
 /// they are [ranked](Guarantee::ranked).
@@ -54,7 +54,7 @@ impl<P: Protocol> Guarantee<P> {
         }
     }
 
-    /// Sets the [statements](crate::lesson::statement::statement) that a run has broken the
+    /// Sets the [statements](lesson::statement::statement) that a run has broken the
     /// guarantee, and that it has not.
     pub const fn reported(self, broken: &'static str, kept: &'static str) -> Guarantee<P> {
         Guarantee { statement: Some(statement(self.phrase.id, broken, kept)), ..self }

@@ -10,8 +10,6 @@
 //! | Tell the outcomes of free play | [`free_play`] |
 //! | Demonstrate a setting's gain and price | [`trade_offs`] |
 
-use ::lesson::*;
-
 pub mod cards;
 #[doc(hidden)]
 pub mod causes;
@@ -25,10 +23,10 @@ pub mod scene;
 mod tables;
 pub mod trade_offs;
 
-pub use ::lesson::lesson::Experiment;
 pub use describe::{MessageKind, NoteKind, answer, fact, question, request};
 pub use experiment::Experiments;
 pub use guarantee::{Guarantee, Guarantees, rule};
+pub use lesson::Experiment;
 #[doc(hidden)]
 pub use mishap::mishap;
 pub use tables::{ModelChecks, Tables};

@@ -1,8 +1,8 @@
 //! Says what the network does to a message, such as a loss, a delay or a duplicate. The pattern
 //! names the message and its nodes.
 
-use crate::lesson::Moment;
-use crate::sim::{DeliveryStatus, Envelope, Loss, MessageFault, Outcome, Protocol};
+use lesson::Moment;
+use sim::{DeliveryStatus, Envelope, Loss, MessageFault, Outcome, Protocol};
 
 /// Returns the message that this step loses or disturbs, with a predicate such as "is duplicated".
 /// A fault for a message that has yet to be sent has none.

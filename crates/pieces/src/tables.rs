@@ -1,10 +1,10 @@
 //! Gathers a pattern's declarations into the tables that `Lesson` returns. Also declares the list
 //! of model checks.
 
-use crate::lesson::statement::{Quantity, Statements};
-use crate::lesson::{AlternateAnswer, Check, Phrase, Phrases};
-use crate::sim::Protocol;
 use crate::{Experiments, Guarantees};
+use lesson::statement::{Quantity, Statements};
+use lesson::{AlternateAnswer, Check, Phrase, Phrases};
+use sim::Protocol;
 
 /// Creates [`ModelChecks`] in a constant, from pairs of a stable id and a [`Check`].
 #[macro_export]
@@ -83,7 +83,7 @@ impl Tables {
         self
     }
 
-    /// Adds the wording of the [parts](crate::lesson::Lesson::beats) of an adaptive story.
+    /// Adds the wording of the [parts](lesson::Lesson::beats) of an adaptive story.
     pub const fn parts(mut self, parts: &'static [Phrase]) -> Tables {
         self.phrases.parts = parts;
         self

@@ -1,9 +1,9 @@
 //! Stock effects and columns for a pattern's trade-offs. They compare a metric, and take their
 //! sentences from its quantity.
 
-use crate::kit::trade_offs::{Column, Effect, Figure, Outcome, Played, Source, Tell, Unit};
-use crate::kit::words::capitalize;
-use crate::lesson::{Lesson, statement};
+use lesson::kit::trade_offs::{Column, Effect, Figure, Outcome, Played, Source, Tell, Unit};
+use lesson::kit::words::capitalize;
+use lesson::{Lesson, statement};
 use std::marker::PhantomData;
 
 /// A run that shows the effects of a setting of the pattern `L`.

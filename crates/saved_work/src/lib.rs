@@ -5,7 +5,5 @@
 //! along with drafts and answers, for practice or for one student. The caller supplies the
 //! [storage](ownership::Storage) and the reader's position.
 
-use ::lesson::{link, live, sim};
-
 pub mod ownership;
 pub mod progress;

@@ -25,35 +25,26 @@ mod tests;
 #[doc(hidden)]
 pub mod trade_offs;
 
-use ::lesson::*;
 #[cfg(test)]
 use test_catalog as patterns;
 
-use crate::lesson::storyboard::Storyboard;
-use crate::lesson::{About, AnyLesson, CommandSpec, Experiment, Params, Study, Values};
-use crate::link::{Complaint, Link};
-use crate::run::Trace;
-use crate::run::cut::Cut;
-use crate::run::digest::{self, DigestMatch};
-use crate::sim::sorted::SortedMap;
 use course::exercise::Exercise;
+use lesson::link::{Complaint, Link};
+use lesson::run::Trace;
+use lesson::run::cut::Cut;
+use lesson::run::digest::{self, DigestMatch};
+use lesson::storyboard::Storyboard;
+use lesson::{About, AnyLesson, CommandSpec, Experiment, Params, Study, Values};
+use sim::sorted::SortedMap;
 use std::rc::Rc;
 use story::place::StoryPlace;
 use teaching::exercise::progress::Authorship;
 use teaching::notes::Note;
 use view::Target;
 
-pub use crate::sim::simulation::{End, Loss};
-pub use crate::sim::time::{LocalTime, NodeId, Span, Time, parse_us};
-pub use crate::sim::world::Status;
-
 pub use self::measure::{found_run, jobs};
-pub use ::measure::{alternatives, survey, time_left, variants};
 pub use inspection::{blame, columns, verdict};
 pub use opening::{page_names, target_text};
-#[doc(hidden)]
-pub use saved_work::ownership;
-pub use saved_work::progress;
 pub use settings::change;
 pub use story::{predictions, tour};
 #[doc(hidden)]
@@ -62,7 +53,6 @@ pub use teaching::{draft, notes};
 #[doc(hidden)]
 pub use {settings::rehearsal, settings::showing, teaching::code_grading};
 
-pub use ::what_if::first_difference;
 #[doc(hidden)]
 pub use acting::announcements::Announcements;
 #[doc(hidden)]

@@ -1,6 +1,6 @@
 //! A test helper that reads the counterexample of a model check.
 
-use crate::sim::{Event, Explored, Move, NodeId, Protocol};
+use sim::{Event, Explored, Move, NodeId, Protocol};
 
 /// Returns the moves of the counterexample without any prose: node codes, followed by a command, a
 /// timer or a message's label.

@@ -4,13 +4,13 @@
 //!
 //! These rules are for the parts of a story. Other runs may be too crowded to follow them.
 
-use crate::draw::cross::cross_bounds;
-use crate::draw::{
+use lesson::draw::cross::cross_bounds;
+use lesson::draw::{
     Capsule, Color, Form, Geometry, Item, Point, Progress, Rect, Scene, Shape, Subject, Text,
 };
-use crate::run::Trace;
-use crate::run::trace::{Ending, StretchKind};
-use crate::sim::NodeId;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, StretchKind};
+use sim::NodeId;
 use view::stage::obstacles::{crosses, distance};
 
 /// Minimum distance between a text and the left and right sides of its border. Above and below,

@@ -4,13 +4,13 @@
 //! scene), `set NAME VALUE` or `wait SECONDS` (on the screen). The browser tests play the same
 //! scripts.
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::{AnyLesson, setting_change};
-use crate::link::Link;
-use crate::live::{Act, Button, Click, LiveRun, Outcome, Style};
-use crate::run::Trace;
-use crate::sim::Time;
 use crate::support::violated_guarantee;
+use lesson::draw::{Item, Room, Scene};
+use lesson::link::Link;
+use lesson::live::{Act, Button, Click, LiveRun, Outcome, Style};
+use lesson::run::Trace;
+use lesson::{AnyLesson, setting_change};
+use sim::Time;
 
 /// A live run and the time on its screen.
 pub struct Game {

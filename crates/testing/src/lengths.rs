@@ -1,7 +1,7 @@
 //! Checks a pattern's texts against the maximum length for their kind.
 
-use crate::lesson::{Lesson, Phrase};
-use crate::run::trace::Trace;
+use lesson::run::trace::Trace;
+use lesson::{Lesson, Phrase};
 
 /// Collects the texts that are too long, so that a test reports all at once.
 #[derive(Default)]

@@ -1,7 +1,5 @@
 //! Test helpers for all patterns. They run a link or an experiment, and inspect the result.
 
-use ::lesson::*;
-
 pub mod checker;
 pub mod clutter;
 pub mod free_play;
@@ -17,13 +15,13 @@ pub mod sweeps;
 pub mod trade_offs;
 pub mod wording;
 
-use crate::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
-use crate::link::Link;
-use crate::link::params::Values;
-use crate::run::trace::{PropertyStatus, Trace, Verdict};
-use crate::run::watch;
-use crate::sim::fault::MessageName;
-use crate::sim::{NodeId, Time};
+use ::lesson::link::Link;
+use ::lesson::link::params::Values;
+use ::lesson::run::trace::{PropertyStatus, Trace, Verdict};
+use ::lesson::run::watch;
+use ::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
+use sim::fault::MessageName;
+use sim::{NodeId, Time};
 
 /// A pattern under test.
 pub trait Tested: Lesson {
@@ -45,7 +43,7 @@ macro_rules! use_library {
         pub(crate) use ::$library::guide::lesson;
 
         impl $crate::Tested for crate::guide::Pattern {
-            fn erased() -> &'static dyn crate::lesson::AnyLesson {
+            fn erased() -> &'static dyn ::lesson::AnyLesson {
                 lesson()
             }
         }
@@ -286,10 +284,12 @@ pub fn sentences_of<'t>(trace: &'t Trace, fact: &str) -> Vec<&'t str> {
 macro_rules! facade {
     ($pattern:ident) => {
         mod patternscope {
-            pub use ::lesson::{link, sim};
+            pub use ::lesson::link;
+            pub use sim;
 
             pub mod lesson {
-                pub use ::lesson::{lesson::*, link::Link};
+                pub use ::lesson::link::Link;
+                pub use ::lesson::*;
             }
 
             pub mod patterns {

@@ -1,9 +1,9 @@
 //! A test helper that finds a line of a pattern's pseudocode by the line's id. Tests therefore do
 //! not depend on the wording of the pseudocode.
 
-use crate::lesson::Lesson;
-use crate::lesson::algorithm::{Algorithm, Line, Row};
-use crate::link::params::{Params, Values};
+use lesson::Lesson;
+use lesson::algorithm::{Algorithm, Line, Row};
+use lesson::link::params::{Params, Values};
 
 /// The pseudocode of a pattern under the settings of one link.
 pub struct Listing {

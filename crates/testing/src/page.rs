@@ -1,8 +1,8 @@
 //! Sends actions as the page does. `Session::update` alone has neither the page's pace nor the
 //! links that keep a fault in its chapter.
 
-use crate::draw::Room;
 use course::catalog::Catalog;
+use lesson::draw::Room;
 use session::{Action, Session, Viewing};
 
 /// A wide window with only the scene open.

@@ -2,10 +2,10 @@
 //! line. Switching off any rule must violate a guarantee.
 
 use super::{Tested, link, promised, property_status, run, values};
-use crate::lesson::algorithm::Named;
-use crate::lesson::{CheckResult, Expected, Lesson, Rule};
-use crate::run::trace::{PropertyStatus, Trace};
-use crate::sim::Lines;
+use lesson::algorithm::Named;
+use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::{CheckResult, Expected, Lesson, Rule};
+use sim::Lines;
 
 /// Returns the lines that were executed anywhere in `trace`.
 fn executed_lines(trace: &Trace) -> Lines {

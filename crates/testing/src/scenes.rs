@@ -2,9 +2,9 @@
 //! picture agrees with its text.
 
 use super::{Tested, run};
-use crate::draw::{Room, Scene};
-use crate::lesson::Direction;
-use crate::lesson::storyboard::{Chapter, Part};
+use lesson::Direction;
+use lesson::draw::{Room, Scene};
+use lesson::storyboard::{Chapter, Part};
 use view::stage;
 
 /// Returns the id and the scene of every chapter part, in order. The scenes use the wide layout.

@@ -1,7 +1,7 @@
 //! Test helpers that run a declared sweep, and check that its results have the claimed shape.
 
-use crate::lesson::{AnyLesson, Plot, Sweep};
-use session::survey::Survey;
+use lesson::{AnyLesson, Plot, Sweep};
+use measure::survey::Survey;
 
 /// A sweep and its results, measured with the declared settings.
 pub struct Measured {

@@ -2,8 +2,8 @@
 //! neighboring values across each range, and every picture of **All values**.
 
 use lesson::draw::Room;
-use lesson::lesson::{AnyLesson, Kind, Param, Value, Values, setting_change};
 use lesson::link::Link;
+use lesson::{AnyLesson, Kind, Param, Value, Values, setting_change};
 use session::trade_offs::{
     Basis, Claim, Demonstration, Measurements, Pair, Role, Setting, Sheet, Source, TradeOffs,
 };
@@ -197,7 +197,7 @@ fn spread(param: &Param, values: &Values) -> Vec<String> {
         Value::Span(span) => all.push(span.0.cast_signed()),
         _ => {}
     }
-    lesson::sim::sorted::sort_by_key(&mut all, |amount| *amount);
+    sim::sorted::sort_by_key(&mut all, |amount| *amount);
     all.dedup();
     let off = param.can_be_off.then_some(Value::Off);
     all.into_iter().map(|amount| param.of(amount)).chain(off).map(|it| param.text(it)).collect()

@@ -2,8 +2,8 @@
 //! items and hovered items.
 
 use super::shapes::Target;
-use crate::lesson::Tone;
-use crate::run::trace::{MessageRole, RecordKind};
+use lesson::Tone;
+use lesson::run::trace::{MessageRole, RecordKind};
 
 /// Returns the CSS class of a message's role.
 pub fn look_class(role: MessageRole) -> &'static str {

@@ -2,7 +2,7 @@
 //! their SVG elements. Parts with the same [`Key`] are matched in order.
 
 use super::shapes::{Shape, Target, Track};
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 
 /// The source of a shape's element.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 //! message's label says when it was sent, and whether it arrived, is held or was lost, and why.
 
 use super::ring::log_strip;
-use crate::lesson::Card;
-use crate::lesson::inspect::has_groups;
-use crate::run::trace::{Ending, Message, StretchKind, Trace};
-use crate::sim::simulation::Loss;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::Status;
+use lesson::Card;
+use lesson::inspect::has_groups;
+use lesson::run::trace::{Ending, Message, StretchKind, Trace};
+use sim::simulation::Loss;
+use sim::time::{NodeId, Time};
+use sim::world::Status;
 
 pub use super::css_classes::{kind_class, look_class, mark_target, tone_class};
 pub use super::text_width::{Face, SMALL, fit, text_width};

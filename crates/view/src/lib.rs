@@ -10,7 +10,6 @@
 //!
 //! Nothing here depends on a pattern or on the browser. [`shapes`] lists the CSS classes in use.
 
-use ::lesson::*;
 #[cfg(test)]
 use test_catalog as patterns;
 

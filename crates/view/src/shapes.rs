@@ -185,11 +185,11 @@
 //! transparent stroke and `pointer-events: stroke`. `catch` needs a transparent fill and
 //! `pointer-events: all`.
 //!
-//! [`Tone`]: crate::lesson::Tone
-//! [`MessageRole`]: crate::lesson::MessageRole
+//! [`Tone`]: lesson::Tone
+//! [`MessageRole`]: lesson::MessageRole
 
-pub use crate::draw::{Anchor, Point};
-use crate::sim::time::{NodeId, Time};
+pub use lesson::draw::{Anchor, Point};
+use sim::time::{NodeId, Time};
 use std::borrow::Cow;
 
 /// A drawing in its own coordinates.
@@ -353,7 +353,7 @@ pub enum Target {
     Node(NodeId),
     /// An event, by its number.
     Event(u32),
-    /// A message: an index into [`Trace::letters`](crate::run::Trace::letters).
+    /// A message: an index into [`Trace::letters`](lesson::run::Trace::letters).
     Letter(u32),
 }
 

@@ -6,8 +6,8 @@
 
 use super::shapes::{Dial, Group, Point, Shape, Track};
 use super::svg::path::PathData;
-use crate::run::trace::{MessageRole, Trace};
-use crate::sim::time::NodeId;
+use lesson::run::trace::{MessageRole, Trace};
+use sim::time::NodeId;
 
 /// Draws a message's marker: a disc, a hollow diamond or a triangle.
 pub fn role_mark(role: MessageRole, r: f64) -> Shape {

@@ -11,14 +11,14 @@ use super::diagram::{
 };
 use super::ring::{TopologyOptions, topology};
 use super::shapes::{Group, Point, Scene, Shape, Target};
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::ArgKind;
-use crate::run::limits::EVENTS_MAX;
-use crate::run::trace::{Ending, Relation, Trace};
-use crate::sim::time::NodeId;
-use crate::sim::world::Status;
 use invariants::{assert_finite, check, class_of, groups, texts};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::link::intervention::ArgKind;
+use lesson::run::limits::EVENTS_MAX;
+use lesson::run::trace::{Ending, Relation, Trace};
+use sim::time::NodeId;
+use sim::world::Status;
 
 /// Returns the runs of [`runs_within`]. At the quick level, long ones are cut short.
 fn runs() -> Vec<(String, Trace)> {

@@ -15,7 +15,7 @@
 
 use super::shapes::{Class, Point, Scene, Shape};
 use super::svg::path::PathData;
-use crate::lesson::tree::{Operator, Progress, Tree};
+use lesson::tree::{Operator, Progress, Tree};
 
 /// The height of a row, in drawing units.
 pub const ROW: f64 = 24.0;
@@ -125,7 +125,7 @@ fn describe(tree: &Tree, it: &Operator) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::tree::Reading;
+    use lesson::tree::Reading;
 
     fn tree(depths: &[u16]) -> Tree {
         let operator = |depth: &u16| Operator { depth: *depth, ..Operator::default() };

@@ -11,8 +11,6 @@
 //! differs from the baseline's. Everything here follows from a link, and nothing from the reader's
 //! position in the run. `crates/session/src/story/what_if/mod.rs` lays out the card and reveals it.
 
-use ::lesson::{kit, lesson, link, live, run, sim};
-
 mod compare;
 mod edits;
 mod explain;

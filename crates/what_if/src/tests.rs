@@ -1,13 +1,13 @@
 //! Tests edits of quorum's chapter 2. `tests/runs/stories/what_if.rs` checks the cards of all
 //! patterns.
 
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::run::Trace;
 use crate::scripts::{Place, own_link};
-use crate::sim::time::Time;
 use crate::{Baselines, Edits, FaultTexts, NoChange, PartWriters, Requests};
 use crate::{first_difference, tell, timed_line};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::time::Time;
 use std::rc::Rc;
 
 const CHAPTER: Place = (1, None);

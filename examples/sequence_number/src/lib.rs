@@ -1,7 +1,5 @@
 //! Sequence numbers: a server numbers its updates, so that a screen can ignore a late one.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -13,17 +11,17 @@ mod story;
 mod tests;
 mod text;
 
-use crate::draw::{Item, Room, Scene};
-use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Ignores, Update};
+use lesson::draw::{Item, Room, Scene};
+use lesson::kit::trade_offs::TradeOffs;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, NarrationTable, Params, Run,
     Shot, Tone, Values,
 };
-use crate::sim::{Delay, Network, NodeId, Span, World};
-use engine::message::{Ignores, Update};
 use pieces::Tables;
 use settings::SequenceNumber;
+use sim::{Delay, Network, NodeId, Span, World};
 
 const TABLES: Tables =
     Tables::new(checks::guarantees::GUARANTEES).experiments(activities::experiments::EXPERIMENTS);

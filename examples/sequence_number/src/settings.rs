@@ -1,9 +1,9 @@
 //! The settings, with their labels, ranges and defaults.
 
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::algorithm::{off, rule_options};
-use crate::lesson::{Param, Params, Value, Values};
-use crate::sim::Lines;
+use lesson::algorithm::{off, rule_options};
+use lesson::{Param, Params, Value, Values};
+use sim::Lines;
 
 /// The pattern with its settings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

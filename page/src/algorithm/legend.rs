@@ -1,7 +1,7 @@
 //! The legend of the listing's marks. A screen reader skips it, because each line says its state.
 
 use crate::widgets::icon::icon;
-use patternscope::session::Session;
+use session::Session;
 use yew::prelude::*;
 
 pub(super) fn legend(session: &Session) -> Html {

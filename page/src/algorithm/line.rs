@@ -7,8 +7,8 @@
 use super::optional_rules::{is_hidden, is_optional};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::lesson::algorithm::{Highlights, Line, Row, Token};
-use patternscope::session::{Action, Session};
+use lesson::algorithm::{Highlights, Line, Row, Token};
+use session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -10,12 +10,13 @@ use crate::widgets::cells::tone;
 use crate::widgets::icon::icon;
 use crate::widgets::svg::picture;
 use crate::workers::{self, Job};
-use patternscope::lesson::SortedMap;
-use patternscope::lesson::tree::{Alternative, Detail, Operator, Reading, Table, Tree};
-use patternscope::link::Link;
-use patternscope::session::jobs::{Report, Request};
-use patternscope::session::{Action, Session, alternatives};
-use patternscope::view::{Target, tree};
+use lesson::SortedMap;
+use lesson::link::Link;
+use lesson::tree::{Alternative, Detail, Operator, Reading, Table, Tree};
+use measure::alternatives;
+use session::jobs::{Report, Request};
+use session::{Action, Session};
+use view::{Target, tree};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -223,7 +224,7 @@ impl TreePanel {
         // An operator without measurements leaves their columns to its label.
         let is_measured = it.readings.iter().any(|reading| !reading.text.is_empty());
         let columns = if is_measured { tree.columns.len() } else { 0 };
-        let waits = it.progress == patternscope::lesson::Progress::Waiting;
+        let waits = it.progress == lesson::Progress::Waiting;
         html! {
             <li role="treeitem" class={classes!(class, waits.then_some("waits"))}
                 aria-level={(it.depth + 1).to_string()} aria-selected={chosen.to_string()}

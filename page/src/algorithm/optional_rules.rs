@@ -3,8 +3,8 @@
 //! A *disabled* rule is one that the user has switched off. An *optional* rule is off by default.
 //! It stays hidden until the user switches it on or clicks "Show optional rules" (see `mod.rs`).
 
-use patternscope::lesson::algorithm::Line;
-use patternscope::session::Session;
+use lesson::algorithm::Line;
+use session::Session;
 
 /// Returns the lines that are switched off. A rule that is off by default is included only if the
 /// link's `off` parameter names it.

@@ -11,16 +11,16 @@ use crate::text::{capitalize, prose};
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::scroll_into_view;
 use crate::workers::{self, Job};
+use lesson::algorithm::{Line, Rule};
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::{CheckResult, Checked, Counterexample, pluralize};
+use measure::variants::{Cell, Line as Metric, Outcome, Variants};
 use patternscope::guide::offered_links;
-use patternscope::lesson::algorithm::{Line, Rule};
-use patternscope::lesson::{CheckResult, Checked, Counterexample, pluralize};
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::{PropertyStatus, Verdict};
-use patternscope::session::Session;
-use patternscope::session::blame::{Blame, Cause};
-use patternscope::session::jobs::{Report, Request};
-use patternscope::session::variants::{Cell, Line as Metric, Outcome, Variants};
+use session::Session;
+use session::blame::{Blame, Cause};
+use session::jobs::{Report, Request};
 use yew::prelude::*;
 
 /// Maximum number of changed metrics to show.

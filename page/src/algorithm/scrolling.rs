@@ -2,7 +2,7 @@
 //! code of a role, such as the coordinator.
 
 use super::{Code, Msg};
-use patternscope::lesson::algorithm::{Line, Row};
+use lesson::algorithm::{Line, Row};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

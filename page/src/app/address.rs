@@ -16,7 +16,7 @@ use super::moments::{self, Moment};
 use crate::browser::{hash, href, window};
 use crate::owner::tab;
 use gloo_timers::callback::Timeout;
-use patternscope::session::{Mode, Session, SharedView};
+use session::{Mode, Session, SharedView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;

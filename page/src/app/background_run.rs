@@ -7,10 +7,10 @@
 
 use crate::app::{App, Msg};
 use gloo_timers::callback::Timeout;
-use patternscope::link::Link;
-use patternscope::run::{IncrementalRun, Trace};
-use patternscope::session::{Action, Route};
-use patternscope::view::number;
+use lesson::link::Link;
+use lesson::run::{IncrementalRun, Trace};
+use session::{Action, Route};
+use view::number;
 use yew::prelude::*;
 
 /// Main-thread time slice, in ms: half a frame.

@@ -6,7 +6,7 @@ use super::{Msg, address};
 use crate::browser::{href, window};
 use crate::chunks::retry_all;
 use crate::owner::tab;
-use patternscope::link::Link;
+use lesson::link::Link;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -42,9 +42,9 @@ use crate::warm_up::WarmUp;
 use crate::what_if;
 use crate::worksheet::{self, BarIfActive};
 use crate::{replay, text_lesson};
-use patternscope::chunk;
+use lesson::chunk;
+use lesson::split::Chunk;
 use patternscope::guide::text_lessons;
-use patternscope::split::Chunk;
 use yew::prelude::*;
 
 /// The home page, the guide's pages and each pattern's summary.

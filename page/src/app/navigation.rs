@@ -8,11 +8,11 @@ use crate::browser::{hash, window};
 use crate::chunks::{self, LoadState, Place, Urgency, Wait, are_loaded};
 use crate::code;
 use crate::owner::tab;
+use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::run::Trace;
 use patternscope::guide::text_lessons;
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::session::{Action, Route, Session};
+use session::{Action, Route, Session};
 use yew::prelude::*;
 
 /// A link to show once its pattern is loaded and its run is computed.

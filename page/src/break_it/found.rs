@@ -10,10 +10,11 @@ use crate::widgets::experiment::use_experiment;
 use crate::widgets::icon::icon;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::scroll::scroll_into_view;
-use patternscope::link::Link;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::found_run::story_link;
-use patternscope::session::{Action, Session, Time};
+use session::found_run::story_link;
+use session::{Action, Session};
+use sim::Time;
 use std::rc::Rc;
 use yew::prelude::*;
 

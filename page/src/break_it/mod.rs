@@ -11,10 +11,10 @@ use crate::browser::adopt_styles;
 use crate::lazy::{LazyView, lazy, trade_off};
 use crate::panel::Panel;
 use crate::trade_offs::Part;
-use patternscope::lesson::algorithm::Line;
-use patternscope::live::{LiveRun, opening_link};
-use patternscope::run::trace::PropertyStatus;
-use patternscope::session::Session;
+use lesson::algorithm::Line;
+use lesson::live::{LiveRun, opening_link};
+use lesson::run::trace::PropertyStatus;
+use session::Session;
 use yew::prelude::*;
 
 /// The line that offers **Break it** for settings that give up a guarantee or switch a rule off.

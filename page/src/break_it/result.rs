@@ -3,9 +3,7 @@
 
 use super::search::Props;
 use crate::browser::href;
-use patternscope::fault_search::{
-    FAULTS_TRIED, FEWER_RUNS, Finding, KnownRun, NOT_COUNTED, RUNS, Searched,
-};
+use fault_search::{FAULTS_TRIED, FEWER_RUNS, Finding, KnownRun, NOT_COUNTED, RUNS, Searched};
 use patternscope::patterns::catalog;
 use yew::prelude::*;
 

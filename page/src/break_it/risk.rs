@@ -2,14 +2,14 @@
 //! or tune how often one fails. The card offers **Break it** for them.
 
 use crate::algorithm::optional_rules::{is_explicitly_off, off_setting, rules_off};
-use patternscope::fault_search::given_up;
+use fault_search::given_up;
+use lesson::Group;
+use lesson::algorithm::Line;
+use lesson::link::Link;
+use lesson::run::trace::Verdict;
 use patternscope::guide::settings::tuned_guarantee;
-use patternscope::lesson::Group;
-use patternscope::lesson::algorithm::Line;
-use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::trace::Verdict;
-use patternscope::session::Session;
+use session::Session;
 
 pub struct Risk {
     /// The guarantees at risk. If there are none, a rule is off.

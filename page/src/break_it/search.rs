@@ -8,13 +8,13 @@ use super::result::result;
 use crate::app::navigate;
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
+use fault_search::{RUNS, Searched, link_to_search};
 use gloo_timers::callback::Timeout;
-use patternscope::fault_search::{RUNS, Searched, link_to_search};
-use patternscope::link::Link;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
-use patternscope::session::found_run::story_link;
-use patternscope::session::jobs::{Report, Request};
+use session::Session;
+use session::found_run::story_link;
+use session::jobs::{Report, Request};
 use yew::prelude::*;
 
 const TESTING: &str = "Testing these settings with random faults";

@@ -13,11 +13,11 @@ mod wait;
 
 use crate::browser::hash;
 use crate::{code, free_play};
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
-use patternscope::live::is_live;
-use patternscope::session::{Action, Session, SharedView};
-use patternscope::split::set_probe;
+use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::live::is_live;
+use lesson::split::set_probe;
+use session::{Action, Session, SharedView};
 use wasm_bindgen::prelude::*;
 
 pub use notice::{advice, buttons, floating_notice, notice};

@@ -2,9 +2,9 @@
 
 use crate::workers::{self, Job, Screen, max_workers};
 use challenges::check::Test;
-use patternscope::link::Link;
-use patternscope::session::code_grading::{Tested, test_of, tested};
-use patternscope::session::jobs::{Report, Request};
+use lesson::link::Link;
+use session::code_grading::{Tested, test_of, tested};
+use session::jobs::{Report, Request};
 use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;

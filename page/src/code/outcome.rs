@@ -6,7 +6,7 @@ use challenges::Failure;
 use challenges::check::{Cost, Verdict};
 use challenges::guarantees::NO_ERROR;
 use challenges::history::Exhibit;
-use patternscope::session::Session;
+use session::Session;
 
 /// Kinds of request and fault, each with its count.
 pub type Tried = Vec<(&'static str, u32)>;

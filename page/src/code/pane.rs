@@ -13,7 +13,7 @@ use crate::browser::window;
 use crate::owner::tab;
 use crate::save::save_text;
 use crate::saved_progress::save_file;
-use patternscope::session::ownership::Change;
+use saved_work::ownership::Change;
 use script::limits::SOURCE_BYTES;
 use std::rc::Rc;
 use yew::prelude::*;

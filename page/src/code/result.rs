@@ -13,10 +13,10 @@ use crate::widgets::icon::icon;
 use challenges::check::{Cost, RUNS};
 use challenges::run_list::Row;
 use challenges::texts::card;
-use patternscope::lesson::with_thousands_separators;
-use patternscope::live::duration;
-use patternscope::session::Span;
+use lesson::live::duration;
+use lesson::with_thousands_separators;
 use script::Warning;
+use sim::Span;
 use yew::prelude::*;
 
 /// Maximum number of faults that a verdict names.

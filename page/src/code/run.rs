@@ -17,12 +17,13 @@ use crate::widgets::icon::icon;
 use challenges::guarantees::NO_ERROR;
 use challenges::scene::{frame, node_labels, show_server};
 use challenges::{Failure, HandlerStep, Repeat, blamed_step, challenge_of, handled};
-use patternscope::draw::text::MIN_SIZE;
-use patternscope::draw::{Rect, Room, Scene};
-use patternscope::live::{Style, duration};
-use patternscope::session::{Action, Session, Span};
-use patternscope::view::Target;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Rect, Room, Scene};
+use lesson::live::{Style, duration};
+use session::{Action, Session};
+use sim::Span;
 use std::rc::Rc;
+use view::Target;
 use yew::prelude::*;
 
 /// Maximum number of events that are searched for a handler's call.

@@ -23,10 +23,10 @@ use challenges::run_list::RunList;
 use challenges::{
     Challenge, Failure, Repeat, challenge_of, opening_link, repeat_behind, source_of,
 };
-use patternscope::link::Link;
-use patternscope::session::ownership::Change;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use saved_work::ownership::Change;
 use script::Warning;
+use session::{Action, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;

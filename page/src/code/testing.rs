@@ -5,7 +5,7 @@ use crate::app::navigate;
 use crate::workers::{self, Job, Screen, max_workers};
 use challenges::Challenge;
 use challenges::check::{Test, Version};
-use patternscope::session::jobs::{Report, Request};
+use session::jobs::{Report, Request};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;

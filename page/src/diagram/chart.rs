@@ -9,12 +9,12 @@ use crate::widgets::field::Editor;
 use crate::widgets::gesture::{Gestures, position_in};
 use crate::widgets::player::Layer;
 use crate::widgets::svg::{Drawing, number};
-use patternscope::lesson::chart::{Chart, Level};
-use patternscope::lesson::sort_by_key;
-use patternscope::run::Trace;
-use patternscope::session::Session;
-use patternscope::view::{Axis, ChartOptions, SpacetimeOptions, YAxis, chart, sides, time_at};
+use lesson::chart::{Chart, Level};
+use lesson::run::Trace;
+use lesson::sort_by_key;
+use session::Session;
 use std::rc::Rc;
+use view::{Axis, ChartOptions, SpacetimeOptions, YAxis, chart, sides, time_at};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -4,11 +4,11 @@
 use super::chart::{focused_series, swatch};
 use crate::panel::Panel;
 use crate::widgets::svg::picture;
-use patternscope::draw::{Room, Subject};
-use patternscope::lesson::chart::{Chart, Line};
-use patternscope::session::{Action, Session};
-use patternscope::view::chart::histogram;
-use patternscope::view::{ChartOptions, Target, YAxis, chart};
+use lesson::chart::{Chart, Line};
+use lesson::draw::{Room, Subject};
+use session::{Action, Session};
+use view::chart::{self, histogram};
+use view::{ChartOptions, Target, YAxis};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -6,9 +6,9 @@
 use super::Render;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
 use crate::widgets::wheel::WheelGesture;
-use patternscope::run::trace::RecordKind;
-use patternscope::session::Action;
-use patternscope::view::{Grip, Target, event_near, frontier_at, share_at, sides, time_at};
+use lesson::run::trace::RecordKind;
+use session::Action;
+use view::{Grip, Target, event_near, frontier_at, share_at, sides, time_at};
 use yew::prelude::*;
 
 /// Height of the time axis at the top of the diagram. A drag that starts on it moves the playhead.
@@ -69,7 +69,7 @@ impl Render {
             }
             Some(Grip::Line) => {
                 let event = event_near(trace, options, to);
-                send.emit(Action::Cut(Some(patternscope::run::cut::Cut::at(trace, event))));
+                send.emit(Action::Cut(Some(lesson::run::cut::Cut::at(trace, event))));
             }
             Some(Grip::Playhead) => send.emit(Action::Go(event_near(trace, options, to))),
             None if from.y < AXIS_HEIGHT => send.emit(Action::Go(event_near(trace, options, to))),

@@ -14,11 +14,12 @@ use crate::widgets::player::Layer;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use crate::widgets::wheel::use_wheel;
-use patternscope::session::{NodeId, Session, Time};
-use patternscope::view::diagram::part::messages_to_draw;
-use patternscope::view::diagram::{fold, is_vector, with_labels};
-use patternscope::view::{Ghost, SpacetimeOptions, Target};
+use session::Session;
+use sim::{NodeId, Time};
 use std::rc::Rc;
+use view::diagram::part::messages_to_draw;
+use view::diagram::{fold, is_vector, with_labels};
+use view::{Ghost, SpacetimeOptions, Target};
 use yew::prelude::*;
 
 /// Minimum lane height when a cluster is too large to give every node a lane. This height

@@ -2,7 +2,7 @@
 //! supplies their meanings.
 
 use crate::panel::Panel;
-use patternscope::run::Trace;
+use lesson::run::Trace;
 use yew::prelude::*;
 
 /// The legend of this run's symbols, if it has any.

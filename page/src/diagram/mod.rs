@@ -16,10 +16,10 @@ use crate::browser::adopt_styles;
 use crate::deferred_redraw::{Region, use_deferred};
 use crate::stage::Props;
 use lanes::Lanes;
-use patternscope::run::Trace;
-use patternscope::session::Time;
-use patternscope::view::SpacetimeOptions;
+use lesson::run::Trace;
+use sim::Time;
 use std::rc::Rc;
+use view::SpacetimeOptions;
 use yew::prelude::*;
 
 pub use viewport::{Viewport, asks_for_delay, is_studied};

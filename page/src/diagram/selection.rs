@@ -8,8 +8,8 @@
 use crate::panel::{Panel, event_button};
 use crate::widgets::cells::columns;
 use crate::widgets::icon::icon;
-use patternscope::session::{Action, Agreement, Clocks, Related};
-use patternscope::view::Target;
+use session::{Action, Agreement, Clocks, Related};
+use view::Target;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

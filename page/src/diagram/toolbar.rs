@@ -9,8 +9,8 @@ use super::shortcuts::ZOOM_STEP;
 use super::viewport::{Viewport, is_studied};
 use crate::panel::{Memo, Panel};
 use crate::widgets::icon::icon;
-use patternscope::session::Action;
-use patternscope::view::Axis;
+use session::Action;
+use view::Axis;
 use yew::prelude::*;
 
 impl Render {

@@ -5,13 +5,14 @@
 //! After the user pans or zooms, the range stops zooming to story parts until playback resumes. It
 //! still scrolls when the playhead moves out of view.
 
-use patternscope::exercise::assignment::{is_assignment, student_of};
-use patternscope::run::Trace;
-use patternscope::session::{NodeId, Session};
-use patternscope::view::diagram::fit;
-use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
+use course::exercise::assignment::{is_assignment, student_of};
+use lesson::run::Trace;
+use session::Session;
+use sim::NodeId;
 use std::cell::Cell;
 use std::rc::Rc;
+use view::diagram::fit;
+use view::{Axis, Target, least_width, panned, share_of, zoomed};
 
 /// Approximate number of events that are visible at the default zoom.
 const PAGE_EVENTS: u32 = 40;

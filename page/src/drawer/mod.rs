@@ -13,7 +13,7 @@ use crate::lazy::{Lazy, LazyView};
 use crate::stage::Props as Run;
 use crate::widgets::icon::icon;
 use gloo_timers::callback::Timeout;
-use patternscope::session::Session;
+use session::Session;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -7,8 +7,8 @@ use crate::diagram::shortcuts::Shortcut;
 use crate::diagram::{asks_for_delay, is_studied};
 use crate::shortcuts::use_keys;
 use patternscope::patterns::evidence_tab;
-use patternscope::session::Session;
-use patternscope::view::Target;
+use session::Session;
+use view::Target;
 use yew::prelude::*;
 
 /// Opens a tab when the session begins to need it.

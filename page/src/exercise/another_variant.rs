@@ -8,7 +8,7 @@
 use super::solution_search::Solver;
 use crate::browser::{href, window};
 use patternscope::guide::offered_links;
-use patternscope::session::jobs::SolveResult;
+use session::jobs::SolveResult;
 use std::cell::RefCell;
 use yew::prelude::*;
 

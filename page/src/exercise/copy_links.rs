@@ -5,9 +5,9 @@
 use crate::browser::{href, window};
 use crate::clipboard::copy;
 use crate::panel::Panel;
-use patternscope::exercise::assignment::{practice_reason, variant_count};
+use course::exercise::assignment::{practice_reason, variant_count};
+use lesson::link::Link;
 use patternscope::guide::offered_links;
-use patternscope::link::Link;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@
 
 use crate::panel::Panel;
 use crate::text::prose;
-use patternscope::exercise::describe_goals;
+use course::exercise::describe_goals;
 use yew::prelude::*;
 
 /// The goals as one sentence, or as a list if there are several.

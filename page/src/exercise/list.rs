@@ -7,11 +7,11 @@ use crate::browser::href;
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::exercise::assignment::{base_name, is_practice_only};
-use patternscope::exercise::{Exercise, declared};
+use course::catalog::{Catalog, CatalogEntry};
+use course::exercise::assignment::{base_name, is_practice_only};
+use course::exercise::{Exercise, declared};
 use patternscope::guide::home::entries;
 use patternscope::guide::{Page, offered_links};
-use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::patterns::catalog_with_exercises;
 use yew::prelude::*;
 

@@ -4,10 +4,10 @@
 //! `crates/course/src/exercise/proof.rs`.
 
 use crate::workers::{self, Job};
-use patternscope::exercise::proof::{self, Method};
-use patternscope::lesson::{CheckResult, Checked, format_number};
-use patternscope::link::Link;
-use patternscope::session::jobs::{Report, Request};
+use course::exercise::proof::{self, Method};
+use lesson::link::Link;
+use lesson::{CheckResult, Checked, format_number};
+use session::jobs::{Report, Request};
 use yew::prelude::*;
 
 #[derive(Properties, Clone, PartialEq)]

@@ -4,9 +4,9 @@
 use crate::browser::read_file;
 use crate::owner::tab;
 use crate::saved_progress::save_file;
+use lesson::link::Link;
 use patternscope::guide::Page;
-use patternscope::link::Link;
-use patternscope::session::ownership::Import;
+use saved_work::ownership::Import;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
-use patternscope::link::Link;
-use patternscope::session::jobs::{Report, Request, SolveResult};
+use lesson::link::Link;
+use session::jobs::{Report, Request, SolveResult};
 use yew::prelude::*;
 
 #[derive(Properties, Clone, PartialEq)]

@@ -8,9 +8,9 @@ use super::solve::{attempt_key, failure_label, play_prompt, waiting};
 use crate::browser::{href, read_preference, window, write_preference};
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
-use patternscope::exercise::assignment::{normalize_id, student_of};
+use course::exercise::assignment::{normalize_id, student_of};
 use patternscope::guide::offered_links;
-use patternscope::session::Session;
+use session::Session;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

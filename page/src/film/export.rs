@@ -13,7 +13,7 @@ use super::video;
 use crate::save::{blob_of, download, status_message};
 use js_sys::{Array, Promise, Uint8Array};
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
+use session::Session;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -10,7 +10,7 @@ use super::{Film, Msg, video};
 use crate::playback_controls::speed_list;
 use crate::widgets::icon::icon;
 use crate::widgets::progress_bar::ProgressBar;
-use patternscope::session::footage::Extent;
+use session::footage::Extent;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -22,17 +22,18 @@ use crate::present::SCENE_TEXT_PX;
 use crate::save::{blob, drawing_css};
 use crate::text::capitalize;
 use js_sys::{Object, Promise, Reflect};
-use patternscope::draw::Room;
-use patternscope::draw::text::MIN_SIZE;
-use patternscope::session::footage::Segment;
-use patternscope::session::{Session, Time};
-use patternscope::view::diagram::fit::Events;
-use patternscope::view::diagram::fold;
-use patternscope::view::{
+use lesson::draw::Room;
+use lesson::draw::text::MIN_SIZE;
+use session::Session;
+use session::footage::Segment;
+use sim::Time;
+use std::rc::Rc;
+use view::diagram::fit::Events;
+use view::diagram::fold;
+use view::{
     Anchor, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, lane_height, max_zoom,
     spacetime, stage, svg, topology,
 };
-use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};

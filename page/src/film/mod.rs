@@ -15,9 +15,9 @@ mod wrap;
 
 use export::{Export, Progress, estimate_size, export_film};
 use frame::Layout;
-use patternscope::session::Session;
-use patternscope::session::footage::Extent;
 use plan::Plan;
+use session::Session;
+use session::footage::Extent;
 use settings::Settings;
 use std::rc::Rc;
 use yew::prelude::*;

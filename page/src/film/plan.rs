@@ -1,13 +1,14 @@
 //! The frames of a film, which is an exported GIF or video, and the limit on its length. The
 //! session chooses the clips and their pace (`crates/session/src/playback/footage.rs`).
 
-use patternscope::draw::Scene;
-use patternscope::run::Trace;
-use patternscope::session::clip::Kind;
-use patternscope::session::footage::Segment;
-use patternscope::session::{Session, Time};
-use patternscope::view::Axis;
-use patternscope::view::diagram::fit::{self, Events};
+use lesson::draw::Scene;
+use lesson::run::Trace;
+use session::Session;
+use session::clip::Kind;
+use session::footage::Segment;
+use sim::Time;
+use view::Axis;
+use view::diagram::fit::{self, Events};
 
 /// Maximum duration of a film. The longest chapter fits.
 pub const DURATION_MAX_MS: u32 = 240_000;

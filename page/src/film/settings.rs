@@ -7,8 +7,8 @@
 use super::frame::Layout;
 use super::plan::{GIF_FRAME_MS, Plan, VIDEO_FRAME_MS};
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
-use patternscope::session::footage::Extent;
+use session::Session;
+use session::footage::Extent;
 use std::cell::Cell;
 use std::rc::Rc;
 

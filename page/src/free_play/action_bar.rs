@@ -3,7 +3,7 @@
 use super::icons::{glyph, tone};
 use crate::code;
 use crate::panel::Panel;
-use patternscope::live::{Act, Button, Style};
+use lesson::live::{Act, Button, Style};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 
 use crate::panel::Panel;
 use gloo_timers::callback::Interval;
-use patternscope::session::Announcements;
+use session::Announcements;
 use yew::prelude::*;
 
 /// The interval between two looks at the feed, in ms.

@@ -1,7 +1,8 @@
 //! The time on the screen. It moves with every animation frame, but the session learns of it only
 //! at each event, a few times per second, and just before an action.
 
-use patternscope::session::{Action, LivePicture, Session, Time};
+use session::{Action, LivePicture, Session};
+use sim::Time;
 use std::cell::Cell;
 use yew::Callback;
 

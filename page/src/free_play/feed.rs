@@ -11,8 +11,9 @@ use crate::panel::Panel;
 use crate::story::experiments::ExperimentsFold;
 use crate::story::notices::notices;
 use crate::text::prose;
-use patternscope::live::{FeedItem, Outcome, duration};
-use patternscope::session::{Action, Session, Span, Time};
+use lesson::live::{FeedItem, Outcome, duration};
+use session::{Action, Session};
+use sim::{Span, Time};
 use yew::prelude::*;
 
 /// Maximum number of entries in the feed.

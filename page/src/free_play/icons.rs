@@ -1,6 +1,6 @@
 //! The icon and the color of each kind of action, on the 16 × 16 grid of the page's other icons.
 
-use patternscope::live::Style;
+use lesson::live::Style;
 use yew::prelude::*;
 
 pub const CLOCK: &str = "M8 1.6a6.4 6.4 0 1 0 .01 0zM8 4.6V8l2.2 1.6";

@@ -1,9 +1,9 @@
 //! The pattern's scores. The first few stand below the scene. The drawer's State has the others,
 //! and a bar for each of the latest requests.
 
-use patternscope::lesson::Tone;
-use patternscope::live::{Figure, Journal, LiveRun, Request, Score, ScoreName, duration};
-use patternscope::session::Session;
+use lesson::Tone;
+use lesson::live::{Figure, Journal, LiveRun, Request, Score, ScoreName, duration};
+use session::Session;
 use yew::prelude::*;
 
 /// The height of the longest bar, and the distance from one bar to the next.

@@ -4,8 +4,8 @@ use crate::panel::Panel;
 use crate::stage::clicks::item_key;
 use crate::stage::scene::Fitted;
 use crate::widgets::gesture::{Drag, Phase};
-use patternscope::live::Click;
-use patternscope::session::Action;
+use lesson::live::Click;
+use session::Action;
 use yew::prelude::*;
 
 /// The mark that the pointer holds.

@@ -18,13 +18,14 @@ use crate::stage::scene_patch::{Handle, Handled};
 use crate::stage::{Props as Run, Stage, use_motion};
 use crate::widgets::gesture::{Gestures, Phase, Pick, use_handlers};
 use crate::widgets::size::use_stage_sizes;
-use patternscope::draw::text::MIN_SIZE;
-use patternscope::draw::{Room, Scene};
-use patternscope::run::Trace;
-use patternscope::session::{Action, NodeId, Session};
-use patternscope::view::ring::overlay::Side;
-use patternscope::view::{Target, TopologyOptions, number};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Room, Scene};
+use lesson::run::Trace;
+use session::{Action, Session};
+use sim::NodeId;
 use std::rc::Rc;
+use view::ring::overlay::Side;
+use view::{Target, TopologyOptions, number};
 use yew::prelude::*;
 
 /// The smallest label on a tablet or a phone: 12 CSS pixels, less a margin for rounding.

@@ -5,8 +5,8 @@ use crate::context::PlayContext;
 use crate::saved_progress::has_completed;
 use crate::text::prose;
 use crate::widgets::icon::icon;
-use patternscope::live::{LiveRun, Task};
-use patternscope::session::Session;
+use lesson::live::{LiveRun, Task};
+use session::Session;
 use yew::prelude::*;
 
 const CHAOS: &str = "Tasks do not count while Chaos is on.";

@@ -6,10 +6,11 @@ use crate::panel::Panel;
 use crate::playback_controls::{buttons, play_button};
 use crate::text::prose;
 use crate::widgets::size::use_size;
-use patternscope::live::{LiveRun, Style, duration};
-use patternscope::run::trace::RecordKind;
-use patternscope::session::{Action, CRAWL, LiveClock, SPEEDS, Session, Span, Time};
-use patternscope::view::number;
+use lesson::live::{LiveRun, Style, duration};
+use lesson::run::trace::RecordKind;
+use session::{Action, CRAWL, LiveClock, SPEEDS, Session};
+use sim::{Span, Time};
+use view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

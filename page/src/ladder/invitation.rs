@@ -3,7 +3,7 @@
 use super::{href, load_styles, open_button};
 use crate::owner::tab;
 use crate::text::raw;
-use patternscope::challenges::texts::CARDS;
+use challenges::texts::CARDS;
 use patternscope::guide::Page;
 use patternscope::guide::challenges::{Standing, Standings, of_lesson, snippet_of};
 use patternscope::guide::write::UrlContext;

@@ -8,7 +8,7 @@ use crate::code::engine::NOT_BUILT;
 use crate::code::pending;
 use crate::owner::tab;
 use crate::text::raw;
-use patternscope::challenges::texts::{CARDS, Card};
+use challenges::texts::{CARDS, Card};
 use patternscope::guide::Page;
 use patternscope::guide::challenges::{Standing, Standings, groups, link};
 use patternscope::guide::home::entries;

@@ -4,8 +4,8 @@
 use super::LogViewer;
 use crate::browser::find;
 use gloo_timers::callback::Timeout;
-use patternscope::logs::Source;
-use patternscope::session::Action;
+use logs::Source;
+use session::Action;
 use yew::prelude::*;
 
 const NAME: &str = "Example of logical clocks";

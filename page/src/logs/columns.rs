@@ -2,7 +2,7 @@
 //! event, the time and so on. `crates/logs/src/columns/` makes the initial guess.
 
 use super::msg::Msg;
-use patternscope::logs::{Columns, Meaning};
+use logs::{Columns, Meaning};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 //! is in `event_list.rs`.
 
 use super::msg::Msg;
-use patternscope::lesson::pluralize;
-use patternscope::logs::Execution;
+use lesson::pluralize;
+use logs::Execution;
 use yew::prelude::*;
 
 /// Maximum number of events in a list.

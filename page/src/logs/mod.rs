@@ -34,20 +34,20 @@ use crate::browser::set_title;
 use crate::context::AppContext;
 use crate::shortcuts::{Listener, intercept};
 use comparison::comparison_lists;
+use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
+use lesson::link::Link;
+use logs::compare::Difference;
+use logs::{Columns, Execution, Expressions, Source};
 use msg::{Msg, RegexField};
 use open_form::{DropListener, FormState, open_form};
 use opening::{Job, Selection};
 use pane::Pane;
 use patternscope::guide::Page;
 use patternscope::guide::reasons::is_clock_example;
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
-use patternscope::logs::compare::Difference;
-use patternscope::logs::{Columns, Execution, Expressions, Source};
-use patternscope::session::Action;
-use patternscope::view::Target;
+use session::Action;
 use std::rc::Rc;
+use view::Target;
 use yew::prelude::*;
 
 pub fn render_viewer(context: &AppContext, link: &Link) -> Html {
@@ -148,9 +148,7 @@ impl Component for LogViewer {
             }
             Msg::Slice => return self.slice(ctx),
             Msg::Sample(text) => self.sample = text.into(),
-            Msg::Suggest => {
-                self.expressions.event = patternscope::logs::suggest_expression(&self.sample)
-            }
+            Msg::Suggest => self.expressions.event = logs::suggest_expression(&self.sample),
             Msg::Edit(RegexField::Event, text) => self.expressions.event = text,
             Msg::Edit(RegexField::Separator, text) => self.expressions.between = text,
             Msg::Reparse => self.open(ctx, self.last_sources.clone()),

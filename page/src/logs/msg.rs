@@ -1,8 +1,9 @@
 //! The messages that the log viewer's controls and its parser send to the viewer. `mod.rs` handles
 //! them.
 
-use patternscope::logs::{Found, Meaning, Source};
-use patternscope::session::{Action, NodeId};
+use logs::{Found, Meaning, Source};
+use session::Action;
+use sim::NodeId;
 use web_sys::File;
 
 /// Messages of the log viewer. If a variant's first field is a `usize`, it is the index of the pane

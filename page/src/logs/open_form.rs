@@ -7,7 +7,7 @@ use super::clock_example;
 use super::msg::{Msg, RegexField};
 use super::regex_preview::Preview;
 use crate::browser::window;
-use patternscope::logs::Expressions;
+use logs::Expressions;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};

@@ -6,7 +6,7 @@ use super::msg::Msg;
 use super::sliced_parsing::Loader;
 use super::{LogViewer, OpenLog};
 use crate::browser::read_file;
-use patternscope::logs::{Expressions, Log, LogReader, Meaning, Source, size_error};
+use logs::{Expressions, Log, LogReader, Meaning, Source, size_error};
 use std::rc::Rc;
 use web_sys::File;
 use yew::Context;

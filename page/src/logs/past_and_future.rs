@@ -3,8 +3,8 @@
 
 use super::event_links::{events, list};
 use super::msg::Msg;
-use patternscope::logs::Execution;
-use patternscope::run::trace::Relation;
+use lesson::run::trace::Relation;
+use logs::Execution;
 use yew::prelude::*;
 
 /// The causal past and future of an event, each with the nearest event first.

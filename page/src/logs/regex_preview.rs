@@ -3,7 +3,7 @@
 
 use super::regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;
-use patternscope::logs::{Expressions, Found, Match, Search};
+use logs::{Expressions, Found, Match, Search};
 use yew::prelude::*;
 
 /// Pause in typing after which the search starts, in milliseconds.

@@ -2,7 +2,7 @@
 //! expression that is invalid or exceeds the time limit gets an error message.
 
 use gloo_timers::callback::Timeout;
-use patternscope::logs::{Answer, Found, Search};
+use logs::{Answer, Found, Search};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Event, MessageEvent, Worker};

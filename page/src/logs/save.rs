@@ -8,10 +8,11 @@
 //! viewer's chunk.
 
 use crate::save::{save_drawing, save_text, whole_run_options};
-use patternscope::logs::{Execution, export};
-use patternscope::session::{NodeId, Session};
-use patternscope::view::{Anchor, Axis, Point, Shape, Sheet, SpacetimeOptions, Target, spacetime};
+use logs::{Execution, export};
+use session::Session;
+use sim::NodeId;
 use std::rc::Rc;
+use view::{Anchor, Axis, Point, Shape, Sheet, SpacetimeOptions, Target, spacetime};
 use yew::prelude::*;
 
 /// An execution to export, and the base name of its files.

@@ -4,7 +4,7 @@
 use super::msg::Msg;
 use super::regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;
-use patternscope::logs::{Found, Log, LogReader, Progress};
+use logs::{Found, Log, LogReader, Progress};
 use yew::Callback;
 
 /// Main-thread time slice, in milliseconds.

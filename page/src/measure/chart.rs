@@ -2,12 +2,12 @@
 
 use super::kept::with_kept;
 use super::place::{EACH, sweep_id, values_id};
-use patternscope::lesson::{Kind, Sweep};
+use lesson::{Kind, Sweep};
+use measure::variants::Variants;
 use patternscope::patterns::{catalog, trade_offs};
-use patternscope::session::Session;
-use patternscope::session::change::setting_label;
-use patternscope::session::variants::Variants;
-use patternscope::sim::sorted::sort_by_key;
+use session::Session;
+use session::change::setting_label;
+use sim::sorted::sort_by_key;
 
 #[derive(Clone)]
 pub enum Chart {

@@ -12,11 +12,11 @@ use crate::browser::href;
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::workers::{self, Job};
-use patternscope::lesson::Tone;
-use patternscope::link::Link;
+use lesson::Tone;
+use lesson::link::Link;
+use measure::variants::{Cell, Line, Outcome, Topic, Variant, Variants};
 use patternscope::patterns::catalog;
-use patternscope::session::Action;
-use patternscope::session::variants::{Cell, Line, Outcome, Topic, Variant, Variants};
+use session::Action;
 use yew::prelude::*;
 
 /// Maximum number of broken guarantees in the summary above the table. The table shows all of them.

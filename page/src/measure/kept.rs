@@ -3,8 +3,8 @@
 
 use super::compare::Comparison;
 use super::survey::Surveyed;
-use patternscope::lesson::SortedMap;
-use patternscope::session::trade_offs::Assumed;
+use lesson::SortedMap;
+use session::trade_offs::Assumed;
 use std::cell::RefCell;
 
 #[derive(Default)]

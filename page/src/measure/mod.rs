@@ -25,7 +25,7 @@ use chart::Chart;
 use compare::Compare;
 use gloo_timers::callback::Timeout;
 use kept::with_kept;
-use patternscope::session::Action;
+use session::Action;
 use survey::SurveyChart;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

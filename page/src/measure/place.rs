@@ -5,7 +5,7 @@ use crate::drawer::{Change, Drawer, Place, Tab};
 use crate::lazy::trade_off;
 use crate::panel::Panel;
 use crate::trade_offs::Part;
-use patternscope::session::Action;
+use session::Action;
 use yew::prelude::*;
 
 /// The start of the id of **With each value of a setting**. The setting's name follows.

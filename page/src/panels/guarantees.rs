@@ -11,11 +11,11 @@ use crate::panel::{Highlight, Panel, event_button};
 use crate::stage::subtitle::sentence;
 use crate::text;
 use crate::widgets::icon::icon;
+use lesson::run::trace::{PropertyStatus, Verdict};
 use patternscope::patterns::catalog;
-use patternscope::run::trace::{PropertyStatus, Verdict};
-use patternscope::session::Session;
-use patternscope::session::verdict::{GuaranteeStatus, Sign};
-use patternscope::view::Target;
+use session::Session;
+use session::verdict::{GuaranteeStatus, Sign};
+use view::Target;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -7,10 +7,11 @@ use crate::panels::message_card::message_card;
 use crate::text;
 use crate::widgets::cells::{Cells, columns, tone};
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
-use patternscope::lesson::inspect::changed;
-use patternscope::lesson::{Card, Durability, Row};
-use patternscope::session::{Action, NodeId, Session, Status};
-use patternscope::view::Target;
+use lesson::inspect::changed;
+use lesson::{Card, Durability, Row};
+use session::{Action, Session};
+use sim::{NodeId, Status};
+use view::Target;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

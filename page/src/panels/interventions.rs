@@ -5,11 +5,11 @@
 use crate::panel::{Highlight, Panel};
 use crate::text;
 use crate::widgets::icon::icon;
-use patternscope::lesson::sort_by_key;
-use patternscope::link::intervention::split_time;
-use patternscope::run::trace::{PlannedIntervention, Source};
-use patternscope::session::Action;
-use patternscope::view::Target;
+use lesson::link::intervention::split_time;
+use lesson::run::trace::{PlannedIntervention, Source};
+use lesson::sort_by_key;
+use session::Action;
+use view::Target;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -5,9 +5,9 @@
 use crate::panel::{Highlight, Panel, event_button};
 use crate::stage::choices::{is_in_flight, message_choices, message_name};
 use crate::text;
-use patternscope::run::trace::{Ending, Message};
-use patternscope::session::Loss;
-use patternscope::view::Target;
+use lesson::run::trace::{Ending, Message};
+use sim::Loss;
+use view::Target;
 use yew::prelude::*;
 
 /// The details of the message with index `at` in the trace.

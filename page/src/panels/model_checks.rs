@@ -7,15 +7,14 @@ use crate::drawer::{Change, use_drawer};
 use crate::text::{capitalize, prose};
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
-use patternscope::lesson::SortedMap;
-use patternscope::lesson::{
+use lesson::link::Link;
+use lesson::{
     AnyLesson, Bounds, Check, CheckResult, Checked, Counterexample, DeliveryMode, Expected, Pace,
-    Timers, format_number,
+    SortedMap, Timers, format_number,
 };
-use patternscope::link::Link;
-use patternscope::session::Session;
-use patternscope::session::jobs::{Report, Request};
-use patternscope::sim::time::Percent;
+use session::Session;
+use session::jobs::{Report, Request};
+use sim::time::Percent;
 use std::rc::Rc;
 use yew::prelude::*;
 

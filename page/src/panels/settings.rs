@@ -17,10 +17,10 @@ use crate::widgets::field::listed_field;
 use crate::widgets::scroll::scroll_into_view;
 use crate::widgets::size::use_size;
 use crate::widgets::undo::History;
+use lesson::Param;
+use lesson::link::Link;
 use patternscope::guide::settings::{Places, places};
-use patternscope::lesson::Param;
-use patternscope::link::Link;
-use patternscope::session::Action;
+use session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::fold::summary;
 use super::inspector::inspector;
 use crate::drawer::Tab;
 use crate::panel::{Memo, Panel};
-use patternscope::lesson::format_number;
+use lesson::format_number;
 use patternscope::patterns::evidence_tab;
 use yew::prelude::*;
 

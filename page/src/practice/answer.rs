@@ -8,12 +8,12 @@ use crate::lazy::{Lazy, LazyView};
 use crate::owner::tab;
 use crate::text::{prose, raw};
 use crate::widgets::icon::icon;
-use patternscope::draw::Room;
+use lesson::draw::Room;
+use lesson::link::Link;
 use patternscope::guide::interview::{Place, Question, Shown, title};
 use patternscope::guide::read::Item;
 use patternscope::guide::whiteboard::Whiteboard;
 use patternscope::guide::write::strip_citations;
-use patternscope::link::Link;
 use yew::prelude::*;
 
 /// A question whose answer is shown.

@@ -4,9 +4,9 @@ use crate::app::reopen;
 use crate::browser::{focus, href};
 use crate::context::AppContext;
 use crate::widgets::icon::icon;
+use lesson::pluralize;
 use patternscope::guide::interview::{Place, Question, questions, title, topics};
-use patternscope::lesson::pluralize;
-use patternscope::session::progress::Progress;
+use saved_work::progress::Progress;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use crate::widgets::icon::icon;
 use patternscope::guide::plan::{Task, days};
 use patternscope::guide::summary;
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::session::progress::Progress;
+use saved_work::progress::Progress;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -3,10 +3,10 @@
 use crate::browser::Watcher;
 use crate::owner::tab;
 use crate::storage_warning::STORAGE_WARNING;
+use lesson::with_thousands_separators;
 use patternscope::guide::interview::Question;
-use patternscope::lesson::with_thousands_separators;
-use patternscope::session::ownership::{OpenReply, Unsaved};
-use patternscope::session::progress::Reply;
+use saved_work::ownership::{OpenReply, Unsaved};
+use saved_work::progress::Reply;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;

@@ -11,7 +11,7 @@ use crate::widgets::player::reduced_motion;
 use patternscope::guide::Page;
 use patternscope::guide::reasons::{Explanation, explanation};
 use patternscope::guide::write::UrlContext;
-use patternscope::session::{Action, Session};
+use session::{Action, Session};
 use yew::prelude::*;
 
 /// The banner and the list. Closing the banner brings the story back.

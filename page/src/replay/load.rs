@@ -5,7 +5,7 @@ use crate::app::derive;
 use crate::by_address::ByAddress;
 use crate::chunks::{self, LoadState, Place, Urgency, use_chunks};
 use crate::context::AppContext;
-use patternscope::session::trade_offs::{Excerpt, Playback, Side};
+use session::trade_offs::{Excerpt, Playback, Side};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -7,11 +7,11 @@ use crate::stage::ring::Ring;
 use crate::stage::scene::Fitted;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::picture;
-use patternscope::draw::{Rect, Scene};
+use lesson::draw::{Rect, Scene};
 use patternscope::guide::event_clocks;
-use patternscope::session::trade_offs::{OwnPicture, Side};
-use patternscope::view::{TopologyOptions, number};
+use session::trade_offs::{OwnPicture, Side};
 use std::rc::Rc;
+use view::{TopologyOptions, number};
 use yew::prelude::*;
 
 /// A scene is enlarged as for a projector, if there is room.

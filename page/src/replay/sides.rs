@@ -10,7 +10,7 @@ use crate::by_address::ByAddress;
 use crate::text::prose;
 use crate::widgets::icon::icon;
 use crate::widgets::live_region::Announcement;
-use patternscope::session::trade_offs::{Playback, PlaybackKind, SIDES, Side};
+use session::trade_offs::{Playback, PlaybackKind, SIDES, Side};
 use yew::prelude::*;
 
 /// Time in ms that a text must rest before a screen reader is told, so that a drag is silent.

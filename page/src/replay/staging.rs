@@ -7,8 +7,8 @@ use crate::stage::TEXT_PX;
 use crate::stage::scene::rooms;
 use crate::widgets::player::reduced_motion;
 use crate::widgets::size::use_size;
-use patternscope::draw::Room;
-use patternscope::session::trade_offs::{Side, Staging};
+use lesson::draw::Room;
+use session::trade_offs::{Side, Staging};
 use std::rc::Rc;
 use yew::prelude::*;
 

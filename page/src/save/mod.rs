@@ -5,14 +5,14 @@ mod download;
 mod pictures;
 
 use crate::chunks::Wait;
-use patternscope::draw::Room;
-use patternscope::export::json::Document;
-use patternscope::export::mermaid::{self, mermaid};
-use patternscope::export::shiviz::shiviz;
+use export::json::Document;
+use export::mermaid::{self, mermaid};
+use export::shiviz::shiviz;
+use lesson::draw::Room;
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
-use patternscope::view::{Sheet, stage};
 use pictures::{save_svg, scene};
+use session::Session;
+use view::{Sheet, stage};
 use yew::Callback;
 
 pub use download::{blob, blob_of, download, save_text, status_message};

@@ -6,13 +6,11 @@ use super::{blob, download, save_text, status_message};
 use crate::browser::window;
 use crate::diagram::Viewport;
 use js_sys::Function;
-use patternscope::run::Trace;
-use patternscope::session::Session;
-use patternscope::view::svg::raster::Pixels;
-use patternscope::view::{
-    Scene, Sheet, SpacetimeOptions, TopologyOptions, diagram_with_charts, svg, topology,
-};
+use lesson::run::Trace;
+use session::Session;
 use std::fmt::Write;
+use view::svg::raster::Pixels;
+use view::{Scene, Sheet, SpacetimeOptions, TopologyOptions, diagram_with_charts, svg, topology};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{

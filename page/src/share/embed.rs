@@ -2,9 +2,9 @@
 //! `embedded.rs` lays out the embedded page.
 
 use super::links::{Copied, Field, Shared, url};
-use patternscope::link::Link;
-use patternscope::session::Embed;
-use patternscope::view::svg::Escaped;
+use lesson::link::Link;
+use session::Embed;
+use view::svg::Escaped;
 use yew::prelude::*;
 
 /// The frame's size in pixels, at which a scene's smallest labels are about 12 pixels high.

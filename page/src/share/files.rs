@@ -2,9 +2,9 @@
 
 use crate::film::{self, Film, export_still};
 use crate::save::{self, Format};
-use patternscope::session::Session;
-use patternscope::view::Sheet;
+use session::Session;
 use std::rc::Rc;
+use view::Sheet;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::browser::window;
 use crate::clipboard;
-use patternscope::link::Link;
-use patternscope::session::{Session, SharedView};
+use lesson::link::Link;
+use session::{Session, SharedView};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;

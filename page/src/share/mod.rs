@@ -16,7 +16,7 @@ use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use embed::EmbedCode;
 use links::{Copied, Field, Shared};
-use patternscope::session::SharedView;
+use session::SharedView;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
 

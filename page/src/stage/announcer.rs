@@ -10,9 +10,9 @@ use crate::drawer::{Tab, use_drawer};
 use crate::panel::Panel;
 use crate::text;
 use crate::widgets::live_region::LiveRegion;
-use patternscope::session::predictions::Question;
-use patternscope::session::tour::{GradedAnswer, Page};
-use patternscope::session::{Embed, Guess, Narrator, Session};
+use session::predictions::Question;
+use session::tour::{GradedAnswer, Page};
+use session::{Embed, Guess, Narrator, Session};
 use yew::prelude::*;
 
 /// Confirms a press whose result takes seconds to come.

@@ -3,10 +3,11 @@
 //! `crates/session/src/teaching/exercise/mod.rs`.
 
 use crate::widgets::node_picker::node_select;
-use patternscope::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, Row};
-use patternscope::live::Act;
-use patternscope::run::Trace;
-use patternscope::session::{NodeId, Session};
+use lesson::live::Act;
+use lesson::run::Trace;
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec, Row};
+use session::Session;
+use sim::NodeId;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

@@ -3,10 +3,10 @@
 
 use crate::algorithm::disabled_lines;
 use crate::workers;
-use patternscope::link::Link;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
-use patternscope::session::blame::Blame;
+use session::Session;
+use session::blame::Blame;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;

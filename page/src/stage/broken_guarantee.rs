@@ -10,10 +10,10 @@ use crate::panel::Panel;
 use crate::text::{capitalize, prose};
 use crate::widgets::icon::icon;
 use crate::widgets::live_region::LiveRegion;
-use patternscope::link::Link;
-use patternscope::run::trace::{PropertyStatus, Verdict};
-use patternscope::session::blame::Blame;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use session::blame::Blame;
+use session::{Action, Session};
 use yew::prelude::*;
 
 /// Windows whose column has room for the banner's details beside the story.

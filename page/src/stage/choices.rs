@@ -3,12 +3,13 @@
 
 use crate::app::navigate;
 use crate::panel::Panel;
-use patternscope::lesson::CommandSpec;
-use patternscope::live::{Act, Style, duration};
-use patternscope::run::trace::Message;
-use patternscope::session::controls::can_affect;
-use patternscope::session::{Action, NodeId, Session, Span, Status, Time};
-use patternscope::sim::fault::MessageFault;
+use lesson::CommandSpec;
+use lesson::live::{Act, Style, duration};
+use lesson::run::trace::Message;
+use session::controls::can_affect;
+use session::{Action, Session};
+use sim::fault::MessageFault;
+use sim::{NodeId, Span, Status, Time};
 use yew::prelude::*;
 
 /// In free play, a delayed message arrives this many milliseconds later on the screen.

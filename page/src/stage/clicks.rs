@@ -3,9 +3,9 @@
 
 use super::scene_patch::Handle;
 use crate::widgets::gesture::{Handlers, Pick, read_target};
-use patternscope::view::{Point, Target};
 use std::cell::Cell;
 use std::rc::Rc;
+use view::{Point, Target};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -13,15 +13,15 @@ use crate::app::derive;
 use crate::browser::find;
 use crate::chunks::Wait;
 use crate::panel::Panel;
-use patternscope::draw::{Item, Scene, Subject};
-use patternscope::live::{Act, Click, Target as Aim};
+use lesson::draw::{Item, Scene, Subject};
+use lesson::live::{Act, Click, Target as Aim};
+use lesson::run::Trace;
+use lesson::run::trace::Source;
 use patternscope::patterns::catalog;
-use patternscope::run::Trace;
-use patternscope::run::trace::Source;
-use patternscope::session::{Action, Session};
-use patternscope::view::Target;
+use session::{Action, Session};
 use std::cell::Cell;
 use std::rc::Rc;
+use view::Target;
 use yew::prelude::*;
 
 /// A longer run gets no twin, so only its nodes and messages respond.

@@ -8,8 +8,8 @@ use super::scene::handles;
 use crate::browser::{Watcher, is_present};
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
-use patternscope::draw::{Scene, Subject};
-use patternscope::run::Trace;
+use lesson::draw::{Scene, Subject};
+use lesson::run::Trace;
 use std::rc::Rc;
 use yew::prelude::*;
 

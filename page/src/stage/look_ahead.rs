@@ -3,7 +3,7 @@
 
 use crate::widgets::player::Player;
 use gloo_timers::callback::Timeout;
-use patternscope::session::Session;
+use session::Session;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 

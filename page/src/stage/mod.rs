@@ -38,13 +38,14 @@ use key_settings::key_settings;
 use menu::Place;
 use menu::split::CutMenu;
 use partition_gesture::{CutLine, draw_line, on_drag};
-use patternscope::session::{Action, Narrator, NodeId, Session};
-use patternscope::view::ring::overlay::Side;
-use patternscope::view::{Target, TopologyOptions};
 use ring::Ring;
 use scene::{Fitted, SceneView};
+use session::{Action, Narrator, Session};
 use setting_lines::use_setting_lines;
+use sim::NodeId;
 use std::rc::Rc;
+use view::ring::overlay::Side;
+use view::{Target, TopologyOptions};
 use yew::prelude::*;
 
 /// The default minimum size of a scene's text on the screen, in CSS pixels.

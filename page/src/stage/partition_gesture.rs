@@ -7,10 +7,11 @@ use super::scene::Fitted;
 use crate::by_address::ByAddress;
 use crate::widgets::gesture::{Drag, Phase};
 use crate::widgets::svg::number;
-use patternscope::run::Trace;
-use patternscope::session::{NodeId, Session};
-use patternscope::view::{Point, TopologyOptions};
+use lesson::run::Trace;
+use session::Session;
+use sim::NodeId;
 use std::rc::Rc;
+use view::{Point, TopologyOptions};
 use yew::prelude::*;
 
 /// The drawn line, and the nodes on its left and right.

@@ -6,11 +6,11 @@
 //! has too many nodes for a scene. The limit on nodes is lower on a small screen.
 
 use crate::widgets::svg::{self, Drawing};
-use patternscope::chunk;
-use patternscope::run::Trace;
-use patternscope::session::NodeId;
-use patternscope::view::ring::overlay::{Side, beside, best_side};
-use patternscope::view::{Point, Scene, TopologyOptions, max_zoom, sides_of_line, topology};
+use lesson::chunk;
+use lesson::run::Trace;
+use sim::NodeId;
+use view::ring::overlay::{Side, beside, best_side};
+use view::{Point, Scene, TopologyOptions, max_zoom, sides_of_line, topology};
 use yew::prelude::*;
 
 /// A width and a height.

@@ -8,12 +8,13 @@ use super::animation::Animation;
 use super::clicks::{Acting, use_listeners};
 use super::scene_patch::{Handle, Handled};
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
-use patternscope::draw::text::MIN_SIZE;
-use patternscope::draw::{Capsule, Point, Progress, Rect, Room, Scene};
-use patternscope::session::{Emphasis, Narrator, NodeId, Session, Status};
-use patternscope::view::stage::sides_of_line;
-use patternscope::view::{Target, labels, number};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Capsule, Point, Progress, Rect, Room, Scene};
+use session::{Emphasis, Narrator, Session};
+use sim::{NodeId, Status};
 use std::rc::Rc;
+use view::stage::sides_of_line;
+use view::{Target, labels, number};
 use yew::prelude::*;
 
 /// Maximum enlargement of a scene: its smallest text may grow to this multiple of the minimum text

@@ -3,11 +3,11 @@
 //! input. Drawn text is hidden from screen readers, which get the scene's summary instead.
 
 use crate::widgets::patch::{Drawn, Markup, Node, sync};
-use patternscope::draw::{Capsule, Geometry, Item, Rect, Scene, Shape, Subject};
-use patternscope::view::Target;
-use patternscope::view::diff::Key;
-use patternscope::view::stage::{Fate, element, group_element};
-use patternscope::view::svg::element::{Element, Value};
+use lesson::draw::{Capsule, Geometry, Item, Rect, Scene, Shape, Subject};
+use view::Target;
+use view::diff::Key;
+use view::stage::{Fate, element, group_element};
+use view::svg::element::{Element, Value};
 use yew::{Html, NodeRef, html};
 
 /// Minimum width and height of the area in which an item can be clicked.

@@ -9,10 +9,10 @@ use crate::panel::Panel;
 use crate::widgets::dom;
 use crate::widgets::gesture::position_in;
 use crate::widgets::svg::number;
-use patternscope::draw::{Scene, SettingLine};
-use patternscope::session::Action;
-use patternscope::view::stage::line_in;
+use lesson::draw::{Scene, SettingLine};
+use session::Action;
 use std::rc::Rc;
+use view::stage::line_in;
 use web_sys::Element;
 use yew::prelude::*;
 

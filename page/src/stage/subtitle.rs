@@ -9,12 +9,12 @@ use crate::after_paint::use_after_scene;
 use crate::by_address::ByAddress;
 use crate::story::paragraph::colored;
 use crate::text;
-use patternscope::session::what_if::is_result;
-use patternscope::session::{Passage, Session, Subtitle, Viewing};
-use patternscope::view::stage::describe_cuts;
+use session::what_if::is_result;
+use session::{Passage, Session, Subtitle, Viewing};
+use view::stage::describe_cuts;
 use yew::prelude::*;
 
-pub use patternscope::session::clip::sentence;
+pub use session::clip::sentence;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

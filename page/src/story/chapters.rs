@@ -3,9 +3,9 @@
 
 use crate::browser::href;
 use crate::owner::tab;
-use patternscope::lesson::storyboard::Chapter;
-use patternscope::session::Session;
-use patternscope::session::progress::Progress;
+use lesson::storyboard::Chapter;
+use saved_work::progress::Progress;
+use session::Session;
 use yew::prelude::*;
 
 /// The navigation bar, with a link to every chapter. `bars` is the progress bar of the current

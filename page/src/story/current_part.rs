@@ -7,11 +7,11 @@ use crate::browser::{href, is_narrow};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use crate::text::prose;
-use patternscope::lesson::narration::ENDING;
-use patternscope::lesson::telling::ToldPart;
-use patternscope::run::trace::NarratedPart;
-use patternscope::session::Narrator;
-use patternscope::session::tour::Page;
+use lesson::narration::ENDING;
+use lesson::run::trace::NarratedPart;
+use lesson::telling::ToldPart;
+use session::Narrator;
+use session::tour::Page;
 use yew::prelude::*;
 
 /// The current part of the story, with its question and graded answers. During an exercise, it

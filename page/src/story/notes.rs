@@ -2,8 +2,8 @@
 //! plain text. A label says that they come from the link's author.
 
 use crate::panel::Panel;
-use patternscope::lesson::text::pluralize;
-use patternscope::session::Action;
+use lesson::text::pluralize;
+use session::Action;
 use yew::prelude::*;
 
 /// Says that the link has notes, until the reader reaches the first one.

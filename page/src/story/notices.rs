@@ -5,9 +5,10 @@
 use crate::panel::{Panel, event_button};
 use crate::text::with_period;
 use crate::widgets::icon::icon;
-use patternscope::link::Link;
-use patternscope::run::digest::DigestMatch;
-use patternscope::session::{Action, End};
+use lesson::link::Link;
+use lesson::run::digest::DigestMatch;
+use session::Action;
+use sim::End;
 use yew::prelude::*;
 
 /// The notices, if there are any.

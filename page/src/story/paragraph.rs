@@ -4,10 +4,10 @@
 
 use crate::lazy::{Lazy, LazyView};
 use crate::panel::{Highlight, Panel};
-use patternscope::draw::Color;
+use lesson::draw::Color;
 use patternscope::guide::terms::{Piece, Punctuated, Term, punctuated};
-use patternscope::session::Passage;
-use patternscope::view::Target;
+use session::Passage;
+use view::Target;
 use yew::prelude::*;
 
 #[derive(Properties, Clone, PartialEq)]

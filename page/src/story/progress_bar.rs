@@ -3,10 +3,10 @@
 use super::chapters;
 use crate::panel::{Highlight, Panel};
 use crate::widgets::icon::icon;
-use patternscope::lesson::pluralize;
-use patternscope::session::tour::{Page, Stop};
-use patternscope::session::{Action, Narrator, Session};
-use patternscope::view::Target;
+use lesson::pluralize;
+use session::tour::{Page, Stop};
+use session::{Action, Narrator, Session};
+use view::Target;
 use yew::prelude::*;
 
 /// The story's progress bar. It has one segment for each stop, which is an event at which story

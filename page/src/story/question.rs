@@ -6,9 +6,9 @@ use crate::panel::{Panel, event_button};
 use crate::shortcuts::use_keys;
 use crate::widgets::icon::icon;
 use patternscope::guide::offered_links;
-use patternscope::session::Guess;
-use patternscope::session::predictions::Question;
-use patternscope::session::tour::GradedAnswer;
+use session::Guess;
+use session::predictions::Question;
+use session::tour::GradedAnswer;
 use yew::prelude::*;
 
 /// The open question. It shows the options or, once the reader has chosen one, that choice until

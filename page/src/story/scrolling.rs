@@ -4,8 +4,8 @@
 use crate::browser::{find, is_present};
 use crate::widgets::scroll::scroll_into_view;
 use crate::widgets::size::use_size;
-use patternscope::session::Session;
-use patternscope::session::tour::Page;
+use session::Session;
+use session::tour::Page;
 use yew::prelude::*;
 
 /// Height of the story's progress bars on a phone, in pixels. They are above the current part's

@@ -6,7 +6,7 @@ use crate::drawer::{Change, use_drawer};
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use patternscope::session::{Action, Guess};
+use session::{Action, Guess};
 use yew::prelude::*;
 
 /// The label after the last part. An embedded story has no summary.

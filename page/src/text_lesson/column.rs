@@ -7,9 +7,9 @@ use crate::story::more_detail;
 use crate::story::paragraph::Paragraph;
 use crate::story::question::{prediction, verdict};
 use crate::widgets::icon::icon;
+use lesson::link::Link;
 use patternscope::guide::text_lessons::Part;
-use patternscope::link::Link;
-use patternscope::session::trade_offs::Phase;
+use session::trade_offs::Phase;
 use yew::prelude::*;
 
 pub(super) fn progress(reader: &Reader, current: &Part) -> Html {

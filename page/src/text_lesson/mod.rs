@@ -22,13 +22,13 @@ use crate::widgets::live_region::Announcement;
 use crate::widgets::scroll::{scroll_into_view, scroll_to_top};
 use crate::widgets::size::use_size;
 use crate::worksheet::{Subject, bar_above};
+use lesson::link::Link;
+use lesson::pluralize;
 use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::{Part, TextLesson, markup};
 use patternscope::guide::write::UrlContext;
-use patternscope::lesson::pluralize;
-use patternscope::link::Link;
-use patternscope::session::trade_offs::Phase;
 use reader::{Reader, use_reader};
+use session::trade_offs::Phase;
 use yew::prelude::*;
 
 /// Renders the part of `lesson` that `link` names.

@@ -4,9 +4,9 @@ use crate::replay::scene::{self, Fade, SideView, fixed_picture};
 use crate::widgets::size::use_size;
 use patternscope::guide::text_lessons::Part;
 use patternscope::guide::text_lessons::pictures::{Pictures, SCENE};
-use patternscope::session::trade_offs::Side;
-use patternscope::view::number;
+use session::trade_offs::Side;
 use std::rc::Rc;
+use view::number;
 use yew::prelude::*;
 
 /// The time in which the strip follows an event of the scene, in ms.

@@ -9,8 +9,8 @@ use crate::widgets::player::reduced_motion;
 use patternscope::guide::text_lessons::reading::Reading;
 use patternscope::guide::text_lessons::worksheet::Position;
 use patternscope::guide::text_lessons::{Part, TextLesson};
-use patternscope::session::trade_offs::Phase;
-use patternscope::session::{Action, Guess};
+use session::trade_offs::Phase;
+use session::{Action, Guess};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]

@@ -6,8 +6,8 @@ mod show_me;
 
 use crate::measure::{Measure, Presented};
 use crate::panel::Panel;
-use patternscope::session::Session;
-use patternscope::session::trade_offs::TradeOffs;
+use session::Session;
+use session::trade_offs::TradeOffs;
 use yew::prelude::*;
 
 /// A view of this chunk.

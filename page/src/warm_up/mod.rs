@@ -11,7 +11,7 @@ use crate::chunks::{LoadState, Place, Urgency, use_chunks};
 use crate::lazy::trade_off;
 use crate::panel::{Panel, anchored};
 use crate::trade_offs::Part;
-use patternscope::session::Session;
+use session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 

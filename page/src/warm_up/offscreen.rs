@@ -11,7 +11,7 @@ use crate::stage::animation::Animation;
 use crate::stage::key_settings::key_settings;
 use crate::stage::scene::{Fitted, handles, rooms};
 use crate::trade_offs::Part;
-use patternscope::session::Session;
+use session::Session;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;

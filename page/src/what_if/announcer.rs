@@ -3,8 +3,8 @@
 use super::table::FAILS;
 use crate::widgets::live_region::LiveRegion;
 use gloo_timers::callback::Timeout;
-use patternscope::session::Session;
-use patternscope::session::what_if::{Row, WhatIf};
+use session::Session;
+use session::what_if::{Row, WhatIf};
 use yew::prelude::*;
 
 /// Delay in ms, which lets the story's text come first. A live region is also silent about the

@@ -12,12 +12,12 @@ use crate::free_play::icons::{LEFT_ARROW, glyph, outline};
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::icon::icon;
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
-use patternscope::live::Style;
+use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::live::Style;
 use patternscope::patterns::catalog;
-use patternscope::session::what_if::{Remark, WhatIf};
-use patternscope::session::{Action, Session};
+use session::what_if::{Remark, WhatIf};
+use session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 

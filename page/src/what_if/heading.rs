@@ -3,10 +3,10 @@
 use crate::free_play::icons::{CLOCK, COPY, DISK, FORBIDDEN, glyph, outline};
 use crate::text::capitalize;
 use crate::widgets::icon::icon;
-use patternscope::live::Style;
-use patternscope::run::fault_kinds::FaultKind;
-use patternscope::session::Session;
-use patternscope::session::what_if::{Heading, Mark};
+use lesson::live::Style;
+use lesson::run::fault_kinds::FaultKind;
+use session::Session;
+use session::what_if::{Heading, Mark};
 use yew::prelude::*;
 
 pub fn heading(session: &Session, Heading { mark, text, repaired }: &Heading) -> Html {

@@ -4,8 +4,8 @@ use crate::browser::{is_narrow, is_phone};
 use crate::by_address::ByAddress;
 use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
-use patternscope::session::Session;
-use patternscope::session::what_if::WhatIf;
+use session::Session;
+use session::what_if::WhatIf;
 use yew::prelude::*;
 
 /// Room for the buttons, which stick to the column's lower edge, in pixels.

@@ -6,8 +6,8 @@ use crate::by_address::ByAddress;
 use crate::panel::Panel;
 use crate::text::prose;
 use crate::widgets::icon::icon;
-use patternscope::session::what_if::{Row, Trend, WhatIf};
-use patternscope::session::{Action, Guess, Session};
+use session::what_if::{Row, Trend, WhatIf};
+use session::{Action, Guess, Session};
 use yew::prelude::*;
 
 /// The words that mark a result as a failure.

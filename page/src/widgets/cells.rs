@@ -5,10 +5,11 @@
 
 use crate::text::prose;
 use crate::widgets::size::use_size;
-use patternscope::lesson::inspect::{CellDiff, diff_cells, has_groups, mark_names};
-use patternscope::lesson::{Durability, Mark, Row, Tone};
-use patternscope::session::{Column, NodeId};
-use patternscope::view::group_class;
+use lesson::inspect::{CellDiff, diff_cells, has_groups, mark_names};
+use lesson::{Durability, Mark, Row, Tone};
+use session::Column;
+use sim::NodeId;
+use view::group_class;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

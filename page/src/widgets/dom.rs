@@ -5,7 +5,7 @@
 //! therefore converted once and cached. Numbers are passed as numbers, not as text.
 
 use crate::browser::window;
-use patternscope::lesson::SortedMap;
+use lesson::SortedMap;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;

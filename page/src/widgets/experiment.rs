@@ -1,7 +1,7 @@
 //! `use_experiment`, a Yew hook that returns the parts of a link that determine the run. Memos and
 //! effects use them as a dependency, to detect that the run has changed.
 
-use patternscope::link::Link;
+use lesson::link::Link;
 use std::rc::Rc;
 use yew::prelude::*;
 

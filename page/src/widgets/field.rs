@@ -7,9 +7,9 @@ use crate::panel::Panel;
 use crate::text::capitalize;
 use crate::widgets::icon::icon;
 use crate::widgets::typed_setting::TypedSetting;
-use patternscope::lesson::{Choice, Kind, Param, Switch, Value, Values};
-use patternscope::session::Action;
-use patternscope::session::change::{setting_label, value_name};
+use lesson::{Choice, Kind, Param, Switch, Value, Values};
+use session::Action;
+use session::change::{setting_label, value_name};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

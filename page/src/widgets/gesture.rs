@@ -8,10 +8,10 @@
 //! The listeners are on the drawing's root element, so the shapes inside it need no listeners of
 //! their own.
 
-use patternscope::session::NodeId;
-use patternscope::view::{Grip, Point, Target};
+use sim::NodeId;
 use std::cell::RefCell;
 use std::rc::Rc;
+use view::{Grip, Point, Target};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -6,9 +6,9 @@
 //! [`gesture`](crate::widgets::gesture) reads both.
 
 use crate::widgets::patch::{Drawn, Markup};
-use patternscope::view::diff::{Key, key};
-use patternscope::view::svg::element::{Element, Value};
-use patternscope::view::{Group, Point, Shape, Target};
+use view::diff::{Key, key};
+use view::svg::element::{Element, Value};
+use view::{Group, Point, Shape, Target};
 
 /// The way in which the nodes and messages of a drawing can be selected.
 #[derive(Copy, Clone, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 //! field with autocompletion in a larger one.
 
 use crate::panel::Panel;
-use patternscope::lesson::SortedSet;
-use patternscope::run::Trace;
-use patternscope::session::NodeId;
+use lesson::SortedSet;
+use lesson::run::Trace;
+use sim::NodeId;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -104,8 +104,7 @@ pub fn node_lists(panel: &Panel) -> Html {
     let mut kinds: SortedSet<&str> = trace.cast.iter().map(|actor| actor.kind).collect();
     kinds.insert("");
     let list = |kind: &&str| {
-        let fits =
-            |actor: &&patternscope::run::trace::Actor| kind.is_empty() || actor.kind == *kind;
+        let fits = |actor: &&lesson::run::trace::Actor| kind.is_empty() || actor.kind == *kind;
         let actors = trace.cast.iter().filter(fits);
         html! {
             <datalist id={list_id(kind)}>

@@ -6,10 +6,10 @@
 
 use crate::widgets::dom;
 use crate::widgets::player::{Animation, Mover};
-use patternscope::view::Shape;
-use patternscope::view::diff::{Key, Origin, origins};
-use patternscope::view::svg::element::{self as svg, Value};
 use std::borrow::Cow;
+use view::Shape;
+use view::diff::{Key, Origin, origins};
+use view::svg::element::{self as svg, Value};
 use web_sys::Element;
 
 /// A part of a drawing that has its own SVG element.

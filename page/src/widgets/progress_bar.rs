@@ -3,7 +3,7 @@
 //! text.
 
 use js_sys::Date;
-use patternscope::session::time_left::time_left;
+use measure::time_left::time_left;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -1,6 +1,6 @@
 //! A slider over a list of values, with which an exercise's numbers and durations need no typing.
 
-use patternscope::session::Span;
+use sim::Span;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -5,9 +5,9 @@ use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use crate::widgets::markup::InputMode;
 use crate::widgets::patch::{Drawn, Markup, Node, collect_movers, sync};
 use crate::widgets::player::{Layer, Player};
-use patternscope::view::svg::element as svg;
-use patternscope::view::{Scene, Shape};
 use std::rc::Rc;
+use view::svg::element as svg;
+use view::{Scene, Shape};
 use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
@@ -104,5 +104,5 @@ fn draw(shape: &Shape) -> Html {
 
 /// Formats a length as an attribute value.
 pub fn number(x: f64) -> AttrValue {
-    AttrValue::from(patternscope::view::number(x))
+    AttrValue::from(view::number(x))
 }

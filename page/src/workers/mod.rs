@@ -16,11 +16,11 @@ mod worker;
 
 use crate::chunks::Wait;
 use js_sys::Function;
-use patternscope::chunk;
-use patternscope::link::Link;
-use patternscope::session::jobs::{Report, Request};
-use patternscope::session::variants::{Outcome, Variants};
-use patternscope::split::Chunk;
+use lesson::chunk;
+use lesson::link::Link;
+use lesson::split::Chunk;
+use measure::variants::{Outcome, Variants};
+use session::jobs::{Report, Request};
 use std::sync::atomic::{AtomicU32, Ordering};
 use wasm_bindgen::prelude::*;
 use yew::Callback;

@@ -4,10 +4,10 @@
 use super::{OnProgress, Screen, hire};
 use crate::browser::window;
 use crate::chunks::Wait;
+use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
-use patternscope::lesson::Catalog;
-use patternscope::session::jobs::{Report, Request, Scheduler};
+use session::jobs::{Report, Request, Scheduler};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 

@@ -5,10 +5,10 @@
 
 use crate::code::engine;
 use crate::film::encoder::Encoder;
+use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use js_sys::{Date, Uint8Array};
-use patternscope::lesson::Catalog;
-use patternscope::session::jobs::{Report, Request, Scheduler};
+use session::jobs::{Report, Request, Scheduler};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;

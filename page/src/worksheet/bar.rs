@@ -12,10 +12,10 @@ use crate::context::AppContext;
 use crate::owner::tab;
 use crate::widgets::icon::icon;
 use challenges::check::Version;
+use course::worksheet::{Submission, Worksheet};
+use lesson::link::Link;
 use patternscope::guide::text_lessons::worksheet::shown_title;
-use patternscope::link::Link;
-use patternscope::session::ownership::{Recorded, lab_link};
-use patternscope::worksheet::{Submission, Worksheet};
+use saved_work::ownership::{Recorded, lab_link};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

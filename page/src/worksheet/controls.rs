@@ -3,7 +3,7 @@
 
 use crate::browser::window;
 use crate::owner::tab;
-use patternscope::lesson::text::capitalize;
+use lesson::text::capitalize;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

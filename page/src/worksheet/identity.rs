@@ -4,7 +4,7 @@
 use super::controls::{sentence, text_field};
 use crate::browser::focus;
 use crate::owner::tab;
-use patternscope::worksheet::{Item, Submission, Worksheet};
+use course::worksheet::{Item, Submission, Worksheet};
 use std::rc::Rc;
 use yew::prelude::*;
 

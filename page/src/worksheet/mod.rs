@@ -33,11 +33,11 @@ use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
 use crate::owner::tab;
 use crate::widgets::icon::icon;
-use patternscope::link::Link;
-use patternscope::session::Session;
-use patternscope::session::ownership::Slot;
-use patternscope::worksheet::NAME;
+use course::worksheet::NAME;
+use lesson::link::Link;
 use route::Route;
+use saved_work::ownership::Slot;
+use session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -7,10 +7,10 @@ use super::controls::user_text;
 use super::student::describe;
 use crate::browser::{href, set_title};
 use crate::owner::tab;
+use course::worksheet::{Answer, Item, Kind, NAME, Submission};
 use patternscope::guide::Page;
 use patternscope::guide::text_lessons::worksheet::shown_title;
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

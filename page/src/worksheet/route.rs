@@ -4,8 +4,8 @@
 use super::{builder, controls, review, student};
 use crate::browser::hash;
 use crate::context::AppContext;
-use patternscope::link::Link;
-use patternscope::worksheet::{Submission, Worksheet};
+use course::worksheet::{Submission, Worksheet};
+use lesson::link::Link;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -11,11 +11,11 @@ use crate::app::forget_work;
 use crate::browser::{Watcher, focus, href, set_title, window};
 use crate::owner::tab;
 use crate::widgets::icon::icon;
+use course::worksheet::limits::TEXT_MAX;
+use course::worksheet::{Answer, Item, Kind, NAME, Submission, Worksheet};
 use patternscope::guide::text_lessons::worksheet::{shown_title, unknown_target};
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::session::ownership::{PracticeCode, lab_link};
-use patternscope::worksheet::limits::TEXT_MAX;
-use patternscope::worksheet::{Answer, Item, Kind, NAME, Submission, Worksheet};
+use saved_work::ownership::{PracticeCode, lab_link};
 use std::rc::Rc;
 use yew::prelude::*;
 

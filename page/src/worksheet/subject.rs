@@ -2,12 +2,12 @@
 //! bar which item it shows, and what to save for that item.
 
 use crate::code;
+use course::catalog::Catalog;
+use course::worksheet::{Answer, Item, Worksheet};
+use lesson::link::Link;
 use patternscope::guide::text_lessons::worksheet::Position;
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
-use patternscope::session::Session;
-use patternscope::session::code_grading::challenge_name;
-use patternscope::worksheet::{Answer, Item, Worksheet};
+use session::Session;
+use session::code_grading::challenge_name;
 use std::rc::Rc;
 
 #[derive(Clone, PartialEq)]

@@ -3,15 +3,15 @@
 use crate::plan::{
     DURATION_MAX_MS, Frame, GIF_FRAME_MS, Plan, VIDEO_FRAME_MS, diagram_window, explained_events,
 };
-use patternscope::draw::Room;
-use patternscope::lesson::storyboard::Chapter;
-use patternscope::link::Link;
-use patternscope::run::trace::Ending;
-use patternscope::session::clip::{Kind, reading_ms};
-use patternscope::session::footage::{Extent, Segment};
-use patternscope::session::{Action, Session};
-use patternscope::view::share_of;
+use lesson::draw::Room;
+use lesson::link::Link;
+use lesson::run::trace::Ending;
+use lesson::storyboard::Chapter;
+use session::clip::{Kind, reading_ms};
+use session::footage::{Extent, Segment};
+use session::{Action, Session};
 use test_catalog::catalog;
+use view::share_of;
 
 const ROOM: Option<Room> = Some(Room::Presenting);
 

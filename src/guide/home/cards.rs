@@ -9,9 +9,9 @@ use crate::guide::HOME;
 use crate::guide::assemble::CHAPTER_COUNTS;
 use crate::guide::read::sections;
 use crate::guide::text_lessons::TextLesson;
-use crate::link::Link;
-use crate::sim::sorted::sort_by_key;
+use lesson::link::Link;
 use maud::{Markup, PreEscaped, html};
+use sim::sorted::sort_by_key;
 
 /// The data for one pattern's card on the home page.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

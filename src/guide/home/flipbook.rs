@@ -4,10 +4,10 @@
 //! A shape that stays unchanged across frames is written only once, with its start time and
 //! duration. If the browser has animations disabled, the last frame is shown.
 
-use crate::draw::{Item, Scene};
 use crate::guide::pictures;
-use crate::view::stage::frame;
+use lesson::draw::{Item, Scene};
 use maud::{Markup, PreEscaped, html};
+use view::stage::frame;
 
 /// The time between two frames of a transition, in ms.
 const FRAME_MS: u32 = 33;
@@ -123,10 +123,10 @@ fn flatten(items: &[Item], inherited: f64, out: &mut Vec<(String, u32)>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::Room;
-    use crate::lesson::Direction;
-    use crate::link::Link;
-    use crate::view::stage::scene;
+    use lesson::Direction;
+    use lesson::draw::Room;
+    use lesson::link::Link;
+    use view::stage::scene;
 
     #[test]
     fn every_frame_has_exactly_the_shapes_of_its_moment_in_their_order() {

@@ -2,12 +2,12 @@
 //! and the section "For teachers".
 
 use super::entries;
-use crate::exercise::declared;
 use crate::guide::header::FOR_TEACHERS;
 use crate::guide::read::sections;
 use crate::guide::{Page, WHICH, interview, summary};
-use crate::lesson::Catalog;
-use crate::link::Link;
+use course::catalog::Catalog;
+use course::exercise::declared;
+use lesson::link::Link;
 use maud::{Markup, html};
 use session::page_names::{COMPARISON_IDS, TEACHERS};
 

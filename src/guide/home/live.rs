@@ -7,13 +7,14 @@
 //! JavaScript.
 
 use super::flipbook::Flipbook;
-use crate::draw::{Rect, Room, Scene};
-use crate::lesson::{Catalog, Direction};
-use crate::run::Trace;
-use crate::run::trace::RecordKind;
-use crate::sim::{NodeId, Status};
-use crate::view::{number, stage};
+use course::catalog::Catalog;
+use lesson::Direction;
+use lesson::draw::{Rect, Room, Scene};
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
 use maud::{Markup, PreEscaped, html};
+use sim::{NodeId, Status};
+use view::{number, stage};
 
 /// The key that [`home`](super::home) passes to its `picture` callback to get the [`live_scene`].
 pub const LIVE: &str = "live";

@@ -1,12 +1,13 @@
 //! Collects the labels that a pattern's scenes draw, such as "Event stream", each with the first
 //! moment at which it is visible in the story or in an experiment.
 
-use crate::draw::{Item, Room};
-use crate::lesson::{AnyLesson, Catalog, Direction, Shows};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::session::Session;
-use crate::view::stage::scene;
+use course::catalog::Catalog;
+use lesson::draw::{Item, Room};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::{AnyLesson, Direction, Shows};
+use session::Session;
+use view::stage::scene;
 
 /// Number of an experiment's first events that are simulated.
 const EVENTS: u32 = 120;

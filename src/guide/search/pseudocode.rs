@@ -1,10 +1,10 @@
 //! Collects the compound names in a pattern's pseudocode, such as `nextIndex`, each with its lines
 //! and a moment at which one of them runs. Names that only an experiment's settings show count too.
 
-use crate::lesson::AnyLesson;
-use crate::lesson::algorithm::{Line, Token};
-use crate::link::Link;
-use crate::run::Trace;
+use lesson::AnyLesson;
+use lesson::algorithm::{Line, Token};
+use lesson::link::Link;
+use lesson::run::Trace;
 
 /// Number of a run's first events in which a name's line is looked for.
 const EVENTS: u32 = 150;

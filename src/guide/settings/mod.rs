@@ -5,9 +5,9 @@
 //! listed, in the order of the lines. A `knob` is folded, like a setting without a line. A pattern
 //! without a section lists its `Group::Pattern`.
 
-use crate::lesson::{AnyLesson, Experiment, Group, Kind, Param};
-use crate::run::trace::Verdict;
-use crate::session::Session;
+use lesson::run::trace::Verdict;
+use lesson::{AnyLesson, Experiment, Group, Kind, Param};
+use session::Session;
 
 const PLACES: &str = include_str!("places.txt");
 

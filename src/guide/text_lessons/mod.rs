@@ -11,9 +11,9 @@ pub mod reading;
 pub mod worksheet;
 
 use super::read::{ExampleRun, Item, Section, sections};
-use crate::link::Link;
-use crate::session::trade_offs::Excerpt;
-use crate::sim::time::{Span, Time, parse_us};
+use lesson::link::Link;
+use session::trade_offs::Excerpt;
+use sim::time::{Span, Time, parse_us};
 use std::sync::LazyLock;
 
 /// Declares the names apart from the texts, so that the page's router does not load the texts.

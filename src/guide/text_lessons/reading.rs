@@ -2,9 +2,9 @@
 //! page keeps it in the tab, so that a reload and Back return to the same screen.
 
 use super::{Part, TextLesson};
-use crate::session::Guess;
-use crate::session::progress::Progress;
-use crate::session::trade_offs::Phase;
+use saved_work::progress::Progress;
+use session::Guess;
+use session::trade_offs::Phase;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Reading {

@@ -3,9 +3,9 @@
 use super::reading::Reading;
 use super::*;
 use crate::guide::reasons::explanation;
-use crate::session::Guess;
-use crate::session::progress::Progress;
-use crate::session::trade_offs::Phase;
+use saved_work::progress::Progress;
+use session::Guess;
+use session::trade_offs::Phase;
 
 fn consistency() -> &'static TextLesson {
     named("consistency").expect("a lesson")

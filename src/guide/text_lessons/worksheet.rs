@@ -2,10 +2,10 @@
 //! and the closing page belongs to the last one. A chapter is seen at the stop of its last part.
 
 use super::{TextLesson, named};
-use crate::lesson::Catalog;
-use crate::link::Link;
-use crate::session::Session;
-use crate::worksheet::{Item, Kind, Worksheet};
+use course::catalog::Catalog;
+use course::worksheet::{Item, Kind, Worksheet};
+use lesson::link::Link;
+use session::Session;
 
 /// Like [`Item::from_link`], but also takes a link to a text lesson, or one with `chapter=N`.
 pub fn item_from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {

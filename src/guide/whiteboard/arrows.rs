@@ -3,7 +3,7 @@
 use super::drawing::{SMALL_TEXT, STACK};
 use super::grid::{Cell, Grid};
 use super::{Arrow, Flow, Kind, Node, Whiteboard};
-use crate::draw::{Anchor, Color, Dash, Point, Shape, Sign};
+use lesson::draw::{Anchor, Color, Dash, Point, Shape, Sign};
 
 const LINE_HEIGHT: f64 = 14.5;
 

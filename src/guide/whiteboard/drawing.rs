@@ -3,9 +3,9 @@
 
 use super::grid::Grid;
 use super::{Kind, Node, Whiteboard, Zone, arrows};
-use crate::draw::things::{Mood, Outfit, person};
-use crate::draw::{Anchor, Color, Dash, Geometry, Point, Rect, Shape, Sign};
-use crate::view::number;
+use lesson::draw::things::{Mood, Outfit, person};
+use lesson::draw::{Anchor, Color, Dash, Geometry, Point, Rect, Shape, Sign};
+use view::number;
 
 /// The font size of notes and labels.
 pub(super) const SMALL_TEXT: f64 = 13.0;

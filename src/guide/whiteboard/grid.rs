@@ -1,6 +1,6 @@
 //! The whiteboard's four columns and three rows, and their size in each room.
 
-use crate::draw::{Point, Rect, Room};
+use lesson::draw::{Point, Rect, Room};
 
 /// A place on the grid, from `a1` to `d3`.
 #[derive(Copy, Clone, Debug, PartialEq)]

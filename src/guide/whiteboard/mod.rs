@@ -11,8 +11,8 @@ mod grid;
 
 use super::read::{Item, sections};
 use super::{designs, pictures};
-use crate::draw::Room;
 use grid::{Cell, Grid};
+use lesson::draw::Room;
 use maud::{Markup, html};
 
 /// The diagram at one sentence, or the finished one.

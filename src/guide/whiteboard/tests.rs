@@ -1,7 +1,7 @@
 //! Tests the whiteboards' notation, layout and description.
 
 use super::*;
-use crate::draw::{Rect, Shape};
+use lesson::draw::{Rect, Shape};
 
 /// Returns each design at each sentence and when finished, with a name for failure messages.
 fn all_boards() -> Vec<(String, Whiteboard)> {

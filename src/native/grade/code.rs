@@ -1,13 +1,13 @@
 //! Tests the code that a class has handed in for challenges, on all cores, and reports the progress
 //! on standard error.
 
-use crate::exercise::gradebook::Grader;
-use crate::link::Link;
 use crate::native::challenge::finish_on_all_cores;
 use crate::native::threads::{cores, in_given_order};
-use crate::session::code_grading::{test_of, tested};
 use challenges::check::{Test, Verdict};
 use course::challenge::Tested;
+use course::exercise::gradebook::Grader;
+use lesson::link::Link;
+use session::code_grading::{test_of, tested};
 use std::io;
 use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind};

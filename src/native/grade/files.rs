@@ -1,10 +1,10 @@
 //! Reads the files and folders that `--grade` is given. Among several, a file that cannot be read
 //! is passed on with the reason, so that the grader reports it.
 
-use crate::encoding::text_of;
-use crate::exercise::gradebook::{BYTES_MAX, Grader, Upload, check_text};
-use crate::session::code_grading::packed;
-use crate::sim::sorted::sort_by_key;
+use course::exercise::gradebook::{BYTES_MAX, Grader, Upload, check_text};
+use lesson::encoding::text_of;
+use session::code_grading::packed;
+use sim::sorted::sort_by_key;
 use std::fs;
 use std::io::{self, Read};
 use std::path::{MAIN_SEPARATOR, Path};

@@ -58,7 +58,7 @@ fn first_line(address: SocketAddr) -> String {
 
 fn wildcard_lines(bound: SocketAddr, mut interfaces: Vec<Interface>) -> String {
     interfaces.retain(|interface| interface.is_usable(bound.ip()));
-    crate::sim::sorted::sort_by_key(&mut interfaces, Interface::rank);
+    sim::sorted::sort_by_key(&mut interfaces, Interface::rank);
     let at = |ip: IpAddr| SocketAddr::new(ip, bound.port());
     let local = match bound {
         SocketAddr::V4(_) => at(Ipv4Addr::LOCALHOST.into()),

@@ -8,10 +8,11 @@ use crate::guide::text_lessons::{self, Part, TextLesson, markup};
 use crate::guide::urls::{LAB, UrlContext};
 use crate::guide::write::sources;
 use crate::guide::{self, Page, header, pictures, recap, search, summary};
-use crate::lesson::{About, Catalog, Direction};
-use crate::session::trade_offs::{Excerpt, Side};
-use crate::view::icons::icon;
+use course::catalog::Catalog;
+use lesson::{About, Direction};
 use maud::{DOCTYPE, Markup, html};
+use session::trade_offs::{Excerpt, Side};
+use view::icons::icon;
 
 /// The Content Security Policy of the static pages. Their only scripts are the search, the Print
 /// button and the choice of colors.

@@ -22,16 +22,16 @@ mod story;
 #[cfg(test)]
 mod tests;
 
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Room, Scene};
-use crate::lesson::{Catalog, CatalogEntry};
-use crate::link::Link;
-use crate::session::Session;
-use crate::view::icons;
+use course::catalog::{Catalog, CatalogEntry};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Room, Scene};
+use lesson::link::Link;
 use maud::{Markup, html};
 use serde_json::{Map, Value, json};
+use session::Session;
 use std::hash::{DefaultHasher, Hasher};
 use std::path::Path;
+use view::icons;
 
 /// Start of the `<meta>` tag that lists the prerendered files.
 const INDEX: &str = "<meta name=\"first-paint\"";

@@ -1,6 +1,6 @@
 //! Withholds chunks from a native test, as the page does until it has loaded them.
 
-use patternscope::split::set_probe;
+use lesson::split::set_probe;
 use std::cell::RefCell;
 
 thread_local! {

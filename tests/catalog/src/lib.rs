@@ -8,7 +8,8 @@ pub use patternscope::patterns::*;
 
 pub mod chunks;
 
-use patternscope::lesson::{AnyLesson, Catalog, CatalogEntry, Lesson};
+use course::catalog::{Catalog, CatalogEntry};
+use lesson::{AnyLesson, Lesson};
 use patternscope::patterns;
 use std::path::{Path, PathBuf};
 use tutorial::guide::{PROFILE, Pattern};

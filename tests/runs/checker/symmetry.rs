@@ -1,12 +1,12 @@
 //! Tests that symmetry reduction visits fewer states and gives the same results as the full search.
 
-use patternscope::check::run_on_threads;
-use patternscope::lesson::{Bounds, Check, CheckResult, Expected, Lesson, Timers};
-use patternscope::link::Link;
+use lesson::check::run_on_threads;
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
+use lesson::{Bounds, Check, CheckResult, Expected, Lesson, Timers};
 use patternscope::patterns::quorum::{self, Quorum, guarantees::FRESH};
 use patternscope::patterns::two_phase_commit::{self, TwoPhaseCommit};
-use patternscope::run::trace::PropertyStatus;
-use patternscope::sim::{Checker, DeliveryMode, NodeId};
+use sim::{Checker, DeliveryMode, NodeId};
 use std::num::NonZeroUsize;
 use test_catalog::catalog;
 
@@ -39,9 +39,7 @@ fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
     loop {
         let (full, reduced) = (checker.explore(&remaining), checker.explore_reduced(&remaining));
         assert!(full.complete && reduced.complete, "{} states", full.states);
-        let found = |it: &patternscope::sim::Explored<L>| {
-            format!("{:?}", (&it.violation, &it.reached, it.depth))
-        };
+        let found = |it: &sim::Explored<L>| format!("{:?}", (&it.violation, &it.reached, it.depth));
         assert_eq!(found(&reduced), found(&full));
         let Some(violation) = full.violation else {
             assert!(reduced.states < full.states / 4 * 3, "{} of {}", reduced.states, full.states);

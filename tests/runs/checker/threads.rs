@@ -1,7 +1,7 @@
 //! Tests that a model check gives the same result on any number of threads.
 
-use patternscope::check::run_on_threads;
-use patternscope::lesson::{AnyLesson, Check, CheckResult, Expected};
+use lesson::check::run_on_threads;
+use lesson::{AnyLesson, Check, CheckResult, Expected};
 use std::num::NonZeroUsize;
 use test_catalog::catalog;
 

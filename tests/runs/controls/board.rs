@@ -1,8 +1,8 @@
 //! The scoreboard of a live run at one event, as a pattern's check reads it.
 
-use patternscope::link::Link;
-use patternscope::live::Figure;
-use patternscope::run::Trace;
+use lesson::link::Link;
+use lesson::live::Figure;
+use lesson::run::Trace;
 
 pub(super) struct Board<'b> {
     pub(super) link: &'b Link,

@@ -1,7 +1,7 @@
 //! Compares the scoreboard of this pattern with its trace.
 
 use super::board::Board;
-use patternscope::live::Figure;
+use lesson::live::Figure;
 
 pub(super) fn check(board: &Board<'_>) {
     let trace = board.trace;

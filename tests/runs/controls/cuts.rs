@@ -1,11 +1,11 @@
 //! Checks that no message is drawn beyond the cut on its connection.
 
-use patternscope::draw::{Geometry, Room};
-use patternscope::lesson::Direction;
-use patternscope::link::Link;
-use patternscope::view::stage;
+use lesson::Direction;
+use lesson::draw::{Geometry, Room};
+use lesson::link::Link;
 use test_catalog::catalog;
 use testing::free_play::Game;
+use view::stage;
 
 #[test]
 fn a_message_stops_in_front_of_a_cut() {

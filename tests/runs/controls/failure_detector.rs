@@ -1,8 +1,8 @@
 //! Compares the scoreboard of the failure detectors with their trace.
 
 use super::board::Board;
-use patternscope::live::Figure;
-use patternscope::run::trace::StretchKind;
+use lesson::live::Figure;
+use lesson::run::trace::StretchKind;
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = *board;

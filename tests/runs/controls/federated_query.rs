@@ -1,8 +1,9 @@
 //! Compares the scoreboard of federated queries with their trace.
 
 use super::board::Board;
-use patternscope::live::Figure;
-use patternscope::run::trace::{PropertyStatus::Broken, Verdict};
+use lesson::live::Figure;
+use lesson::run::trace::PropertyStatus::Broken;
+use lesson::run::trace::Verdict;
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = *board;

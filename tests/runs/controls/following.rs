@@ -1,10 +1,11 @@
 //! Checks that a single request can be followed in free play. It draws the frames as the page does.
 
-use patternscope::draw::{Capsule, Form, Item, Rect, Room, Scene};
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::run::trace::{Ending, Message};
-use patternscope::session::{Action, LivePicture, Session, Time};
+use lesson::AnyLesson;
+use lesson::draw::{Capsule, Form, Item, Rect, Room, Scene};
+use lesson::link::Link;
+use lesson::run::trace::{Ending, Message};
+use session::{Action, LivePicture, Session};
+use sim::Time;
 use test_catalog::catalog;
 use testing::page::{LAPTOP, send};
 

@@ -1,7 +1,7 @@
 //! Compares the shop's scoreboard with the notes and the metrics of its trace.
 
 use super::board::Board;
-use patternscope::live::Figure;
+use lesson::live::Figure;
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;

@@ -1,8 +1,8 @@
 //! Compares this pattern's line beside the settings with its trace. It has no scoreboard.
 
 use super::board::Board;
-use patternscope::draw::Room;
-use patternscope::lesson::{Direction, pluralize};
+use lesson::draw::Room;
+use lesson::{Direction, pluralize};
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;

@@ -1,7 +1,7 @@
 //! Compares the scoreboard of this pattern with its trace.
 
 use super::board::Board;
-use patternscope::live::{Figure, Journal};
+use lesson::live::{Figure, Journal};
 
 pub(super) fn check(board: &Board<'_>) {
     let records = &board.trace.records[..=board.event as usize];

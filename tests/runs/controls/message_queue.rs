@@ -1,8 +1,8 @@
 //! Compares the scoreboard of this pattern with its trace.
 
 use super::board::Board;
-use patternscope::draw::Room;
-use patternscope::lesson::Direction;
+use lesson::Direction;
+use lesson::draw::Room;
 
 pub(super) fn check(board: &Board<'_>) {
     board.assert_count("parcels", board.facts("shipped") + board.facts("shipped-again"));

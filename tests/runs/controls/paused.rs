@@ -1,8 +1,8 @@
 //! Checks free play while it is paused: its steps, its messages' labels, and who its feed credits.
 
-use patternscope::draw::{Form, Room, Scene};
-use patternscope::link::Link;
-use patternscope::session::{Action, Session, Subtitle, Viewing};
+use lesson::draw::{Form, Room, Scene};
+use lesson::link::Link;
+use session::{Action, Session, Subtitle, Viewing};
 use test_catalog::catalog;
 use testing::page::{LAPTOP, send, send_in};
 

@@ -1,10 +1,10 @@
 //! Checks the function that applies a change of settings, and what the session makes of it.
 
 use super::walk::any_text;
-use patternscope::lesson::{Param, setting_change};
-use patternscope::link::Link;
-use patternscope::live::Dice;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use lesson::live::Dice;
+use lesson::{Param, setting_change};
+use session::{Action, Session};
 use test_catalog::catalog;
 
 fn open(link: &str) -> Session {

@@ -1,8 +1,8 @@
 //! Compares the scoreboard of this pattern with its trace.
 
 use super::board::Board;
-use patternscope::live::Figure;
-use patternscope::run::trace::RecordKind;
+use lesson::live::Figure;
+use lesson::run::trace::RecordKind;
 
 pub(super) fn check(board: &Board<'_>) {
     let (trace, records) = (board.trace, &board.trace.records[..=board.event as usize]);

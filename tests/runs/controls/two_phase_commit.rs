@@ -1,8 +1,8 @@
 //! Compares the bank's scoreboard with the messages, the notes and the metrics of its trace.
 
 use super::board::Board;
-use patternscope::live::Figure;
-use patternscope::run::trace::RecordKind;
+use lesson::live::Figure;
+use lesson::run::trace::RecordKind;
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;

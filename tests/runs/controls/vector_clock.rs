@@ -1,9 +1,9 @@
 //! Compares the scoreboard of the likes with the servers' notes and cards.
 
 use super::board::Board;
-use patternscope::lesson::Picture;
-use patternscope::live::Figure;
-use patternscope::sim::{NodeId, Status};
+use lesson::Picture;
+use lesson::live::Figure;
+use sim::{NodeId, Status};
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;

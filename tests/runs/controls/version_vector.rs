@@ -1,8 +1,8 @@
 //! Compares the scoreboard of the warehouses with the run's metrics.
 
 use super::board::Board;
-use patternscope::live::Figure;
-use patternscope::sim::Status;
+use lesson::live::Figure;
+use sim::Status;
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;

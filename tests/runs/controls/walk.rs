@@ -1,13 +1,15 @@
 //! Presses buttons, changes settings, switches modes and undoes, in a seeded random order.
 
 use super::board::Board;
-use patternscope::lesson::{AnyLesson, Catalog, Kind, Param, Value};
-use patternscope::link::Link;
-use patternscope::live::{Act, Dice};
-use patternscope::session::{Action, NodeId, Session};
-use patternscope::sim::fault::MessageFault;
-use patternscope::view::Target;
+use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::live::{Act, Dice};
+use lesson::{AnyLesson, Kind, Param, Value};
+use session::{Action, Session};
+use sim::NodeId;
+use sim::fault::MessageFault;
 use test_catalog::catalog;
+use view::Target;
 
 /// Number of controls that one walk uses.
 const STEPS: usize = 10;

@@ -1,8 +1,8 @@
 //! Checks the stops of every experiment, its stored links, and the way back from a detour.
 
-use patternscope::lesson::{AnyLesson, Experiment};
-use patternscope::link::Link;
-use patternscope::session::{Action, Session, experiment_link, stops};
+use lesson::link::Link;
+use lesson::{AnyLesson, Experiment};
+use session::{Action, Session, experiment_link, stops};
 use test_catalog::{catalog, is_example};
 
 const PARTS_MAX: usize = 8;

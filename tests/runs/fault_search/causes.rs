@@ -1,10 +1,10 @@
 //! Checks **Break it**'s table of causes, and the stories that it gives to runs of a known cause.
 
 use super::without_each_rule;
-use patternscope::link::Link;
-use patternscope::run::trace::{NarratedPart, RecordKind};
-use patternscope::session::Session;
-use patternscope::session::evidence::Rule;
+use lesson::link::Link;
+use lesson::run::trace::{NarratedPart, RecordKind};
+use session::Session;
+use session::evidence::Rule;
 use test_catalog::catalog;
 
 const CAUSES: &str = include_str!("../../../crates/session/src/story/found/causes.txt");

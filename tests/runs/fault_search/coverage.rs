@@ -1,11 +1,11 @@
 //! Tests that **Break it** either tests a guarantee or names it with a true reason, in every
 //! pattern, experiment and option.
 
-use patternscope::fault_search::{EVENTS, Nemesis, RUNS, Search, Searched};
-use patternscope::lesson::{AnyLesson, Kind};
-use patternscope::link::Link;
-use patternscope::link::intervention::Act;
-use patternscope::run::trace::{PropertyStatus, Verdict};
+use fault_search::{EVENTS, Nemesis, RUNS, Search, Searched};
+use lesson::link::Link;
+use lesson::link::intervention::Act;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::{AnyLesson, Kind};
 use std::collections::BTreeSet;
 use test_catalog::catalog;
 

@@ -1,9 +1,9 @@
 //! Tests that **Break it** shows the harm of a missing rule, or offers a prepared run that does.
 
 use super::{is_broken, search};
-use patternscope::fault_search::{RUNS, Search};
-use patternscope::link::Link;
-use patternscope::session::Session;
+use fault_search::{RUNS, Search};
+use lesson::link::Link;
+use session::Session;
 use test_catalog::catalog;
 
 #[test]

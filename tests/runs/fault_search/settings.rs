@@ -1,10 +1,10 @@
 //! Tests what **Break it** finds and reports for changed settings, and its limit of work.
 
 use super::{is_broken, search};
-use patternscope::fault_search::{Finding, RUNS, Search, Searched, given_up, link_to_search};
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::session::Session;
+use fault_search::{Finding, RUNS, Search, Searched, given_up, link_to_search};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use session::Session;
 use test_catalog::catalog;
 
 fn parse(text: &str) -> (&'static dyn AnyLesson, Link) {

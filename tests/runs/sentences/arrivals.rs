@@ -1,8 +1,8 @@
 //! Checks sentences that say that a message is on its way, or has not arrived.
 
 use super::{Text, node_named};
-use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message, StretchKind};
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, StretchKind};
 
 /// Passages that need a message in flight.
 const IN_FLIGHT: &[&str] = &["still on its way", "still in flight"];

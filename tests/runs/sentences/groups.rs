@@ -1,8 +1,8 @@
 //! Checks that the groups which a split lists are those of the network after it.
 
 use super::Text;
-use patternscope::run::Trace;
-use patternscope::sim::NodeId;
+use lesson::run::Trace;
+use sim::NodeId;
 
 pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
     let Some(list) = text.words.strip_prefix("The network splits: ") else { return Ok(()) };

@@ -13,8 +13,8 @@ mod runs;
 mod sends;
 mod tests;
 
-use patternscope::run::Trace;
-use patternscope::sim::NodeId;
+use lesson::run::Trace;
+use sim::NodeId;
 
 pub use runs::sentences_are_true;
 

@@ -2,7 +2,7 @@
 //! that are not listed, such sentences always name their value, cart or transfer.
 
 use super::Text;
-use patternscope::run::Trace;
+use lesson::run::Trace;
 
 /// The requests of a pattern.
 struct Requests {

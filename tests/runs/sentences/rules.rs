@@ -2,9 +2,9 @@
 //! are true only while a rule is on.
 
 use super::{Falsehood, Text};
-use patternscope::draw::Room;
-use patternscope::lesson::Direction;
-use patternscope::run::Trace;
+use lesson::Direction;
+use lesson::draw::Room;
+use lesson::run::Trace;
 
 /// A passage that relies on a rule.
 #[derive(Copy, Clone, Debug, PartialEq)]

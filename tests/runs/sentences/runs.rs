@@ -4,10 +4,10 @@
 
 use super::rules::{Reliance, reliances, status_line};
 use super::{falsehoods, texts};
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::sim::random::below;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::random::below;
 use std::collections::{BTreeMap, BTreeSet};
 use test_catalog::is_example;
 use testing::support::nemesis::schedule;

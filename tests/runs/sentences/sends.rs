@@ -2,8 +2,8 @@
 //! the sentence names a recipient, the message must go there.
 
 use super::{Text, node_named};
-use patternscope::run::Trace;
-use patternscope::sim::NodeId;
+use lesson::run::Trace;
+use sim::NodeId;
 
 /// Verbs that say that a message leaves now. The recipient follows the next "to".
 const VERBS: &[&str] = &[

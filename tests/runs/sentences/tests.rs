@@ -1,7 +1,7 @@
 //! Tests that the oracle can fail. Each test puts a false sentence into a true run.
 
 use super::falsehoods;
-use patternscope::link::Link;
+use lesson::link::Link;
 use test_catalog::catalog;
 
 /// Asserts that the run of `link` is true, and that it is false for the given `reason` once the

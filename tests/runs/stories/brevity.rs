@@ -3,9 +3,9 @@
 
 use super::changes::{at, ids, text};
 use super::open;
-use patternscope::draw::{Capsule, Form, Progress, Room};
-use patternscope::lesson::telling::ToldPart;
-use patternscope::session::{Action, Session};
+use lesson::draw::{Capsule, Form, Progress, Room};
+use lesson::telling::ToldPart;
+use session::{Action, Session};
 use test_catalog::{catalog, has_quotas};
 use testing::page::send;
 

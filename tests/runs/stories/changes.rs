@@ -3,9 +3,9 @@
 
 use super::open;
 use super::walk::{set, values_to_try};
-use patternscope::link::Link;
-use patternscope::run::trace::StretchKind;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use lesson::run::trace::StretchKind;
+use session::{Action, Session};
 use test_catalog::catalog;
 
 pub(super) fn at(link: &str) -> Session {

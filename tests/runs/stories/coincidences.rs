@@ -2,8 +2,8 @@
 //! caused, and that a question stays only if the fault leaves its answer true.
 
 use super::changes::{at, with_faults};
-use patternscope::session::Session;
-use patternscope::session::what_if::{Row, Trend};
+use session::Session;
+use session::what_if::{Row, Trend};
 
 fn row(session: &Session, subject: &str) -> Row {
     let row = session.what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);

@@ -2,9 +2,9 @@
 
 use super::open;
 use super::walk::{set, values_to_try};
-use patternscope::lesson::AnyLesson;
-use patternscope::session::Session;
+use lesson::AnyLesson;
 use regex::Regex;
+use session::Session;
 use test_catalog::{catalog, is_example};
 
 /// Words that lean on an earlier chapter.

@@ -3,10 +3,10 @@
 
 use super::open;
 use super::walk::{set, values_to_try};
+use lesson::Kind;
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
 use patternscope::guide::settings::entries;
-use patternscope::lesson::Kind;
-use patternscope::link::Link;
-use patternscope::run::trace::PropertyStatus;
 use test_catalog::catalog;
 use testing::wording::{assert_only_in, empty_clause};
 

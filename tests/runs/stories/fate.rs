@@ -1,8 +1,8 @@
 //! Checks that the story and the **What if** card say what became of the reader's fault.
 
 use super::changes::{at, ids, text, with_faults};
-use patternscope::run::trace::RecordKind;
-use patternscope::session::{Action, Session};
+use lesson::run::trace::RecordKind;
+use session::{Action, Session};
 use test_catalog::catalog;
 
 fn assert_told(session: &Session, id: &str, words: &str) {

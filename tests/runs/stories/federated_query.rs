@@ -2,9 +2,9 @@
 
 use super::oracle::{Asked, Oracle};
 use super::walk::faults;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle { is_true, failures, harms: &[], turns };
@@ -171,10 +171,10 @@ fn a_result_without_rows_is_not_praised_for_its_prices() {
 
 #[test]
 fn the_verb_agrees_with_the_number_of_finished_sub_queries() {
-    let session = super::open(patternscope::link::Link::parse("federated-query"));
+    let session = super::open(lesson::link::Link::parse("federated-query"));
     let trace = &session.trace;
     let summary = |event| {
-        let room = patternscope::draw::Room::Wide;
+        let room = lesson::draw::Room::Wide;
         trace.stage().scene(trace, event, room, &Default::default()).unwrap().summary
     };
     let all: String = (0..=23).map(summary).collect();

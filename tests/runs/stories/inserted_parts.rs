@@ -3,10 +3,10 @@
 
 use super::open;
 use super::walk::set;
-use patternscope::lesson::storyboard::Chapter;
-use patternscope::link::Link;
-use patternscope::session::progress::Progress;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use lesson::storyboard::Chapter;
+use saved_work::progress::Progress;
+use session::{Action, Session};
 use test_catalog::catalog;
 
 /// The event and the id of each released part of a chapter.

@@ -1,9 +1,9 @@
 //! Checks that a chapter keeps its lesson after a fault, and that a setting gets no credit for it.
 
 use super::walk::set;
-use patternscope::link::Link;
-use patternscope::run::fault_kinds::FaultKind;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use lesson::run::fault_kinds::FaultKind;
+use session::{Action, Session};
 use test_catalog::{catalog, trade_offs};
 use testing::page::send;
 

@@ -3,11 +3,11 @@
 use super::open;
 use super::placed::outcome;
 use super::walk::set;
-use patternscope::lesson::storyboard::Part;
-use patternscope::lesson::telling::ToldPart;
-use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
-use patternscope::link::Link;
-use patternscope::session::{Action, Session, Undo};
+use lesson::link::Link;
+use lesson::storyboard::Part;
+use lesson::telling::ToldPart;
+use lesson::{AnyLesson, Kind, Param, Value, Values};
+use session::{Action, Session, Undo};
 use test_catalog::{catalog, has_quotas};
 
 /// The percentage of each pattern's steps that must keep the part.

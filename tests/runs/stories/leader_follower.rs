@@ -2,8 +2,8 @@
 
 use super::oracle::{Asked, Oracle};
 use super::walk::faults;
-use patternscope::link::Link;
-use patternscope::run::Trace;
+use lesson::link::Link;
+use lesson::run::Trace;
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

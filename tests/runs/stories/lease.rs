@@ -1,10 +1,10 @@
 //! The story oracle of leases, and tests of particular stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{Announcement, PropertyStatus};
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Announcement, PropertyStatus};
+use session::{Action, Session};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

@@ -33,13 +33,13 @@ mod what_if;
 
 use super::sentences::false_sentences;
 use crate::scenes::Problems;
+use lesson::AnyLesson;
+use lesson::draw::Room;
+use lesson::link::Link;
 use oracle::Oracle;
-use patternscope::draw::Room;
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::session::{Action, Session};
-use patternscope::view::stage;
+use session::{Action, Session};
 use test_catalog::{catalog, has_quotas, is_complete};
+use view::stage;
 
 const ORACLES: &[(&str, Oracle)] = &[
     ("failure-detector", failure_detector::ORACLE),
@@ -119,7 +119,7 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
             let start = open(chapter.link(lesson.about().name));
             let (params, values) = (&start.declared.params, &start.declared.values);
             for param in storyboard.settings.iter().filter_map(|(name, _)| params.get(name)) {
-                let patternscope::lesson::Kind::Choice(options) = param.kind else { continue };
+                let lesson::Kind::Choice(options) = param.kind else { continue };
                 let set = |session: &Session, text: String| {
                     session.update(&catalog, Action::SetParam(param.name, Some(text)))
                 };
@@ -156,7 +156,7 @@ fn a_name_that_begins_with_another_is_colored_whole() {
 fn json_appends_the_questions_and_lists_the_ending_last() {
     let link = Link::parse("quorum?w=5");
     let trace = catalog().run(&link).unwrap();
-    let document = patternscope::export::json::Document::new(&link, &trace);
+    let document = export::json::Document::new(&link, &trace);
     let text = serde_json::to_string(&document).unwrap();
     assert!(text.rfind("\"questions\":") > text.rfind("\"digest\":"));
     let json: serde_json::Value = serde_json::from_str(&text).unwrap();

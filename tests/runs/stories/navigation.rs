@@ -3,9 +3,9 @@
 
 use super::open;
 use super::walk::{changed_links, set};
-use patternscope::link::Link;
-use patternscope::session::progress::Progress;
-use patternscope::session::{Action, Guess, Session};
+use lesson::link::Link;
+use saved_work::progress::Progress;
+use session::{Action, Guess, Session};
 use test_catalog::{catalog, has_quotas};
 use testing::page::{play_out, send};
 

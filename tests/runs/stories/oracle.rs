@@ -1,7 +1,7 @@
 //! Defines the oracle that each pattern supplies for its story. An oracle reads a run's events,
 //! messages, cards and metrics, and none of the code that tells the story.
 
-use patternscope::run::Trace;
+use lesson::run::Trace;
 
 /// A question that a run's story asks.
 pub struct Asked<'t> {

@@ -3,12 +3,12 @@
 use super::kept_place::words;
 use super::oracle::Oracle;
 use super::{open, walk};
-use patternscope::lesson::storyboard::Part;
-use patternscope::lesson::telling::ToldPart;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{PropertyStatus, Verdict};
-use patternscope::session::Session;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::storyboard::Part;
+use lesson::telling::ToldPart;
+use session::Session;
 use test_catalog::catalog;
 
 /// The turns that the next part may tell in retrospect: the pattern, a fact of the turn's event,

@@ -1,11 +1,11 @@
 //! The story oracle of quorum reads and writes, and tests of particular stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message, NarratedPart, RecordKind};
-use patternscope::session::{Action, Session};
-use patternscope::sim::{NodeId, Status};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, NarratedPart, RecordKind};
+use session::{Action, Session};
+use sim::{NodeId, Status};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

@@ -1,9 +1,9 @@
 //! The story oracle of sharding, and tests of particular stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use lesson::run::Trace;
+use session::{Action, Session};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

@@ -2,10 +2,10 @@
 
 use super::oracle::{Asked, Oracle};
 use super::walk;
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{Announcement, PropertyStatus, StretchKind};
-use patternscope::sim::NodeId;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Announcement, PropertyStatus, StretchKind};
+use sim::NodeId;
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

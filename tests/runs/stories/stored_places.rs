@@ -2,9 +2,9 @@
 //! The message queue's chapter 3 was released with seven parts, and its story with 17.
 
 use super::open;
-use patternscope::link::Link;
-use patternscope::session::progress::Progress;
-use patternscope::session::{Action, Session};
+use lesson::link::Link;
+use saved_work::progress::Progress;
+use session::{Action, Session};
 use test_catalog::catalog;
 
 const PAUSE: &str = "skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1";

@@ -1,11 +1,11 @@
 //! The story oracle of two-phase commit, and tests of particular stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message, NarratedPart, PropertyStatus, StretchKind};
-use patternscope::session::{Action, Session};
-use patternscope::sim::NodeId;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, NarratedPart, PropertyStatus, StretchKind};
+use session::{Action, Session};
+use sim::NodeId;
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

@@ -1,15 +1,16 @@
 //! Checks that a typed link gets the lesson that clicks would give, and keeps its run.
 
 use super::walk::{set, values_to_try};
+use course::worksheet::{Item, Kind, Worksheet};
+use lesson::link::Link;
+use lesson::{Kind as ParamKind, Value};
 use patternscope::guide::text_lessons::worksheet::item_from_link;
-use patternscope::lesson::{Kind as ParamKind, Value};
-use patternscope::link::Link;
-use patternscope::session::change::value_name;
-use patternscope::session::progress::Progress;
-use patternscope::session::{Action, Session, first_difference};
-use patternscope::worksheet::{Item, Kind, Worksheet};
+use saved_work::progress::Progress;
+use session::change::value_name;
+use session::{Action, Session};
 use test_catalog::{catalog, is_complete};
 use testing::page::send;
+use what_if::first_difference;
 
 fn open(text: &str) -> Session {
     super::open(Link::parse(text))

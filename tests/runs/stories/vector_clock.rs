@@ -1,10 +1,10 @@
 //! The story oracle of this pattern, and tests of particular stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::PropertyStatus;
-use patternscope::sim::NodeId;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use sim::NodeId;
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

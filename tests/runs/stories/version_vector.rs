@@ -1,9 +1,9 @@
 //! The story oracle of this pattern, and tests of particular stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{PropertyStatus, Verdict};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, Verdict};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {

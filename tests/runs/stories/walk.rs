@@ -1,11 +1,11 @@
 //! Changes the settings above the scene in each chapter, as a reader would, and checks the stories.
 
 use super::oracle::{Asked, Oracle};
-use patternscope::lesson::{AnyLesson, Kind, Param, Value, Values};
-use patternscope::link::Link;
-use patternscope::run::Trace;
-use patternscope::run::trace::{NarratedPart, PropertyStatus, RecordKind};
-use patternscope::session::{Action, Guess, Session};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind};
+use lesson::{AnyLesson, Kind, Param, Value, Values};
+use session::{Action, Guess, Session};
 use test_catalog::catalog;
 
 /// Returns every option of a choice, or the ends and the middle of a number's range. For a count of

@@ -3,11 +3,12 @@
 
 use super::open;
 use super::walk::set;
-use patternscope::link::Link;
-use patternscope::session::what_if::Trend;
-use patternscope::session::{Action, Session, first_difference};
+use lesson::link::Link;
+use session::what_if::Trend;
+use session::{Action, Session};
 use test_catalog::catalog;
 use testing::page::send;
+use what_if::first_difference;
 
 const READ: &str = "Doctor 2’s read";
 

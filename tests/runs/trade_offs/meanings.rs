@@ -3,9 +3,9 @@
 //! tutorial's example needs no section there.
 
 use super::subject;
-use patternscope::lesson::Kind;
-use patternscope::link::Link;
-use patternscope::session::trade_offs::Effects;
+use lesson::Kind;
+use lesson::link::Link;
+use session::trade_offs::Effects;
 use std::collections::{BTreeMap, BTreeSet};
 use testing::trade_offs::Subject;
 

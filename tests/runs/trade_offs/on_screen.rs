@@ -1,8 +1,9 @@
 //! Checks the card against the run on the screen: the scene's figures, and the notice of a replay.
 
-use patternscope::draw::Room;
-use patternscope::link::Link;
-use patternscope::session::{Action, Session, Time};
+use lesson::draw::Room;
+use lesson::link::Link;
+use session::{Action, Session};
+use sim::Time;
 use test_catalog::{catalog, trade_offs};
 
 fn after(session: &Session, action: Action) -> Session {

@@ -1,9 +1,9 @@
 //! The gains, prices and pictures of quorum reads and writes.
 
 use super::subject;
-use patternscope::link::Link;
-use patternscope::session::survey::Survey;
-use patternscope::session::trade_offs::{Measurements, Sheet};
+use lesson::link::Link;
+use measure::survey::Survey;
+use session::trade_offs::{Measurements, Sheet};
 
 fn figure((sheet, all): &(Sheet, Measurements), cell: usize, column: &str) -> f64 {
     sheet.reading(cell, column, all).and_then(|it| it.value).expect("a figure")

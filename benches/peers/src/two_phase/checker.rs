@@ -8,8 +8,8 @@
 //! manager that has decided, where they have no effect.
 
 use super::{Graph, Rm, Tm, TwoPhase, is_consistent};
-use patternscope::sim::protocol::{judged, promised};
-use patternscope::sim::{
+use sim::protocol::{judged, promised};
+use sim::{
     Checker, Context, DeliveryMode, Explored, Input, NodeId, Property, Protocol, Role, Scope,
     SortedSet, Span, Symmetry, When, World,
 };

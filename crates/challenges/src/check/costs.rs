@@ -4,9 +4,9 @@ use super::runner::Runner;
 use super::verdict::Failed;
 use crate::guarantees::BUDGET;
 use crate::history::{Exhibit, Violation};
-use crate::link::Link;
-use crate::sim::sorted::sort_by_key;
+use lesson::link::Link;
 use serde::{Deserialize, Serialize};
+use sim::sorted::sort_by_key;
 
 /// One cost, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]

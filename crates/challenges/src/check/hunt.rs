@@ -12,14 +12,14 @@ use super::workloads::{self, CHANGE, Numbering, Planned, READ, chance, one_of, r
 use crate::challenge::{Challenge, Kind};
 use crate::history::{Outcome, Request};
 use crate::judges::Judge;
-use crate::link::Link;
 use crate::links;
-use crate::live::Act;
 use crate::protocol::{HOP, Note, Scripted};
-use crate::run::trial::Trial;
-use crate::sim::fault::MessageFault;
-use crate::sim::{Effect, Envelope, Event, MessageName, NodeId, Span, Status, Step, Time};
 use fault_search::Scenario;
+use lesson::link::Link;
+use lesson::live::Act;
+use lesson::run::trial::Trial;
+use sim::fault::MessageFault;
+use sim::{Effect, Envelope, Event, MessageName, NodeId, Span, Status, Step, Time};
 
 pub(super) const HOP_MS: u64 = HOP.0 / 1_000;
 

@@ -21,11 +21,11 @@ pub use task::{Task, TaskResult, Work, begin};
 pub use verdict::{Failed, Verdict};
 
 use crate::challenge::Challenge;
-use crate::link::Link;
 use crate::links::opening_link;
-use crate::sim::SortedMap;
+use lesson::link::Link;
 use nemesis::Tried;
 use serde::{Deserialize, Serialize};
+use sim::SortedMap;
 use std::ops::RangeInclusive;
 use task::RunSummary;
 

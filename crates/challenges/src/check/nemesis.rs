@@ -9,17 +9,17 @@ use super::Version;
 use super::runner::Runner;
 use super::workloads::{self, Plan, Planned, chance, one_of};
 use crate::challenge::{Challenge, Feature, Kind};
-use crate::link::Link;
-use crate::live::{Act, Dice};
 use crate::protocol::{HOP, Scripted};
-use crate::run::limits::ACTS_MAX;
-use crate::run::trial::Trial;
-use crate::sim::fault::MessageFault;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{Event, MessageName, NodeId, Outcome, Span, Step, Time};
 use fault_search::Scenario;
+use lesson::link::Link;
+use lesson::live::{Act, Dice};
+use lesson::run::limits::ACTS_MAX;
+use lesson::run::trial::Trial;
 use serde::{Deserialize, Serialize};
+use sim::fault::MessageFault;
+use sim::sorted::sort_by_key;
+use sim::time::TRUE_RATE_PPM;
+use sim::{Event, MessageName, NodeId, Outcome, Span, Step, Time};
 use std::rc::Rc;
 
 /// No further faults are drawn once a run has this many interventions, so that it fits in a link.

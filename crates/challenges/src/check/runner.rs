@@ -5,16 +5,16 @@ use crate::challenge::Challenge;
 use crate::guarantees::LIMIT;
 use crate::history::{History, Violation, lenient};
 use crate::judges::Judge;
-use crate::lesson::{Lesson, intervention, limits};
-use crate::link::Link;
-use crate::live::{Act, shown_time};
 use crate::protocol::{Note, PATIENCE, Scripted};
-use crate::run::recorder::cast;
-use crate::run::trace::Actor;
-use crate::run::trial::{Breach, Observation, Trial};
-use crate::sim::simulation::Priority;
-use crate::sim::{Effect, Envelope, Intervention, NodeId, Simulation, Span, Step, Time, World};
 use fault_search::Scenario;
+use lesson::link::Link;
+use lesson::live::{Act, shown_time};
+use lesson::run::recorder::cast;
+use lesson::run::trace::Actor;
+use lesson::run::trial::{Breach, Observation, Trial};
+use lesson::{Lesson, intervention, limits};
+use sim::simulation::Priority;
+use sim::{Effect, Envelope, Intervention, NodeId, Simulation, Span, Step, Time, World};
 
 /// An idle call counts for this fraction of its steps. Nearly all of them come from the cache, and
 /// a fast timer with nothing to do should not fail a right solution.

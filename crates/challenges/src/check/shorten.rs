@@ -5,15 +5,15 @@ use super::runner::Runner;
 use super::verdict::Failed;
 use crate::entry::lesson;
 use crate::guarantees::LIMIT;
-use crate::link::Link;
 use crate::links::with_plain_ids;
-use crate::live::{Act, Target};
 use crate::protocol::{HOP, Scripted};
-use crate::run::trial::Breach;
-use crate::sim::fault::MessageFault;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Span, Time};
 use fault_search::{Scenario, Shortening};
+use lesson::link::Link;
+use lesson::live::{Act, Target};
+use lesson::run::trial::Breach;
+use sim::fault::MessageFault;
+use sim::sorted::sort_by_key;
+use sim::{Span, Time};
 
 /// Maximum number of events and of engine steps for shortening one run.
 const EVENTS_MAX: u64 = 300_000;

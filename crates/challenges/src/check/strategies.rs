@@ -5,10 +5,10 @@
 use super::hunt::{HOP_MS, Hunt, Move};
 use super::workloads::{CHANGE, READ};
 use crate::challenge::Kind;
-use crate::live::Act;
 use crate::protocol::Scripted;
-use crate::sim::fingerprint::{Fingerprint, fingerprint};
-use crate::sim::{Envelope, MessageName, NodeId, SortedMap};
+use lesson::live::Act;
+use sim::fingerprint::{Fingerprint, fingerprint};
+use sim::{Envelope, MessageName, NodeId, SortedMap};
 
 /// The time by which the longest outage ends.
 const LONGEST_SIEGE: u64 = 20_000;

@@ -8,11 +8,10 @@ use super::verdict::Failed;
 use super::{FAILURES_MAX, Version, hunt, workloads};
 use crate::challenge::Feature;
 use crate::guarantees::DEADLINES;
-use crate::lesson::Lesson;
-use crate::link::Link;
 use crate::protocol::Scripted;
-use ::lesson::split_point;
 use fault_search::Scenario;
+use lesson::link::Link;
+use lesson::{Lesson, split_point};
 use serde::{Deserialize, Serialize};
 
 /// A part of a test. Its link holds the challenge and the code.

@@ -4,8 +4,8 @@ use super::RUNS;
 use super::costs::Cost;
 use crate::guarantees::LIMIT;
 use crate::history::{Exhibit, Violation};
-use crate::lesson::with_thousands_separators;
-use crate::link::Link;
+use lesson::link::Link;
+use lesson::with_thousands_separators;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 

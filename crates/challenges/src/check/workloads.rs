@@ -6,10 +6,10 @@
 use super::Version;
 use super::costs::Costs;
 use crate::challenge::Challenge;
-use crate::lesson::Arg;
-use crate::live::{Act, Dice};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Time};
+use lesson::Arg;
+use lesson::live::{Act, Dice};
+use sim::sorted::sort_by_key;
+use sim::{NodeId, Time};
 
 /// The indexes of a challenge's two types of request.
 pub(crate) const CHANGE: usize = 0;

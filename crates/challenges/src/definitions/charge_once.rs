@@ -1,8 +1,8 @@
 //! Charge once: each key has one receipt of its own, and the total counts each payment once.
 
 use super::*;
-use crate::kit::words::dollars;
-use crate::sim::SortedSet;
+use lesson::kit::words::dollars;
+use sim::SortedSet;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

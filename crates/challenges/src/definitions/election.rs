@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::challenge::Challenge::Election;
-use crate::draw::Color;
 use crate::json;
 use crate::protocol::Server;
 use crate::scene::values::{cut, member, unquoted};
-use crate::sim::SortedMap;
+use lesson::draw::Color;
+use sim::SortedMap;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

@@ -2,11 +2,11 @@
 //! have been running as long.
 
 use super::*;
-use crate::draw::Color;
 use crate::json;
-use crate::kit::words::listed;
 use crate::protocol::Server;
 use crate::scene::values::{cut, member, members, unquoted};
+use lesson::draw::Color;
+use lesson::kit::words::listed;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

@@ -1,7 +1,7 @@
 //! Fenced lease: the store's history only grows, has each price once, and has every confirmed one.
 
 use super::*;
-use crate::kit::words::dollars;
+use lesson::kit::words::dollars;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

@@ -1,7 +1,7 @@
 //! Like counter: a server's count never falls or exceeds the likes, and catches up when it is calm.
 
 use super::*;
-use crate::lesson::pluralize;
+use lesson::pluralize;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

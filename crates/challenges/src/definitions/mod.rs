@@ -23,17 +23,17 @@ use crate::check::costs::Measure::{DiskWrites, Lines, Messages, Wait};
 use crate::check::workloads::{
     CHANGE, Plan, Planned, READ, Workload, changes, one_of, reads, request,
 };
-use crate::draw::things::Outfit;
 use crate::guarantees::*;
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::json::show;
 use crate::judges::*;
-use crate::live::Style;
 use crate::requests::{Field, RequestKind, at, number, word};
-use crate::sim::{NodeId, Span, Status, Time};
 use crate::texts::Task;
 use crate::texts::phrases::{clock, money};
+use lesson::draw::things::Outfit;
+use lesson::live::Style;
 use serde_json::Value;
+use sim::{NodeId, Span, Status, Time};
 
 /// Everything about a challenge except its card.
 struct Definition {

@@ -1,8 +1,8 @@
 //! Quorum register: reads and writes are linearizable.
 
 use super::*;
-use crate::sim::linearizable::{Operation, Register, RegisterCall, Verdict, check_linearizable};
-use crate::sim::sorted::sort_by_key;
+use sim::linearizable::{Operation, Register, RegisterCall, Verdict, check_linearizable};
+use sim::sorted::sort_by_key;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

@@ -2,7 +2,7 @@
 //! out.
 
 use super::*;
-use crate::sim::SortedSet;
+use sim::SortedSet;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::check::Version;
-use crate::kit::words::dollars;
-use crate::sim::linearizable::{Model, Operation, Verdict, check_linearizable};
-use crate::sim::sorted::sort_by_key;
+use lesson::kit::words::dollars;
+use sim::linearizable::{Model, Operation, Verdict, check_linearizable};
+use sim::sorted::sort_by_key;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {

@@ -6,14 +6,14 @@
 use super::{is_waiting, next_request};
 use crate::challenge::{Challenge, Feature};
 use crate::definitions::Cut;
-use crate::lesson::Shot;
-use crate::live::{Act, Button, Style, split_off};
 use crate::protocol::{Node, Scripted};
 use crate::requests::RequestKind;
-use crate::run::trace::Ending;
 use crate::scene::values::{member, unquoted};
-use crate::sim::fault::MessageFault;
-use crate::sim::{MessageName, NodeId, World};
+use lesson::Shot;
+use lesson::live::{Act, Button, Style, split_off};
+use lesson::run::trace::Ending;
+use sim::fault::MessageFault;
+use sim::{MessageName, NodeId, World};
 
 const NONE_RUNS: &str = "none is running";
 

@@ -6,11 +6,11 @@ mod buttons;
 pub(crate) mod quickjs_tests;
 
 use crate::challenge::{Challenge, Feature, Kind};
-use crate::lesson::{Moment, Shot};
-use crate::live::{Act, Button, Dice, Journal, Play, Setup};
 use crate::protocol::{Node, Scripted};
 use crate::requests::RequestKind;
-use crate::sim::{NodeId, Span, Time, World};
+use lesson::live::{Act, Button, Dice, Journal, Play, Setup};
+use lesson::{Moment, Shot};
+use sim::{NodeId, Span, Time, World};
 
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay;

@@ -1,11 +1,11 @@
 //! Plays the challenges with their buttons, as the page does.
 
 use crate::challenge::Challenge;
-use crate::link::Link;
-use crate::run::Trace;
 use crate::run_list::{Detail, RunList};
-use crate::sim::{Span, Time};
 use crate::texts::task;
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::{Span, Time};
 use std::rc::Rc;
 
 /// A live run and the time on its screen.

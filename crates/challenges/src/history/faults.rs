@@ -6,9 +6,9 @@
 
 use crate::challenge::{Challenge, Feature};
 use crate::protocol::HOP;
-use crate::sim::fault::Disturbance;
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{Fault, MessageFault, MessageName, NodeId, SortedMap, Span, Status, Time};
+use sim::fault::Disturbance;
+use sim::time::TRUE_RATE_PPM;
+use sim::{Fault, MessageFault, MessageName, NodeId, SortedMap, Span, Status, Time};
 use std::ops::RangeInclusive;
 
 /// The clock rates that every challenge tolerates, in parts per million.

@@ -15,9 +15,9 @@ use crate::guarantees::NO_ERROR;
 use crate::json;
 use crate::judges::{self, Seen, Watch};
 use crate::protocol::{Command, Handled, Message, Note};
-use crate::sim::fault::Disturbance;
-use crate::sim::{Fault, NodeId, Span, Time};
 use serde_json::Value;
+use sim::fault::Disturbance;
+use sim::{Fault, NodeId, Span, Time};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

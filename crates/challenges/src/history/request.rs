@@ -2,8 +2,8 @@
 
 use crate::json;
 use crate::protocol::Command;
-use crate::sim::{NodeId, Span, Time};
 use serde_json::Value;
+use sim::{NodeId, Span, Time};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -2,9 +2,9 @@
 
 use crate::challenge::Challenge;
 use crate::guarantees::NO_ERROR;
-use crate::sim::{NodeId, Time};
 use script::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
+use sim::{NodeId, Time};
 use std::fmt;
 
 /// A broken guarantee. Its texts may quote the learner's data, so show them as plain text.

@@ -4,8 +4,8 @@ use super::{Ruling, asked, got, server_of};
 use crate::guarantees::ANSWERS;
 use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::protocol::{PATIENCE, PROMPT};
-use crate::sim::{Span, Status};
 use crate::texts::phrases::clock;
+use sim::{Span, Status};
 
 /// A request is alone if no other is sent within this time of it.
 const ALONE: Span = Span::ms(250);

@@ -3,15 +3,15 @@
 use super::{Judge, Ruling};
 use crate::challenge::Challenge;
 use crate::definitions::Terms;
-use crate::draw::Color;
 use crate::guarantees::WELL_FORMED;
 use crate::history::{Exhibit, History, Violation};
 use crate::json;
 use crate::protocol::Server;
-use crate::sim::{NodeId, SortedMap, Span, Time};
 use crate::texts::phrases::clock;
+use lesson::draw::Color;
 use script::Step;
 use serde_json::Value;
+use sim::{NodeId, SortedMap, Span, Time};
 
 /// The rules of a challenge without clients.
 pub(crate) struct Watching {

@@ -3,7 +3,7 @@
 use super::{Command, Message, Note, Scripted, Timer};
 use crate::challenge::{Challenge, Feature};
 use crate::json;
-use crate::sim::{Context, Input, NodeId, Span};
+use sim::{Context, Input, NodeId, Span};
 use std::rc::Rc;
 
 /// How long a client waits for an answer.

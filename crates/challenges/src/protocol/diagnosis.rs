@@ -2,8 +2,8 @@
 //! is shown, so they cost a test nothing.
 
 use super::{Handled, Note, Scripted, Trigger};
-use crate::link::Link;
-use crate::run::Trace;
+use lesson::link::Link;
+use lesson::run::Trace;
 use script::{Call, Diagnosis, Input, Warning};
 use std::cell::OnceCell;
 use std::rc::Rc;

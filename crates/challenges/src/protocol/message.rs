@@ -2,7 +2,7 @@
 
 use crate::json;
 use crate::scene::values::literal;
-use crate::sim::NodeId;
+use sim::NodeId;
 use std::fmt;
 use std::rc::Rc;
 

@@ -19,12 +19,10 @@ pub use store::Store;
 use crate::challenge::Challenge;
 use crate::guarantees;
 use crate::history::History;
-use crate::sim::fault::Disturbance;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
-    Context, Fault, Input, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
-};
 use script::{Error, ErrorKind, Outline, Program};
+use sim::fault::Disturbance;
+use sim::fingerprint::fingerprint;
+use sim::{Context, Fault, Input, NodeId, PendingActivity, Property, Protocol, Role, Span, Time};
 use std::rc::Rc;
 
 /// The time that a message takes.

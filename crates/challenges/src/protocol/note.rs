@@ -3,8 +3,8 @@
 use super::diagnosis::Inputs;
 use super::{Command, Message};
 use crate::challenge::Challenge;
-use crate::sim::NodeId;
 use script::{Action, Error, Step};
+use sim::NodeId;
 use std::fmt;
 use std::rc::Rc;
 

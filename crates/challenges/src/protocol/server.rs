@@ -3,8 +3,8 @@
 
 use super::diagnosis::Inputs;
 use super::{Handled, Message, Note, Scripted, Timer, Trigger};
-use crate::sim::{Context, Input, NodeId, Span};
 use script::{Action, Call, Error, ErrorKind, Handler, Outline, Step};
+use sim::{Context, Input, NodeId, Span};
 use std::cell::OnceCell;
 use std::rc::Rc;
 

@@ -3,8 +3,8 @@
 use super::{Message, Note, REFUSED, Scripted};
 use crate::challenge::Challenge;
 use crate::json;
-use crate::sim::{Context, Input, NodeId};
 use serde_json::Value;
+use sim::{Context, Input, NodeId};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -9,12 +9,12 @@ use crate::heartbeats::notable_events;
 use crate::history::Violation;
 use crate::inspect::failure;
 use crate::protocol::{HOP, Handled, Message, Note, Scripted, Trigger};
-use crate::run::Trace;
-use crate::run::trace::{Ending, RecordKind, StretchKind};
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, SortedSet};
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, RecordKind, StretchKind};
 use script::Action;
+use sim::simulation::Loss;
+use sim::sorted::sort_by_key;
+use sim::{NodeId, SortedSet};
 use std::ops::Range;
 use std::rc::Rc;
 

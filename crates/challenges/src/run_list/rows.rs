@@ -3,15 +3,15 @@
 
 use super::{RunList, Subject};
 use crate::inspect::{Effect, describe};
-use crate::live::Style;
 use crate::presentation::describe_split;
 use crate::protocol::{HOP, Handled, Note, Trigger};
-use crate::run::trace::{Ending, StretchKind};
 use crate::scene::values::{cut, literal};
-use crate::sim::simulation::Loss;
-use crate::sim::{NodeId, Time};
 use crate::texts::phrases::clock;
+use lesson::live::Style;
+use lesson::run::trace::{Ending, StretchKind};
 use script::Warning;
+use sim::simulation::Loss;
+use sim::{NodeId, Time};
 use std::ops::Range;
 
 /// Maximum number of names in the summary of routine entries.

@@ -4,12 +4,12 @@
 use super::SceneContext;
 use super::layout::Place;
 use super::values::cut_to_width;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Rect, Sign, text};
 use crate::history::{Outcome, Request, outcome_of};
 use crate::protocol::Note;
-use crate::sim::NodeId;
 use crate::texts::phrases::fill;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Item, Rect, Sign, text};
+use sim::NodeId;
 
 /// The font size of a speech bubble.
 const SIZE: f64 = 14.0;

@@ -3,11 +3,11 @@
 
 use super::SceneContext;
 use super::values::cut_to_width;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, things};
 use crate::judges::Judge;
 use crate::protocol::Node;
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, things};
+use sim::{NodeId, Status};
 
 /// Returns a server's finding without its subject, and its color.
 fn finding(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color)> {

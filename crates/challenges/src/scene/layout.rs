@@ -5,7 +5,7 @@
 //! The scene uses only the middle of a wide room, to fit beside the editor.
 
 use super::server::height_for;
-use crate::draw::{Point, Rect, Room, Track};
+use lesson::draw::{Point, Rect, Room, Track};
 
 /// The height of a person with the name.
 const PERSON_HEIGHT: f64 = 78.0;

@@ -14,16 +14,16 @@ mod quickjs_tests;
 pub(crate) mod values;
 
 use crate::challenge::Challenge;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, Color, Item, Rect, Room, Scene, Shape, things};
 use crate::history::Violation;
 use crate::inspect::{breaking_event, first_violation};
-use crate::lesson::Shot;
 use crate::protocol::{HOP, Node, Note, Scripted, Trigger};
-use crate::run::Trace;
-use crate::sim::{NodeId, Status};
 use layout::{Layout, Place};
+use lesson::Shot;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Anchor, Color, Item, Rect, Room, Scene, Shape, things};
+use lesson::run::Trace;
 use server::Versions;
+use sim::{NodeId, Status};
 
 pub use layout::frame;
 
@@ -64,7 +64,7 @@ pub(crate) fn draw(protocol: &Scripted, shot: &Shot<'_, Scripted>, room: Room) -
     scene.items.extend(ctx.challenge.servers().filter_map(|id| findings::item(&ctx, id)));
     network::add_messages(&ctx, &mut scene);
     // Outside a live run, the stage highlights the node of the event.
-    if let Some(id) = ctx.active().filter(|_| shot.has_cue(crate::live::CUE)) {
+    if let Some(id) = ctx.active().filter(|_| shot.has_cue(lesson::live::CUE)) {
         scene.highlight(&ctx.key(id));
     }
     scene.summary = ctx.summary();

@@ -2,11 +2,11 @@
 
 use super::values::{cut_to_width, members, shortened};
 use super::{SceneContext, client};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{CapsuleContent, Color, Dash, Item, Point, Progress, Rect, Scene, Shape, Track};
 use crate::protocol::{HOP, Message};
-use crate::run::trace::{Ending, PropertyStatus};
-use crate::sim::NodeId;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{CapsuleContent, Color, Dash, Item, Point, Progress, Rect, Scene, Shape, Track};
+use lesson::run::trace::{Ending, PropertyStatus};
+use sim::NodeId;
 
 /// The part of each end of a track that a message skips, so that it has room for its label from the
 /// moment it is sent.

@@ -2,9 +2,9 @@
 
 use super::{frame, node_labels, show_server};
 use crate::challenge::Challenge;
-use crate::draw::{Color, Item, Room, Scene};
 use crate::free_play::quickjs_tests::Game;
-use crate::sim::{NodeId, Time};
+use lesson::draw::{Color, Item, Room, Scene};
+use sim::{NodeId, Time};
 
 fn scene(game: &Game, room: Room) -> Scene {
     game.trace.live_scene(game.event(), game.now, room).expect("a scene")

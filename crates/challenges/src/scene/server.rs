@@ -2,11 +2,11 @@
 //! that the server's latest handler changed are marked.
 
 use super::values::{Row, Wordings, cut, length, lookup, members, rows};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, TITLE_HEIGHT};
-use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign};
-use crate::sim::Status;
-use crate::sim::sorted::sort_by_key;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, TITLE_HEIGHT};
+use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign};
+use sim::Status;
+use sim::sorted::sort_by_key;
 
 const ROW_HEIGHT: f64 = 18.0;
 /// The height of a table without its rows.

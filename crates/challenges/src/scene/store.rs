@@ -3,9 +3,9 @@
 use super::SceneContext;
 use super::server::line;
 use super::values::Row;
-use crate::draw::{Color, Item, things};
 use crate::protocol::{Node, Scripted, Store};
-use crate::sim::World;
+use lesson::draw::{Color, Item, things};
+use sim::World;
 
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let (id, frame) = (ctx.challenge.store()?, ctx.layout.store());

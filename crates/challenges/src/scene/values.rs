@@ -1,7 +1,7 @@
 //! Turns the compact JSON of a state or a message into short text: table rows with dotted paths,
 //! and values that are shortened to a number of characters.
 
-use crate::draw::text;
+use lesson::draw::text;
 use serde::de::IgnoredAny;
 use serde_json::Deserializer;
 

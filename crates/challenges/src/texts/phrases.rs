@@ -3,12 +3,12 @@
 
 use crate::challenge::Challenge;
 use crate::json;
-use crate::kit::words::dollars;
-use crate::live::duration;
 use crate::protocol::Message;
 use crate::scene::values::{member, shortened};
-use crate::sim::{Span, Time};
+use lesson::kit::words::dollars;
+use lesson::live::duration;
 use serde_json::Value;
+use sim::{Span, Time};
 
 /// A message's title takes further fields only up to this number of characters.
 const TITLE_MAX: usize = 26;

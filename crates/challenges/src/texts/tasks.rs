@@ -1,7 +1,7 @@
 //! The form of a challenge's task, with its requests, guarantees, faults, hints and starter.
 
 use crate::challenge::Challenge;
-use crate::live::Style;
+use lesson::live::Style;
 
 /// The texts of an open challenge.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -11,7 +11,7 @@
 //! ```
 
 use super::Exercise;
-use crate::link::Link;
+use lesson::link::Link;
 
 /// The prefix of the `goal` entry that lists the altered parts, as in `altered.goal,may`.
 const PREFIX: &str = "altered.";

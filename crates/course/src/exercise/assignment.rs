@@ -23,7 +23,7 @@ pub use student_id::{ID_LENGTH_MAX, normalize_id, normalize_labeled_id};
 
 use super::Exercise;
 use super::exercises_txt::Section;
-use crate::link::Link;
+use lesson::link::Link;
 use variants::Variants;
 
 /// The suffix that turns an exercise's id into that of its assignment, as in `stale-read.assigned`.
@@ -119,5 +119,5 @@ pub(super) fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
 fn hash(name: &str, student: &str) -> u64 {
     let bytes = name.bytes().chain([0]).chain(student.bytes());
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    crate::sim::random::mix(bytes.fold(0xcbf2_9ce4_8422_2325, step))
+    sim::random::mix(bytes.fold(0xcbf2_9ce4_8422_2325, step))
 }

@@ -3,11 +3,11 @@
 //! exceeded budget are in `goal.rs` and `budget.rs`.
 
 use super::{Exercise, Spent, Vocabulary, budget};
-use crate::lesson::metric::Metric;
-use crate::lesson::statement::Statements;
-use crate::link::Link;
-use crate::run::trace::{Trace, Verdict};
-use crate::sim::simulation::End;
+use lesson::link::Link;
+use lesson::metric::Metric;
+use lesson::run::trace::{Trace, Verdict};
+use lesson::statement::Statements;
+use sim::simulation::End;
 
 /// The results of a run that goals are evaluated against.
 #[derive(Copy, Clone)]

@@ -3,7 +3,7 @@
 //! those out, and is handed in.
 
 use super::Exercise;
-use crate::link::Link;
+use lesson::link::Link;
 
 impl Exercise {
     /// Returns the link to run: the exercise's start, plus the learner's changes from `link`.
@@ -11,7 +11,7 @@ impl Exercise {
     pub fn run(&self, link: &Link) -> Link {
         let mut run = self.start.clone();
         // An attempt is a finished run, so it cannot be live.
-        for (name, value) in link.params.iter().filter(|(name, _)| name != crate::live::MODE.0) {
+        for (name, value) in link.params.iter().filter(|(name, _)| name != lesson::live::MODE.0) {
             run = run.with_param(name, Some(value));
         }
         if !link.skips.is_empty() {

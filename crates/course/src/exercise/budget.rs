@@ -20,10 +20,10 @@
 //! node.
 
 use super::Exercise;
-use crate::link::Link;
-use crate::link::intervention::{self, CommandSpec};
-use crate::link::params::Params;
-use crate::run::trace::{Actor, Source, StretchKind, Trace};
+use lesson::link::Link;
+use lesson::link::intervention::{self, CommandSpec};
+use lesson::link::params::Params;
+use lesson::run::trace::{Actor, Source, StretchKind, Trace};
 
 /// One entry of a budget: a kind of intervention that is allowed.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -18,9 +18,9 @@
 //! - `need one-way`: no connection is cut in both directions.
 //! - `need fewest`: the attempt uses no more interventions than the best known solution.
 
-use crate::lesson::SortedSet;
-use crate::run::trace::{Record, StretchKind, Trace};
-use crate::sim::NodeId;
+use lesson::SortedSet;
+use lesson::run::trace::{Record, StretchKind, Trace};
+use sim::NodeId;
 
 /// A condition, and the reason that is shown when a run fails it.
 #[derive(Clone, Debug, PartialEq)]

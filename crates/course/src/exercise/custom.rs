@@ -2,7 +2,7 @@
 //! `goal=`, `may=` and `task=`. The `run` line of a built-in exercise is parsed in the same way.
 
 use super::{Allowed, Exercise, Goal, altered};
-use crate::link::Link;
+use lesson::link::Link;
 
 impl Exercise {
     /// Parses the custom exercise that `link` defines inline.

@@ -3,7 +3,7 @@
 
 use super::condition::Condition;
 use super::{Exercise, Par, assignment};
-use crate::link::Link;
+use lesson::link::Link;
 
 /// One section of an `exercises.txt`, which declares one exercise. For example:
 ///

@@ -12,9 +12,9 @@
 //! ```
 
 use super::attempt::Outcome;
-use crate::lesson::metric::format_number;
-use crate::lesson::statement::Statements;
-use crate::run::trace::{PropertyStatus, Trace, Verdict};
+use lesson::metric::format_number;
+use lesson::run::trace::{PropertyStatus, Trace, Verdict};
+use lesson::statement::Statements;
 use std::fmt;
 
 /// A goal. An attempt must reach all the goals of its exercise.

@@ -45,8 +45,8 @@ pub(crate) mod wrapped;
 use super::Exercise;
 use super::assignment::{normalize_id, student_of};
 use crate::catalog::Catalog;
-use crate::link::Link;
-use crate::run::trace::Actor;
+use lesson::link::Link;
+use lesson::run::trace::Actor;
 use list::List;
 
 pub(crate) use judge::{Judge, Judgment};

@@ -30,8 +30,8 @@ pub mod hand_in;
 pub mod proof;
 pub mod solver;
 
-use crate::link::Link;
 use condition::Condition;
+use lesson::link::Link;
 
 pub use altered::Altered;
 pub use attempt::{Attempt, Outcome};

@@ -10,9 +10,9 @@ mod interleavings;
 mod settings;
 
 use super::Exercise;
-use crate::check::{Check, CheckResult, Checked, Checking};
-use crate::lesson::AnyLesson;
 use interleavings::Interleavings;
+use lesson::AnyLesson;
+use lesson::check::{Check, CheckResult, Checked, Checking};
 
 /// The kind of search that a proof makes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

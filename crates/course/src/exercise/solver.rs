@@ -8,15 +8,15 @@
 //! tries at most one moment in each such gap.
 
 use super::{Allowed, Exercise, Outcome, Vocabulary, attempt};
-use crate::lesson::AnyLesson;
-use crate::lesson::metric::Measured;
-use crate::link::Link;
-use crate::link::intervention::{ArgKind, CommandSpec};
-use crate::link::params::{Kind, Param, Params, Value, Values};
-use crate::run::trace::{Actor, Trace};
-use crate::sim::random::below;
-use crate::sim::time::{Span, Time};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::link::intervention::{ArgKind, CommandSpec};
+use lesson::link::params::{Kind, Param, Params, Value, Values};
+use lesson::metric::Measured;
+use lesson::run::trace::{Actor, Trace};
 use rand_pcg::Pcg32;
+use sim::random::below;
+use sim::time::{Span, Time};
 
 /// Total number of tries after which the search gives up. Every single candidate is still tried, so
 /// this limits only the pairs.
@@ -244,7 +244,7 @@ impl Generator<'_> {
     }
 
     fn messages(&self) -> impl Iterator<Item = String> + '_ {
-        let code = |node: crate::sim::NodeId| self.trace.cast[node.index()].code.as_str();
+        let code = |node: sim::NodeId| self.trace.cast[node.index()].code.as_str();
         let all = self.trace.letters.iter().filter(|it| it.copy_of.is_none() && !it.is_routine);
         all.take(MESSAGES).map(move |message| {
             let name = message.name;

@@ -17,7 +17,7 @@
 use super::item::unsolved;
 use super::limits::{ITEMS_MAX, OPTIONS_MAX, POINTS_MAX};
 use super::{Item, Kind, VERSION, Worksheet};
-use crate::link::Link;
+use lesson::link::Link;
 
 /// The names of all fields.
 pub(super) const NAMES: [&str; 13] = [

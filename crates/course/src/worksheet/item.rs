@@ -11,7 +11,7 @@ use crate::exercise::Exercise;
 use crate::exercise::assignment::{
     assignment_id, base_name, is_assignment, student_of, variant_id,
 };
-use crate::link::Link;
+use lesson::link::Link;
 
 /// An item of a worksheet.
 #[derive(Clone, Debug, PartialEq, Eq)]

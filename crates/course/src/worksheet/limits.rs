@@ -5,7 +5,7 @@
 pub use super::validation::Problem;
 
 use super::fields::clean;
-use crate::link::length;
+use lesson::link::length;
 
 /// Maximum number of items.
 pub const ITEMS_MAX: usize = 40;

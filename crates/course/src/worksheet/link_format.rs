@@ -22,8 +22,8 @@
 use super::fields::{Field, apply, check_version, groups};
 use super::limits::PASTED_MAX;
 use super::{NAME, VERSION, Worksheet, short_hash};
-use crate::link::pasted::extract_link;
-use crate::link::{decode, encode};
+use lesson::link::pasted::extract_link;
+use lesson::link::{decode, encode};
 
 /// The name of the first field of a worksheet's link.
 pub(super) const WORKSHEET: &str = "v";

@@ -35,7 +35,7 @@ mod link_format;
 mod submission;
 mod validation;
 
-use crate::run::digest::{CHAIN_START, chain};
+use lesson::run::digest::{CHAIN_START, chain};
 
 pub use item::{Item, Kind};
 pub use limits::Problem;

@@ -12,7 +12,7 @@ use super::limits::{
 use super::link_format::{self, HAND_IN, Query};
 use super::{Problem, Worksheet};
 use crate::exercise::assignment::{DEFAULT_ID_LABEL, normalize_labeled_id};
-use crate::link::Link;
+use lesson::link::Link;
 
 /// The position in the link of an unsolved attempt. It only tells the page that the item is not
 /// done yet: the grader replays the link like any other.

@@ -11,7 +11,7 @@ use crate::catalog::Catalog;
 use crate::challenge;
 use crate::exercise::assignment::DEFAULT_ID_LABEL;
 use crate::exercise::{Exercise, named};
-use crate::link::{Link, TOO_LONG};
+use lesson::link::{Link, TOO_LONG};
 use std::fmt;
 
 /// A reason why a worksheet cannot be handed out, or why a hand-in cannot be made.

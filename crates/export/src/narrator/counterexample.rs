@@ -6,11 +6,11 @@ use super::faults::LOSS;
 use super::outcomes::{outcome_of, report};
 use super::unrepaired::UNREPAIRED;
 use super::{faults, part};
-use crate::kit::words::capitalize;
-use crate::lesson::narration::ENDING;
-use crate::lesson::telling::label;
-use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace, Verdict};
-use crate::sim::sorted::sort_by_key;
+use lesson::kit::words::capitalize;
+use lesson::narration::ENDING;
+use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace, Verdict};
+use lesson::telling::label;
+use sim::sorted::sort_by_key;
 
 /// The most parts about faults and requests. Playback's subtitles tell any further ones.
 const STEPS_MAX: usize = 7;

@@ -2,11 +2,11 @@
 //! guarantees broke, and what the run leaves open.
 
 use super::part;
-use crate::kit::words::pluralize;
-use crate::lesson::narration::ENDING;
-use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace};
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
+use lesson::kit::words::pluralize;
+use lesson::narration::ENDING;
+use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace};
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 
 pub(super) fn ending(trace: &Trace) -> NarratedPart {
     let mut title = "How it ended";

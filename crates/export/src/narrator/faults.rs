@@ -2,13 +2,13 @@
 
 use super::unrepaired::{isolated_nodes, unrepaired};
 use super::{is_narrated, part};
-use crate::kit::words::listed;
-use crate::lesson::narration::ENDING;
-use crate::lesson::text::in_sentence;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Ending, Message, NarratedPart, StretchKind, Trace};
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::sort_by_key;
+use lesson::kit::words::listed;
+use lesson::narration::ENDING;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{Ending, Message, NarratedPart, StretchKind, Trace};
+use lesson::text::in_sentence;
+use sim::simulation::Loss;
+use sim::sorted::sort_by_key;
 
 /// The id of the narrator's own part about a crash.
 const CRASH: &str = "fault-crash";

@@ -7,9 +7,9 @@ mod faults;
 mod outcomes;
 mod unrepaired;
 
-use crate::lesson::narration::ENDING;
-use crate::run::trace::{NarratedPart, Trace};
-use crate::sim::sorted::sort_by_key;
+use lesson::narration::ENDING;
+use lesson::run::trace::{NarratedPart, Trace};
+use sim::sorted::sort_by_key;
 use unrepaired::UNREPAIRED;
 
 #[doc(hidden)]

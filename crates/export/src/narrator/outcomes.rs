@@ -3,10 +3,10 @@
 
 use super::ending::ending;
 use super::{is_narrated, part};
-use crate::kit::words::capitalize;
-use crate::lesson::inspect::Tone;
-use crate::lesson::narration::ENDING;
-use crate::run::trace::{Announcement, NarratedPart, PropertyStatus, Record, RecordKind, Trace};
+use lesson::inspect::Tone;
+use lesson::kit::words::capitalize;
+use lesson::narration::ENDING;
+use lesson::run::trace::{Announcement, NarratedPart, PropertyStatus, Record, RecordKind, Trace};
 
 const GOES_WRONG: &str = "Something goes wrong";
 

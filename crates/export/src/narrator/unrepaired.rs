@@ -1,10 +1,10 @@
 //! Tells what is still down, paused, cut off or held back when the run ends.
 
 use super::part;
-use crate::kit::words::{listed, pluralize};
-use crate::run::trace::{Ending, NarratedPart, StretchKind, Trace};
-use crate::sim::SortedSet;
-use crate::sim::time::NodeId;
+use lesson::kit::words::{listed, pluralize};
+use lesson::run::trace::{Ending, NarratedPart, StretchKind, Trace};
+use sim::SortedSet;
+use sim::time::NodeId;
 
 pub(super) const UNREPAIRED: &str = "fault-unrepaired";
 

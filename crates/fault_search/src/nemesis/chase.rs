@@ -5,10 +5,10 @@
 //! taken a new role or answered a client, and repairs its previous strike at the same time.
 
 use super::{GENERATOR, Nemesis, Run, Scenario, drift, one_of};
-use crate::link::Link;
-use crate::live::{Act, Dice};
-use crate::run::trial::{Observation, Trial};
-use crate::sim::time::{NodeId, Span};
+use lesson::link::Link;
+use lesson::live::{Act, Dice};
+use lesson::run::trial::{Observation, Trial};
+use sim::time::{NodeId, Span};
 
 /// The random stream of the first chase. Ordinary runs use the streams below it.
 const FIRST_STREAM: u64 = 1 << 32;

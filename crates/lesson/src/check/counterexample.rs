@@ -39,12 +39,12 @@
 use crate::link::Link;
 use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage};
 use crate::run::trace::{Actor, PropertyStatus, RecordKind, Verdict};
-use crate::sim::fault::{Fault, MessageName};
-use crate::sim::protocol::Protocol;
-use crate::sim::search::Move;
-use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
-use crate::sim::time::{NodeId, Percent, Span, Time};
-use crate::sim::world::Event;
+use sim::fault::{Fault, MessageName};
+use sim::protocol::Protocol;
+use sim::search::Move;
+use sim::sorted::{SortedMap, SortedSet, sort_by_key};
+use sim::time::{NodeId, Percent, Span, Time};
+use sim::world::Event;
 
 /// A type-erased move, with nodes named by their codes and messages by their labels.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 //! checker then explores every interleaving of message deliveries, timers and faults. A violation
 //! is returned as the shortest counterexample, both as text and as a link that reproduces it.
 //!
-//! The checkers themselves are in [`crate::sim::checker`] and [`crate::sim::timed_checker`].
+//! The checkers themselves are in [`sim::checker`] and [`sim::timed_checker`].
 
 mod counterexample;
 mod limits;
@@ -16,12 +16,12 @@ mod result;
 mod spec;
 mod start;
 
-pub use crate::sim::checker::DeliveryMode;
 pub use limits::STATES_MAX;
 #[cfg(not(target_arch = "wasm32"))]
 pub use parallel::run_on_threads;
 pub use plan::describe_commands;
 pub use result::{CheckResult, Checked, Counterexample};
+pub use sim::checker::DeliveryMode;
 pub use spec::{Bounds, Check, Expected, Pace, Timers};
 pub use start::{begin, begin_timed};
 

@@ -5,8 +5,8 @@ use crate::lesson::text::describe_intervention;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::run::trace::Actor;
-use crate::sim::fault::Intervention;
-use crate::sim::time::NodeId;
+use sim::fault::Intervention;
+use sim::time::NodeId;
 
 /// Returns a description of each command in `check`.
 pub fn describe_commands<L: Lesson>(check: &Check) -> Vec<String> {

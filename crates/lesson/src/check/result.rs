@@ -8,8 +8,8 @@ use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage, measure, run_probe};
 use crate::run::trace::{Actor, Verdict};
-use crate::sim::search::{Explored, Move};
 use serde::{Deserialize, Serialize};
+use sim::search::{Explored, Move};
 
 /// The progress of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]

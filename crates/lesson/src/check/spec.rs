@@ -1,8 +1,8 @@
 //! The types in which a pattern declares a model check: its settings and client commands, how many
 //! faults of each kind may occur, when timers may fire, and the expected result.
 
-use crate::sim::checker::DeliveryMode;
-use crate::sim::time::Span;
+use sim::checker::DeliveryMode;
+use sim::time::Span;
 
 /// A bounded model check of one property.
 #[derive(Copy, Clone, Debug)]
@@ -28,7 +28,7 @@ pub struct Check {
 /// The initial state of a check, and the total number of faults that it may inject.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// Moves to make before the search begins, given by their [code](crate::sim::Move::code).
+    /// Moves to make before the search begins, given by their [code](sim::Move::code).
     /// Faults among them do not count against the limits below. Not supported in timed checks.
     pub opening: &'static [&'static str],
     /// Maximum number of crashes.

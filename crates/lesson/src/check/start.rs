@@ -4,13 +4,13 @@
 use super::plan::{Plan, plan};
 use super::{Bounds, Check, CheckResult, Checked, Checking, STATES_MAX, Timers};
 use crate::lesson::Lesson;
-use crate::sim::checker::Checker;
-use crate::sim::search::{Memoized, Search, Space};
-use crate::sim::time::NodeId;
-use crate::sim::timed_checker::TimedChecker;
+use sim::checker::Checker;
+use sim::search::{Memoized, Search, Space};
+use sim::time::NodeId;
+use sim::timed_checker::TimedChecker;
 
 /// Starts `check` on `L` with the untimed checker, and with symmetry reduction if `L` declares
-/// [interchangeable nodes](crate::sim::Protocol::symmetry).
+/// [interchangeable nodes](sim::Protocol::symmetry).
 ///
 /// # Panics
 ///
@@ -89,7 +89,7 @@ impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for RunningCheck<L, S
 
     #[cfg(not(target_arch = "wasm32"))]
     fn into_worker(self: Box<Self>) -> Option<Box<dyn super::parallel::AnyWorker>> {
-        Some(Box::new((self.plan, crate::sim::search::worker::Worker::new(self.search)?)))
+        Some(Box::new((self.plan, sim::search::worker::Worker::new(self.search)?)))
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::geometry::Rect;
 use super::shape::Shape;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// The node or message that a click on an item selects.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -13,8 +13,8 @@ use super::shape::{Dash, Geometry, Shape};
 use super::sign::Sign;
 use super::text::MIN_SIZE;
 use super::track::Track;
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 
 /// Only this many messages get a label; more could not be read.
 const LABELED_MAX: usize = 16;

@@ -2,7 +2,7 @@
 //! data was only in memory.
 
 use crate::lesson::{Card, Durability, Tone};
-use crate::sim::Status;
+use sim::Status;
 
 /// Returns `card` as it is shown for a node with `status`. A crashed node has lost its memory, so
 /// only its durable rows remain.

@@ -2,7 +2,7 @@
 //! node crashed or restarted in that step.
 
 use crate::lesson::Moment;
-use crate::sim::{Event, Fault, NodeId, Outcome, Protocol};
+use sim::{Event, Fault, NodeId, Outcome, Protocol};
 
 /// Returns the fault that took effect in this step.
 pub fn fault<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<&'m Fault> {

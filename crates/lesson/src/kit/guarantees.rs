@@ -12,8 +12,8 @@
 //! A guarantee about the end of a run starts with `final_guarantee!` instead. Its check has three
 //! outcomes, so that a case that the run leaves open is never reported as success.
 
-use crate::sim::protocol::{judged, promised};
-use crate::sim::{Property, Protocol, Scope, When, World};
+use sim::protocol::{judged, promised};
+use sim::{Property, Protocol, Scope, When, World};
 
 /// `Ok`, or the reason that a guarantee is broken or not promised.
 pub type Finding = Result<(), String>;

@@ -3,7 +3,7 @@
 //! `crates/sim/src/linearizable.rs`.
 
 use crate::lesson::text;
-use crate::sim::linearizable::{History, Model, Verdict, check_linearizable};
+use sim::linearizable::{History, Model, Verdict, check_linearizable};
 
 /// Maximum number of search steps in one linearizability check. It is enough for any history that a
 /// user creates by hand.

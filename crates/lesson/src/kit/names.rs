@@ -1,6 +1,6 @@
 //! Names nodes with letters, as in "Clinic A".
 
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// Returns the letter for a node index: A, B, C and so on, wrapping around after Z.
 pub fn letter(index: u16) -> char {

@@ -27,7 +27,7 @@
 //! description. The table's keys are the names that links use.
 
 use crate::lesson::{Choice, Param, Phrase, Values};
-use crate::sim::Span;
+use sim::Span;
 
 /// A type that can be the value of a setting.
 pub trait Setting: Sized {

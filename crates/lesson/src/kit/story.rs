@@ -5,7 +5,7 @@
 //! [`Phrases`](crate::lesson::Phrases).
 
 use crate::lesson::{Beat, Cue, Moment};
-use crate::sim::{Intervention, NodeId, Protocol, Span, Time};
+use sim::{Intervention, NodeId, Protocol, Span, Time};
 
 /// Creates the story part `id`. It occurs at the first moment for which `when` returns a caption.
 pub fn part<P: Protocol>(id: &'static str, when: fn(&Moment<'_, P>) -> Option<String>) -> Beat<P> {

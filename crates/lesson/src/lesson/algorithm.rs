@@ -19,7 +19,7 @@
 //!
 //! The pattern also declares an enum with [`lines!`], which has one variant for each line, in the
 //! same order. When the protocol reaches a line, it passes the variant to
-//! [`Context::line`](crate::sim::Context::line). That call records the line for highlighting, and
+//! [`Context::line`](sim::Context::line). That call records the line for highlighting, and
 //! returns whether the line is switched on.
 //!
 //! Each variant has an id, by which links and exports refer to its line. Patterns in this crate can
@@ -37,8 +37,8 @@ pub use rules::{Rule, off, rule_options};
 pub use tokens::Token;
 
 use crate::link::params::{Params, Values};
-use crate::sim::lines::Lines;
-use crate::sim::sorted::sort_by_key;
+use sim::lines::Lines;
+use sim::sorted::sort_by_key;
 use std::fmt::Write;
 
 /// A marker bit for pseudocode that lists the same line in two handlers. A step reports it to

@@ -10,7 +10,7 @@
 
 use super::inspect::Tone;
 use crate::link::params::{Kind, Param, Value, Values};
-use crate::sim::time::{NodeId, Span, Time};
+use sim::time::{NodeId, Span, Time};
 
 /// A time-series chart.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,8 +2,8 @@
 //! it, which depend on earlier cuts too.
 
 use crate::link::actor::Actor;
-use crate::sim::SortedSet;
-use crate::sim::time::NodeId;
+use sim::SortedSet;
+use sim::time::NodeId;
 
 /// Describes a partition ("the network splits: Clinic A, Clinic B | Clinic C"), or else a cut of
 /// single connections. `pairs` are the connections that the fault cuts, and `all` are those that

@@ -26,7 +26,7 @@ use crate::run::limits::EVENTS_MAX;
 use crate::run::recorder::{MEASURED_S, derive, derive_with, initial_verdicts};
 use crate::run::trace::{Trace, Verdict};
 use crate::run::trial::Trial;
-use crate::sim::time::NodeId;
+use sim::time::NodeId;
 use std::marker::PhantomData;
 
 /// A type-erased [`Lesson`], as the catalog provides it.

@@ -4,8 +4,8 @@
 //!
 //! None of the types contains markup.
 
-use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};
+use sim::time::Time;
 
 /// The semantic status of an element, which determines its border, color and symbol.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]

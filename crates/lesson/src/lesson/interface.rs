@@ -25,12 +25,12 @@ use crate::kit::trade_offs::TradeOffs;
 use crate::link::intervention::{Act, Arg, CommandSpec, OptionalCommand};
 use crate::link::params::{Params, Values};
 use crate::run::digest::Release;
-use crate::sim::network::Network;
-use crate::sim::protocol::Protocol;
-use crate::sim::simulation::Envelope;
-use crate::sim::time::{NodeId, Span, Time};
-use crate::sim::vector::VectorClock;
-use crate::sim::world::{Event, World};
+use sim::network::Network;
+use sim::protocol::Protocol;
+use sim::simulation::Envelope;
+use sim::time::{NodeId, Span, Time};
+use sim::vector::VectorClock;
+use sim::world::{Event, World};
 
 /// A finished run with its pattern's types, from which metrics are computed.
 pub struct Run<'r, L: Lesson> {
@@ -285,7 +285,7 @@ pub trait Lesson: Protocol {
     /// Returns the time after which the fault `act` ends by itself, if it does. Its
     /// [counterpart](Self::adapt_act) is ended after that time too.
     #[doc(hidden)]
-    fn duration_of(_act: &Act) -> Option<crate::sim::time::Span> {
+    fn duration_of(_act: &Act) -> Option<sim::time::Span> {
         None
     }
 

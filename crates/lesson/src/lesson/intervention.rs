@@ -4,8 +4,8 @@
 use super::interface::Lesson;
 use crate::link::actor::Actor;
 use crate::link::intervention::{Act, Parsed, Target, parse_with_fallback, verb_of};
-use crate::sim::fault::{Fault, Intervention};
-use crate::sim::time::{NodeId, Time};
+use sim::fault::{Fault, Intervention};
+use sim::time::{NodeId, Time};
 
 /// Parses one intervention. The error is a message for the user, and does not repeat `text`.
 pub fn parse<L: Lesson>(

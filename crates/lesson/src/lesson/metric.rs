@@ -3,9 +3,9 @@
 
 pub use super::number_format::{format_number, format_rounded};
 use crate::run::verdict::Verdict;
-use crate::sim::OpId;
-use crate::sim::simulation::End;
 use serde::Serialize;
+use sim::OpId;
+use sim::simulation::End;
 
 /// One measurement of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]

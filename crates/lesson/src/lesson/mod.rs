@@ -70,4 +70,4 @@ pub use crate::link::intervention::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use crate::link::params::{Group, Kind, Latency, Param, Params, Value, Values};
 pub use crate::run::limits::limits;
 #[doc(hidden)]
-pub use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
+pub use sim::sorted::{SortedMap, SortedSet, sort_by_key};

@@ -3,10 +3,10 @@
 //! evaluates these declarations.
 
 use super::story::{Beat, Moment};
-use crate::sim::protocol::Protocol;
-use crate::sim::simulation::Envelope;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::World;
+use sim::protocol::Protocol;
+use sim::simulation::Envelope;
+use sim::time::{NodeId, Time};
+use sim::world::World;
 
 /// The id of the part that tells how a run ended.
 pub const ENDING: &str = "ending";

@@ -3,7 +3,7 @@
 
 use super::{Lesson, Shot};
 use crate::run::Trace;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 type Condition<L> = fn(&L, &Shot<'_, L>, &str) -> bool;
 type Name<L> = fn(&Shot<'_, L>, NodeId) -> String;

@@ -2,7 +2,7 @@
 //! drawn with a labeled outline around it.
 
 use super::message_role::MessageRole;
-use crate::sim::time::NodeId;
+use sim::time::NodeId;
 
 /// An outline around a group of nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -40,7 +40,7 @@ pub struct Phrases {
     /// is the `title` field of its [`Beat`](super::Beat).
     pub parts: &'static [Phrase],
     /// Pairs of a guarantee's id and its stable name in exports. If `guarantees` is empty,
-    /// [`Property`](crate::sim::Property) values must use the exported name instead of the id.
+    /// [`Property`](sim::Property) values must use the exported name instead of the id.
     pub exported: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
     pub elsewhere: &'static [AlternateAnswer],

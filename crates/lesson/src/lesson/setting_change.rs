@@ -7,7 +7,7 @@ use crate::link::intervention::{self, Act, CommandSpec, Target};
 use crate::live;
 use crate::run::recorder::cast;
 use crate::run::trace::Actor;
-use crate::sim::time::{NodeId, Span};
+use sim::time::{NodeId, Span};
 
 /// The nodes, commands and script lines that a link may name under some settings.
 pub struct Scope {

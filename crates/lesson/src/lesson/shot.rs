@@ -6,10 +6,10 @@ use super::direction::Direction;
 use super::message_role::MessageRole;
 use crate::draw::{Flight, Progress};
 use crate::run::trace::{Ending, Message, Trace};
-use crate::sim::protocol::Protocol;
-use crate::sim::simulation::Loss;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::{Status, World};
+use sim::protocol::Protocol;
+use sim::simulation::Loss;
+use sim::time::{NodeId, Time};
+use sim::world::{Status, World};
 
 /// One moment of a run, for [`Lesson::scene`](super::Lesson::scene).
 pub struct Shot<'s, P: Protocol> {

@@ -4,11 +4,11 @@
 //! The script lists the interventions that happen by default. The narration is divided into parts,
 //! each of which is shown once its condition holds in the run.
 
-use crate::sim::fault::{Intervention, MessageFault};
-use crate::sim::protocol::{Effect, Protocol};
-use crate::sim::simulation::{Envelope, Step};
-use crate::sim::time::{NodeId, Span, Time};
-use crate::sim::world::{Event, Outcome, World};
+use sim::fault::{Intervention, MessageFault};
+use sim::protocol::{Effect, Protocol};
+use sim::simulation::{Envelope, Step};
+use sim::time::{NodeId, Span, Time};
+use sim::world::{Event, Outcome, World};
 
 /// The trigger condition of a script line.
 pub type Condition<P> = Box<dyn Fn(&Moment<'_, P>) -> bool>;

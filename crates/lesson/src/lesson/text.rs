@@ -7,10 +7,10 @@
 
 use super::cuts::describe_cut;
 use crate::link::actor::Actor;
-use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
-use crate::sim::machines::Devices;
-use crate::sim::protocol::Protocol;
-use crate::sim::time::{NodeId, Percent, Span};
+use sim::fault::{Fault, Intervention, MessageFault, MessageName};
+use sim::machines::Devices;
+use sim::protocol::Protocol;
+use sim::time::{NodeId, Percent, Span};
 use std::fmt::Display;
 
 // Events.

@@ -19,7 +19,7 @@
 //! in as the run proceeds, and stepping back restores it exactly.
 
 use super::inspect::Tone;
-use crate::sim::time::NodeId;
+use sim::time::NodeId;
 
 /// An operator tree at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

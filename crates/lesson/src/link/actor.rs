@@ -1,7 +1,7 @@
 //! Defines `Actor`, which holds a node's kind and its two names: a short code for links, and a full
 //! name for captions.
 
-use crate::sim::machines::{Devices, machine_name};
+use sim::machines::{Devices, machine_name};
 
 /// A node of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

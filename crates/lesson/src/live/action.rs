@@ -11,10 +11,10 @@ use crate::link::intervention::{Act, Target, split_time};
 use crate::run::clocks::ClockHistory;
 use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Actor;
-use crate::sim::fault::{Fault, Intervention};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::{Status, World};
+use sim::fault::{Fault, Intervention};
+use sim::sorted::sort_by_key;
+use sim::time::{NodeId, Time};
+use sim::world::{Status, World};
 use std::cell::OnceCell;
 
 /// A generator that the learner can switch on.

@@ -4,7 +4,7 @@ use crate::draw::Color;
 use crate::kit::words::listed;
 use crate::link::intervention::Act;
 use crate::run::trace::{Actor, Trace};
-use crate::sim::time::NodeId;
+use sim::time::NodeId;
 use std::borrow::Cow;
 
 /// The look of a button or of a feed entry: its color and its icon.

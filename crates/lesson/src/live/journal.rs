@@ -5,7 +5,7 @@
 use super::buttons::Style;
 use super::scoreboard::{Request, Score};
 use crate::link::intervention::Act;
-use crate::sim::time::{Span, Time};
+use sim::time::{Span, Time};
 use std::rc::Rc;
 
 /// The origin of an action.

@@ -5,8 +5,8 @@ use crate::draw::cross::{CROSS, cross_position};
 use crate::draw::{Capsule, Form, Progress, Rect, Scene};
 use crate::run::Trace;
 use crate::run::trace::{Ending, StretchKind};
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::sort_by_key;
+use sim::simulation::Loss;
+use sim::sorted::sort_by_key;
 
 /// Maximum number of messages with a label.
 const LABELED_MAX: usize = 6;

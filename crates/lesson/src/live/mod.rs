@@ -35,7 +35,7 @@ pub use wording::duration;
 pub(crate) use wording::{repair_title, title};
 
 use crate::link::Link;
-use crate::sim::time::{Time, parse_us};
+use sim::time::{Time, parse_us};
 
 /// The name and the value of the link's part that selects a live run.
 pub const MODE: (&str, &str) = ("live", "on");

@@ -13,8 +13,8 @@ use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 use crate::lesson::{Direction, Lesson, has_scene};
 use crate::run::Trace;
 use crate::run::recorder::Replay;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::Status;
+use sim::time::{NodeId, Time};
+use sim::world::Status;
 use std::marker::PhantomData;
 use std::rc::Rc;
 

@@ -9,11 +9,11 @@ use crate::lesson::story::Moment;
 use crate::lesson::{Arg, ArgKind, CommandSpec, Lesson, Shot};
 use crate::link::intervention::Act;
 use crate::run::trace::Actor;
-use crate::sim::fault::Intervention;
-use crate::sim::random::{Random, Tag, below};
-use crate::sim::time::{NodeId, Span, Time};
-use crate::sim::world::World;
 use rand_pcg::Pcg32;
+use sim::fault::Intervention;
+use sim::random::{Random, Tag, below};
+use sim::time::{NodeId, Span, Time};
+use sim::world::World;
 
 /// The constants of a pattern's free play. "Seconds" are seconds on the screen.
 #[derive(Copy, Clone, Debug)]

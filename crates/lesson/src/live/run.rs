@@ -9,7 +9,7 @@ use crate::draw::{Point, Room, Scene};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::run::past::Past;
-use crate::sim::time::{NodeId, Time};
+use sim::time::{NodeId, Time};
 use std::cell::Cell;
 use std::rc::Rc;
 

@@ -4,8 +4,8 @@
 use super::journal::Journal;
 use super::wording::duration;
 use crate::lesson::inspect::Tone;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{Span, Time};
+use sim::sorted::sort_by_key;
+use sim::time::{Span, Time};
 
 /// The declaration of a figure on the scoreboard.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

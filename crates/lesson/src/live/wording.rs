@@ -6,9 +6,9 @@ use super::play::Play;
 use crate::kit::words::listed;
 use crate::lesson::Lesson;
 use crate::run::trace::Actor;
-use crate::sim::fault::{Fault, Intervention, MessageFault};
-use crate::sim::machines::Devices;
-use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM};
+use sim::fault::{Fault, Intervention, MessageFault};
+use sim::machines::Devices;
+use sim::time::{NodeId, Span, TRUE_RATE_PPM};
 
 /// Formats a duration for prose, with at most three digits: "57 ms", "1.05 s", "12.4 s".
 pub fn duration(Span(us): Span) -> String {

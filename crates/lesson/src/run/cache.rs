@@ -4,9 +4,9 @@
 
 use super::trace::{Ending, Message, RecordKind, Trace};
 use crate::lesson::inspect::Card;
-use crate::sim::lines::Lines;
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::{NodeId, Span};
+use sim::lines::Lines;
+use sim::sorted::SortedSet;
+use sim::time::{NodeId, Span};
 use std::cell::OnceCell;
 use std::ops::Range;
 

@@ -19,7 +19,7 @@
 //! events is therefore enough to find a causal past or future.
 
 use super::trace::{Ending, Message, Record, RecordKind, Relation, Trace};
-use crate::sim::sorted::SortedSet;
+use sim::sorted::SortedSet;
 use std::collections::VecDeque;
 
 impl Trace {

@@ -11,7 +11,7 @@
 
 use super::trace::Trace;
 use crate::lesson::chart::{Curve, Distribution, Dot, Walk};
-use crate::sim::time::Time;
+use sim::time::Time;
 
 /// Maximum number of samples kept per line and grid interval.
 const SAMPLES_MAX: usize = 4;

@@ -8,7 +8,7 @@
 //!
 //! Vector clocks are in `vector_clocks.rs`.
 
-use crate::sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
+use sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
 
 /// A node's new clock setting, with the event and the time at which it took effect.
 #[derive(Clone, Debug, PartialEq, Eq)]

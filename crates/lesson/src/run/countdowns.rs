@@ -5,7 +5,7 @@
 //! change of that timer.
 
 use super::trace::Trace;
-use crate::sim::time::{NodeId, Time};
+use sim::time::{NodeId, Time};
 use std::rc::Rc;
 
 /// An armed timer.

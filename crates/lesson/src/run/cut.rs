@@ -21,7 +21,7 @@
 //! if it is at or before the frontier of every node.
 
 use super::trace::{Ending, Message, Record, RecordKind, Trace};
-use crate::sim::time::NodeId;
+use sim::time::NodeId;
 
 /// A cut: for each node, the event index up to which that node's events are inside.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -27,10 +27,10 @@
 
 use super::trace::{Record, RecordKind, Trace};
 use crate::link::spelling::{normalize_text, to_halfwidth};
-use crate::sim::fault::{Fault, MessageFault};
-use crate::sim::fingerprint::{Fingerprint, fingerprint, fingerprints};
-use crate::sim::search::FastHasher;
-use crate::sim::time::{NodeId, Time};
+use sim::fault::{Fault, MessageFault};
+use sim::fingerprint::{Fingerprint, fingerprint, fingerprints};
+use sim::search::FastHasher;
+use sim::time::{NodeId, Time};
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const CHECKPOINTS: u32 = 64;

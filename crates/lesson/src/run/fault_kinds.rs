@@ -2,7 +2,7 @@
 
 use super::trace::{Actor, Trace};
 use crate::lesson::cuts::splits_network;
-use crate::sim::fault::{Fault, MessageFault};
+use sim::fault::{Fault, MessageFault};
 
 /// A fault or a repair, without its nodes and amounts.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

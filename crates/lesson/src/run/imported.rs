@@ -17,10 +17,10 @@ use crate::lesson::metric::Costs;
 use crate::lesson::outline::Outline;
 use crate::lesson::statement::Statements;
 use crate::lesson::tree::{Detail, Tree};
-use crate::sim::simulation::End;
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::{LocalTime, NodeId, Span, Time};
-use crate::sim::world::Status;
+use sim::simulation::End;
+use sim::sorted::SortedSet;
+use sim::time::{LocalTime, NodeId, Span, Time};
+use sim::world::Status;
 
 /// The placeholder pattern name of an imported trace.
 pub const NAME: &str = "your-log";

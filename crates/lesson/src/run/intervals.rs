@@ -13,7 +13,7 @@
 
 use super::trace::Trace;
 use crate::lesson::inspect::Lasting;
-use crate::sim::time::{NodeId, Time};
+use sim::time::{NodeId, Time};
 
 /// An interval of a node's state, such as holding a lease.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Shortens the host names of an imported log, so that each name fits beside its host's lane in the
 //! diagram. Keeps the parts in which the names differ, so that the lanes stay distinguishable.
 
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 
 /// Maximum number of characters kept before and after a point at which names differ.
 const CONTEXT: (usize, usize) = (3, 6);

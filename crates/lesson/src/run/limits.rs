@@ -1,7 +1,7 @@
 //! Upper bounds on a run's events, interventions, messages and simulated time.
 
-use crate::sim::simulation::Limits;
-use crate::sim::time::{Span, Time};
+use sim::simulation::Limits;
+use sim::time::{Span, Time};
 
 /// Maximum number of events in a run. Reaching the limit is reported.
 pub const EVENTS_MAX: u32 = 20_000;

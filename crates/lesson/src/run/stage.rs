@@ -9,9 +9,9 @@ use crate::lesson::inspect::{Card, Lasting};
 use crate::lesson::outline::Outline;
 use crate::lesson::phrase::Phrase;
 use crate::lesson::tree::{Detail, Tree};
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::{LocalTime, NodeId, Span, Time};
-use crate::sim::world::Status;
+use sim::sorted::SortedSet;
+use sim::time::{LocalTime, NodeId, Span, Time};
+use sim::world::Status;
 
 /// Queries about a run's state. This trait hides the pattern's own types, so that views work with
 /// any pattern.

@@ -2,7 +2,7 @@
 //! the 99.9th percentile. The interval is Wilson's for a proportion, such as the share of fresh
 //! reads, and Student's t for any other metric.
 
-use crate::sim::sorted::sort_by;
+use sim::sorted::sort_by;
 
 /// The z-score of a two-sided 95% confidence interval.
 const Z: f64 = 1.959_964;

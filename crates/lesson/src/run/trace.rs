@@ -20,13 +20,13 @@ use crate::lesson::tree::{Detail, OPERATORS_MAX, Tree};
 pub use crate::link::actor::Actor;
 use crate::link::complaint::Complaint;
 use crate::live::LiveRun;
-use crate::sim::fault::MessageName;
-use crate::sim::lines::Lines;
-use crate::sim::machines::Devices;
-use crate::sim::simulation::{End, Loss};
-use crate::sim::time::{NodeId, Time};
-use crate::sim::vector::VectorClock;
 use serde::{Deserialize, Serialize};
+use sim::fault::MessageName;
+use sim::lines::Lines;
+use sim::machines::Devices;
+use sim::simulation::{End, Loss};
+use sim::time::{NodeId, Time};
+use sim::vector::VectorClock;
 use std::rc::Rc;
 
 /// The kind of an event.

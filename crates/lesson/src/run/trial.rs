@@ -4,8 +4,8 @@
 use crate::link::Link;
 use crate::link::intervention::Act;
 use crate::run::trace::Actor;
-use crate::sim::fault::MessageName;
-use crate::sim::time::{NodeId, Span, Time};
+use sim::fault::MessageName;
+use sim::time::{NodeId, Span, Time};
 
 /// A simulator for many runs with the same settings.
 pub trait Trial {

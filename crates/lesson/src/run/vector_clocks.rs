@@ -1,9 +1,9 @@
 //! Looks up and formats the vector clocks of a trace's events.
 
 use super::trace::Trace;
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::NodeId;
-use crate::sim::vector::row;
+use sim::sorted::SortedSet;
+use sim::time::NodeId;
+use sim::vector::row;
 
 impl Trace {
     /// Whether `node` keeps a vector clock.

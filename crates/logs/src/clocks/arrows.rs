@@ -9,9 +9,9 @@
 use super::EdgeFinder;
 use crate::edge::{Edge, EdgeKind};
 use crate::entry::excerpt;
-use crate::lesson::pluralize;
 use crate::notes::Notes;
 use crate::time_slices::checkpoint;
+use lesson::pluralize;
 
 /// Maximum number of clock components to compare for one run in the log. Beyond it, redundant
 /// arrows are kept.

@@ -4,7 +4,7 @@
 use crate::entry::{Entry, excerpt};
 use crate::hosts::Hosts;
 use crate::notes::Notes;
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 
 /// Maximum number of positions in a list clock that are matched to hosts. Later positions are
 /// ignored.

@@ -36,9 +36,9 @@ use super::entry::{Entry, excerpt};
 use super::hosts::Hosts;
 use super::notes::{Files, Notes};
 use super::time_slices::yield_now;
-use crate::sim::sorted::sort_by_key;
 use arrows::WORK_MAX;
 use normalize::numbered_clocks;
+use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 /// The partial order of a log's entries.

@@ -5,8 +5,8 @@
 use crate::entry::{Entry, excerpt};
 use crate::hosts::Hosts;
 use crate::notes::Notes;
-use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::time_slices::checkpoint;
+use sim::sorted::{SortedSet, sort_by_key};
 
 /// Adds 1 to all counts of each host that numbers its events from 0.
 ///

@@ -4,9 +4,9 @@
 use super::arrows::WORK_MAX;
 use super::{EdgeFinder, count_of};
 use crate::entry::excerpt;
-use crate::lesson::pluralize;
 use crate::notes::Notes;
 use crate::time_slices::checkpoint;
+use lesson::pluralize;
 
 impl EdgeFinder<'_> {
     /// Repairs counts in the clocks of `host` that are too high. A count is suspect if the host's

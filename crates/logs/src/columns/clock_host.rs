@@ -7,9 +7,9 @@ use super::{Columns, Meaning};
 use crate::clocks::parse_clock;
 use crate::entry::excerpt;
 use crate::notes::Notes;
-use crate::sim::sorted::{SortedSet, sort_by};
 use crate::table::{Row, Table};
 use crate::time_slices::yield_now;
+use sim::sorted::{SortedSet, sort_by};
 
 /// A row with its clock, which is sorted by host.
 type ClockedRow<'t> = (&'t Row, Vec<(String, u64)>);

@@ -3,9 +3,9 @@
 
 use super::infer::Sample;
 use super::names::last_word;
-use crate::sim::sorted::SortedMap;
 use crate::table::Row;
 use crate::words::{is_in, words};
+use sim::sorted::SortedMap;
 
 /// Words in the name of a number that is not a host's.
 const COUNTER_WORDS: &str = "line lineno linenum linenumber seq seqno seqnum sequence serial count \

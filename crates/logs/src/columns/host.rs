@@ -11,9 +11,9 @@ use super::unnamed::FEW_ROWS;
 use super::{Columns, Meaning, clock_host};
 use crate::entry::excerpt;
 use crate::notes::Notes;
-use crate::sim::sorted::sort_by;
 use crate::table::{Row, Table};
 use crate::words::is_in;
+use sim::sorted::sort_by;
 
 /// The name of the synthetic column that holds the file's name, for use as the host.
 pub(crate) const FILE_HOST: &str = "file name";

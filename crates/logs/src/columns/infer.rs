@@ -6,11 +6,11 @@ use super::names::{AMBIGUOUS_NAMES, SENDERS, meanings};
 use super::{Columns, Meaning};
 use crate::entry::is_blank;
 use crate::notes::Notes;
-use crate::sim::sorted::SortedSet;
 use crate::table::{Row, Table};
 use crate::time_slices::yield_now;
 use crate::times::{TimeFormat, time_format};
 use crate::words::prefix;
+use sim::sorted::SortedSet;
 
 /// Maximum number of rows that are sampled to classify a column.
 const SAMPLE: usize = 200;

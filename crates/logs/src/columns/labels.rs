@@ -11,10 +11,10 @@ use crate::direction::{Role, role_of_text};
 use crate::entry::{excerpt, is_blank};
 use crate::instances::RESOURCE;
 use crate::notes::Notes;
-use crate::sim::sorted::sort_by_key;
 use crate::table::Row;
 use crate::times::TimeFormat;
 use crate::words::{is_in, words};
+use sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 
 /// Names of host columns that say which part of a program wrote a record.

@@ -10,10 +10,10 @@ use super::otlp_jaeger_zipkin::TraceReader;
 use super::{Parsed, jepsen, lab_export, loki, most_lines_match, sample};
 use crate::columns::are_known;
 use crate::entry::excerpt;
-use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
 use crate::table::Table;
 use crate::time_slices::{checkpoint, yield_now};
+use lesson::with_thousands_separators;
 
 /// Maximum nesting depth at which to look for the array of events inside an object.
 const NESTING_MAX: usize = 4;

@@ -1,21 +1,21 @@
 //! Reads a run that the lab itself exported as JSON. docs/json.md describes the format.
 
 use super::json_syntax::Object;
-use crate::lesson::inspect::Tone;
-use crate::lesson::with_thousands_separators;
-use crate::run::imported::ImportedRun;
-use crate::run::trace::{
-    Actor, Announcement, Ending, Message, MessageRole, Record, RecordKind, Stretch, StretchKind,
-};
-use crate::sim::fault::MessageName;
-use crate::sim::lines::Lines;
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::time::{NodeId, Time};
 use crate::time_slices::{checkpoint, yield_now};
 use crate::{EVENTS_MAX, EventDetails, Execution, HOSTS_MAX, Mark};
+use lesson::inspect::Tone;
+use lesson::run::imported::ImportedRun;
+use lesson::run::trace::{
+    Actor, Announcement, Ending, Message, MessageRole, Record, RecordKind, Stretch, StretchKind,
+};
+use lesson::with_thousands_separators;
 use serde::Deserialize;
 use serde_json::Value;
+use sim::fault::MessageName;
+use sim::lines::Lines;
+use sim::simulation::Loss;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::time::{NodeId, Time};
 
 const DAMAGED: &str =
     "This JSON document looks like one of this lab, but a part is missing or damaged.";
@@ -112,7 +112,7 @@ impl Reader<'_> {
         let follows = Vec::<(u32, u32)>::deserialize(&self.document["follows"]).ok()?;
         let is_valid = |(later, earlier): &(u32, u32)| earlier < later && (*later as usize) < count;
         merges.extend(follows.into_iter().filter(is_valid));
-        crate::sim::sorted::sort_by_key(&mut merges, |merge| *merge);
+        sim::sorted::sort_by_key(&mut merges, |merge| *merge);
         merges.dedup();
         let clocks = events.iter().filter_map(|event| event["clock"].as_object());
         let counted = clocks.flat_map(|clock| clock.keys());

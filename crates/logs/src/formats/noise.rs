@@ -11,10 +11,10 @@ use super::{csv, detect, edn, json_events, lines, logfmt, maelstrom, shiviz, sys
 use crate::columns::are_known;
 use crate::expression::Expressions;
 use crate::notes::Notes;
-use crate::sim::sorted::sort_by_key;
 use crate::time_slices::checkpoint;
 use crate::times::split_leading;
 use crate::words::prefix;
+use sim::sorted::sort_by_key;
 
 /// Number of bytes at the start of a text in which a log is looked for.
 const SEARCHED: usize = 2 * 1024 * 1024;

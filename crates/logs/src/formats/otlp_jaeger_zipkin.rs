@@ -10,11 +10,11 @@ use super::spans::{Kind, Span};
 use crate::instances::{ATTRIBUTES, RESOURCE};
 use crate::limits::{FIELDS_MAX, ITEMS_MAX, RECORDS_MAX};
 use crate::notes::{Notes, count_of};
-use crate::sim::sorted::sort_by;
 use crate::table::Table;
 use crate::time_slices::{checkpoint, yield_now};
 use crate::times::format_unix;
 use crate::words::prefix;
+use sim::sorted::sort_by;
 use std::rc::Rc;
 
 // Throughout this file, a string with spaces lists alternative names for one JSON member.

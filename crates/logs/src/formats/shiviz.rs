@@ -28,10 +28,10 @@ use crate::expression::{
 };
 use crate::limits::ITEMS_MAX;
 use crate::notes::Notes;
-use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::time_slices::checkpoint;
 use crate::times::{TimeFormat, split_leading, time_format};
 use crate::words::prefix;
+use sim::sorted::{SortedMap, SortedSet};
 
 const TEXT_FIRST: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";

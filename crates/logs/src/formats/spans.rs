@@ -14,10 +14,10 @@ use crate::entry::{Entry, excerpt};
 use crate::instances::instance_lanes;
 use crate::marks::is_error;
 use crate::notes::{Notes, count_of};
-use crate::sim::sorted::{sort_by, sort_by_key};
 use crate::time_slices::{checkpoint, yield_now};
 use crate::times::format_unix;
 use crate::words::{is_in, prefix};
+use sim::sorted::{sort_by, sort_by_key};
 use std::rc::Rc;
 
 /// Maximum number of spans to visit when computing a span's depth or choosing its parent. Nesting
@@ -345,7 +345,7 @@ impl Builder {
         }
         let end = span.end.map(|end| {
             let phase = if end > span.start { 0 } else { 2 };
-            let duration = crate::sim::time::Span((end - span.start).unsigned_abs() / 1_000);
+            let duration = sim::time::Span((end - span.start).unsigned_abs() / 1_000);
             self.event(
                 span,
                 (end, (phase, -depth)),

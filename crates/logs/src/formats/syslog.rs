@@ -7,10 +7,10 @@ use super::{first_lines, most_lines_match};
 use crate::HOSTS_MAX;
 use crate::entry::excerpt;
 use crate::notes::Notes;
-use crate::sim::sorted::SortedSet;
 use crate::table::Table;
 use crate::times::{TimeFormat, split_leading, time_format};
 use crate::words::{is_level, is_state, prefix};
+use sim::sorted::SortedSet;
 
 const LEVELS: [&str; 8] = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
 

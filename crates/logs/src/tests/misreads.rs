@@ -3,8 +3,8 @@
 
 use super::helpers::{files, open};
 use super::{arrows, events, noted_lines, notes};
-use crate::sim::time::NodeId;
 use crate::{EVENTS_MAX, Mark, export};
+use sim::time::NodeId;
 
 #[test]
 fn messages_are_paired_only_where_the_log_is_clear() {

@@ -25,7 +25,7 @@ mod timestamps;
 mod wide;
 
 use crate::Execution;
-use crate::run::trace::Ending;
+use lesson::run::trace::Ending;
 
 /// Returns the events in order, as `host: text`.
 fn events(execution: &Execution) -> Vec<String> {
@@ -58,7 +58,7 @@ fn arrows(execution: &Execution) -> Vec<String> {
             format!("{} {}", trace.name(node), counts[node.index()])
         }));
     }
-    let arrow = |message: &crate::run::trace::Message| match message.ending {
+    let arrow = |message: &lesson::run::trace::Message| match message.ending {
         Ending::Arrived(event) => {
             format!("{} → {}", names[message.sent_by as usize], names[event as usize])
         }

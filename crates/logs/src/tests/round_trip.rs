@@ -2,15 +2,15 @@
 
 use super::assert_consistent;
 use super::helpers::only_execution;
-use crate::lesson::SortedSet;
-use crate::link::Link;
 use crate::patterns::catalog;
-use crate::run::clocks::ClockHistory;
-use crate::run::imported::ImportedRun;
-use crate::run::trace::{Ending, RecordKind, Trace};
-use crate::view::{Axis, SpacetimeOptions, spacetime};
 use ::export::json::Document;
 use ::export::shiviz::shiviz;
+use lesson::SortedSet;
+use lesson::link::Link;
+use lesson::run::clocks::ClockHistory;
+use lesson::run::imported::ImportedRun;
+use lesson::run::trace::{Ending, RecordKind, Trace};
+use view::{Axis, SpacetimeOptions, spacetime};
 
 /// Returns the default link of every pattern, with the trace of its run.
 fn runs() -> Vec<(Link, Trace)> {
@@ -89,7 +89,7 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
             theirs.iter().filter(|(from, to)| trace.record(*from).node != trace.record(*to).node)
         {
             let related = ours.relation(index(from), index(to));
-            assert_eq!(related, crate::run::trace::Relation::Before, "{link}: {from} → {to}");
+            assert_eq!(related, lesson::run::trace::Relation::Before, "{link}: {from} → {to}");
         }
     }
 }

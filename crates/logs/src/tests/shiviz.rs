@@ -3,9 +3,9 @@
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
-use crate::run::trace::Relation;
-use crate::sim::random::{Random, Tag, below};
 use crate::{Execution, Expressions};
+use lesson::run::trace::Relation;
+use sim::random::{Random, Tag, below};
 
 const THREE_HOSTS: &str = r#"asks
 alice {"alice":1}

@@ -4,8 +4,8 @@ use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
 use crate::compare::{compare, flagged};
 use crate::search::{matching_events, next};
-use crate::sim::time::Time;
 use crate::{Expressions, export, text_of};
+use sim::time::Time;
 
 const ORDERS: &str = "time,host,event,message
 12:00:00.000,shop,\"sends an order, for 2\",m1

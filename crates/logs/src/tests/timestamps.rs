@@ -2,8 +2,8 @@
 //! are typed as a table.
 
 use super::helpers::open;
-use crate::run::Trace;
 use crate::timestamps::{lamport_timestamp, vector_clock, with_vector_clocks};
+use lesson::run::Trace;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::Index;

@@ -17,7 +17,7 @@ fn a_wide_row_keeps_the_columns_around_its_text() {
     for quote in ["", "\""] {
         let execution = open(format!("time,event,host\n1,got {numbers},{quote}wren{quote}\n"));
         assert!(events(&execution)[0].starts_with("wren: got 0,1,2,"));
-        let length = crate::lesson::with_thousands_separators(numbers.len() + 4);
+        let length = lesson::with_thousands_separators(numbers.len() + 4);
         assert!(has_note(&execution, &format!("{length} bytes")));
     }
 }

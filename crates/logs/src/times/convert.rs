@@ -6,9 +6,9 @@ use super::numbers::{common_unit, epoch_unit, scale};
 use super::stamp::{DAY, HOUR, SECOND, Stamp};
 use super::{Value, zones};
 use crate::entry::excerpt;
-use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
 use crate::time_slices::checkpoint;
+use lesson::with_thousands_separators;
 
 /// Converts timestamps, given as (line number, text), to nanoseconds. A timestamp that cannot be
 /// used gives `None`. Guesses that affect the order or spacing of events are reported in `notes`.

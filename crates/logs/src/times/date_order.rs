@@ -2,8 +2,8 @@
 
 use super::stamp::{DateOrder, Stamp};
 use crate::entry::excerpt;
-use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
+use lesson::with_thousands_separators;
 
 /// Chooses the order of day, month and year for ambiguous dates. Picks the order that makes the
 /// most dates valid. In a tie, picks the one with which the log spans the fewest days.

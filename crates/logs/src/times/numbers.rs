@@ -3,8 +3,8 @@
 
 use super::Value;
 use super::stamp::{DAY, HOUR, SECOND, fraction};
-use crate::lesson::with_thousands_separators;
 use crate::notes::Notes;
+use lesson::with_thousands_separators;
 
 /// The unit suffixes of a duration, each with its length in nanoseconds.
 pub(super) const UNITS: [(&str, i64); 8] = [

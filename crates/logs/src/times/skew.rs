@@ -5,8 +5,8 @@ use crate::edge::Edge;
 use crate::entry::{Entry, excerpt};
 use crate::hosts::Hosts;
 use crate::notes::Notes;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::Span;
+use sim::sorted::sort_by_key;
+use sim::time::Span;
 
 /// Sorts each host's events by time. Reports each place where a host's time goes backward within
 /// one file.

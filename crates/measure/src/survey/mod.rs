@@ -17,13 +17,11 @@
 mod table;
 mod tally;
 
-use crate::lesson::statement::violation_by_title;
-use crate::lesson::{
-    AnyLesson, Kind, MetricKind, Params, Plot, Spacing, Sweep, Theory, Value, Values,
-};
-use crate::link::Link;
-use crate::run::Summary;
-use crate::sim::sorted::{SortedMap, sort_by_key};
+use lesson::link::Link;
+use lesson::run::Summary;
+use lesson::statement::violation_by_title;
+use lesson::{AnyLesson, Kind, MetricKind, Params, Plot, Spacing, Sweep, Theory, Value, Values};
+use sim::sorted::{SortedMap, sort_by_key};
 pub use tally::Tally;
 use tally::seeded;
 

@@ -1,7 +1,7 @@
 //! Formats the results of a parameter sweep as text tables for the command line.
 
 use super::{Survey, SurveyLine, SurveyRow};
-use crate::lesson::{Plot, Sweep, format_rounded};
+use lesson::{Plot, Sweep, format_rounded};
 use std::fmt::{self, Write};
 
 impl Survey {

@@ -3,10 +3,10 @@
 //! batch may arrive twice.
 
 use super::{Sample, SurveyRow};
-use crate::kit::trade_offs::Source;
-use crate::lesson::{AnyLesson, Measured, Theory};
-use crate::link::Link;
-use crate::run::trace::PropertyStatus;
+use lesson::kit::trade_offs::Source;
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
+use lesson::{AnyLesson, Measured, Theory};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cell::RefCell;

@@ -2,8 +2,8 @@
 //! surveys of a link and surveys that a pattern declares.
 
 use super::*;
-use crate::lesson::Setting;
 use crate::patterns::catalog;
+use lesson::Setting;
 
 fn survey(query: &str, vary: Option<&str>, runs: u32) -> Survey {
     let (catalog, link) = (catalog(), Link::parse(query));

@@ -21,12 +21,12 @@ mod table;
 #[doc(hidden)]
 pub mod values;
 
-use crate::lesson::statement::violation_by_title;
-use crate::lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values};
-use crate::link::Link;
-use crate::run::trace::Source;
-use crate::sim::sorted::sort_by_key;
+use lesson::link::Link;
+use lesson::run::trace::Source;
+use lesson::statement::violation_by_title;
+use lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values};
 use serde::{Deserialize, Serialize};
+use sim::sorted::sort_by_key;
 
 pub use outcome::Outcome;
 

@@ -3,14 +3,14 @@
 //! explains why an intervention had no effect.
 
 use super::{Cell, Topic};
-use crate::lesson::{Tone, format_number};
-use crate::link::Link;
-use crate::link::intervention::{self, Act};
-use crate::run::trace::{PlannedIntervention, PropertyStatus, Source, Trace, Verdict};
-use crate::sim::time::NodeId;
-use crate::sim::world::Status;
 use export::json::end_word;
+use lesson::link::Link;
+use lesson::link::intervention::{self, Act};
+use lesson::run::trace::{PlannedIntervention, PropertyStatus, Source, Trace, Verdict};
+use lesson::{Tone, format_number};
 use serde::{Deserialize, Serialize};
+use sim::time::NodeId;
+use sim::world::Status;
 
 /// The facts extracted from a finished run.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]

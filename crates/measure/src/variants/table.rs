@@ -1,7 +1,7 @@
 //! Formats the "Compare settings" table as text for the command line.
 
 use super::{Cell, Line, Variants};
-use crate::lesson::Tone;
+use lesson::Tone;
 use std::fmt;
 
 /// Width of the label column. A longer label gets a row of its own.

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::patterns::catalog;
-use crate::run::trace::PropertyStatus;
+use lesson::run::trace::PropertyStatus;
 
 fn compared(query: &str, name: &str) -> Variants {
     let (catalog, link) = (catalog(), Link::parse(query));

@@ -2,7 +2,7 @@
 //! the number of columns. If the setting has a small range, every value gets a column. If the range
 //! is large, the values come from halving and doubling the current value.
 
-use crate::lesson::{Kind, Param, Value, Values};
+use lesson::{Kind, Param, Value, Values};
 
 /// A range with at most `FULL_RANGE_MAX` values is listed in full. From a larger one, up to
 /// `PICKED_MAX` values are picked.

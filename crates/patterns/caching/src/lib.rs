@@ -4,8 +4,6 @@
 //! A cache spares the database most reads, but its copy can be stale. Leases, as in Facebook's
 //! memcache, keep a slow fill from undoing a Delete, and a crowd from querying at once.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -20,16 +18,16 @@ mod text;
 
 pub use settings::Caching;
 
-use crate::draw::{Item, Room, Scene};
-use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Message, Note};
+use lesson::draw::{Item, Room, Scene};
+use lesson::kit::trade_offs::TradeOffs;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
     Run, Shot, Study, Tone, Values,
 };
-use crate::sim::{Delay, Network, NodeId, Span, World};
-use engine::message::{Message, Note};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, Span, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)

@@ -1,10 +1,10 @@
 //! The settings, with their labels, ranges and defaults.
 
 use crate::engine::algorithm::{Line, OFF_VALUES, RULES};
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Param, Phrase, Switch, Value, Values, choice, phrase};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Choice, Param, Phrase, Switch, Value, Values, choice, phrase};
+use sim::{Lines, Span};
 
 const LABELS: &[Phrase] = &[
     phrase("cache", "Cache", "Whether the servers ask a cache before they query the database"),

@@ -29,8 +29,6 @@
 //! that a standby would need. The monitor's failover decisions survive a crash, but writing them to
 //! disk takes no time.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -51,18 +49,18 @@ pub use engine::{algorithm, dispatcher, gaps, monitor, protocol, service, swim};
 pub use engine::{message, phi, suspicion_level, watch};
 pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, Workload};
 
-use crate::draw::{Item, Room, Scene, SettingLine};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Command, Message, Note};
+use lesson::draw::{Item, Room, Scene, SettingLine};
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, Chart, CommandSpec, Cue, Distribution, Lasting, Lesson,
     MessageRole, Metric, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
-use crate::live::Act;
-use crate::sim::{Delay, Event, Network, NodeId, Span, Time, World};
-use engine::message::{Command, Message, Note};
 use pieces::Tables;
+use sim::{Delay, Event, Network, NodeId, Span, Time, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
@@ -95,7 +93,7 @@ impl Lesson for FailureDetector {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 
@@ -195,7 +193,7 @@ impl Lesson for FailureDetector {
         story::counterparts::adapt(old, same, values)
     }
 
-    fn duration_of(act: &Act) -> Option<crate::sim::Span> {
+    fn duration_of(act: &Act) -> Option<sim::Span> {
         story::counterparts::duration(act)
     }
 

@@ -46,8 +46,6 @@
 //! portfolio. The time to transfer rows (at 10 MB/s) counts as work of the source, not as network
 //! delay. The engine's own work takes no time.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -70,18 +68,18 @@ pub use settings::{
     Workload,
 };
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::inspect::Lasting;
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Command, Message, Note};
+use lesson::draw::{Item, Room, Scene};
+use lesson::inspect::Lasting;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Detail, Lesson,
     MessageRole, Metric, Milestone, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep,
     Theory, Tone, Tree, Values,
 };
-use crate::sim::{Delay, Network, NodeId, Span, Time, World};
-use engine::message::{Command, Message, Note};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, Span, Time, World};
 
 /// With at least this many rows per source, a query can take longer than one animation frame.
 const SLOW_ROWS: u32 = 1_000;
@@ -116,7 +114,7 @@ impl Lesson for Federation {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 
@@ -153,7 +151,7 @@ impl Lesson for Federation {
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
-        crate::check::begin_timed::<Federation>(check)
+        lesson::check::begin_timed::<Federation>(check)
     }
 
     fn new(values: &Values) -> Federation {

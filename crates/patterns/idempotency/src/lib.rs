@@ -7,8 +7,6 @@
 //! A charge is a row in the service's own database. A database transaction runs within one
 //! simulation step, and it is durable before that step sends any message.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -23,18 +21,18 @@ mod text;
 
 pub use settings::Idempotency;
 
-use crate::draw::{Item, Room, Scene};
-use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Message, Note};
+use engine::protocol::{ANA, SERVICE};
+use lesson::draw::{Item, Room, Scene};
+use lesson::kit::trade_offs::TradeOffs;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment,
     NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
-use crate::sim::{Delay, Network, NodeId, Span, World};
-use engine::message::{Message, Note};
-use engine::protocol::{ANA, SERVICE};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, Span, World};
 
 /// The one-way delay of every message.
 const DELAY: Span = Span::ms(50);

@@ -4,10 +4,10 @@
 
 use crate::engine::algorithm;
 use crate::engine::algorithm::Line;
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Param, Params, Phrase, Switch, Value, Values, choice, phrase};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Choice, Group, Param, Params, Phrase, Switch, Value, Values, choice, phrase};
+use sim::{Lines, Span};
 
 /// The default number of requests for one purchase.
 pub(super) const DEFAULT_ATTEMPTS: u32 = 5;

@@ -4,8 +4,6 @@
 //! The isolation level decides what overlapping transactions see of each other. Stricter levels
 //! trade wrong results for aborts.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -18,20 +16,20 @@ mod story;
 mod tests;
 mod text;
 
-use crate::draw::{Item, Room, Scene};
-use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::telling::Story;
-use crate::lesson::{
-    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
-    Run, Shot, Study, Tone, Values,
-};
-use crate::run::digest::Release;
-use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::message::Message;
 use engine::note::{End, Note, Step};
 use engine::protocol::DATABASE;
+use lesson::draw::{Item, Room, Scene};
+use lesson::kit::trade_offs::TradeOffs;
+use lesson::run::digest::Release;
+use lesson::telling::Story;
+use lesson::{
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
+    Run, Shot, Study, Tone, Values,
+};
 use pieces::Tables;
 use settings::Settings;
+use sim::{Delay, Network, NodeId, Span, World};
 
 /// The pattern with its settings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

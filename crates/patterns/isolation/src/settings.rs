@@ -2,10 +2,10 @@
 
 use crate::engine::algorithm::{Line, OFF_VALUES, RULES};
 use crate::engine::protocol::CLERKS;
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Param, Phrase, Switch, Value, choice, phrase};
-use crate::sim::{Lines, NodeId};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Choice, Param, Phrase, Switch, Value, choice, phrase};
+use sim::{Lines, NodeId};
 
 const LABELS: &[Phrase] = &[
     phrase("level", "Level", "What overlapping transactions see of each other"),

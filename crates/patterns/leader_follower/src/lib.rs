@@ -7,8 +7,6 @@
 //! A follower's log lags behind the leader's, so their positions can differ. Positions decide
 //! whether a read may be answered, when a write counts as saved, and who leads next.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -23,18 +21,18 @@ mod text;
 
 pub use settings::LeaderFollower;
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Command, Message, Timer};
+use engine::note::Note;
+use lesson::draw::{Item, Room, Scene};
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
     Values,
 };
-use crate::sim::{Delay, Event, Network, NodeId, Span, World};
-use engine::message::{Command, Message, Timer};
-use engine::note::Note;
 use pieces::Tables;
+use sim::{Delay, Event, Network, NodeId, Span, World};
 
 /// The one-way delay of every message except `Replicate`, whose delay comes from the `lag` setting.
 const HOP: Span = Span::ms(10);
@@ -144,7 +142,7 @@ impl Lesson for LeaderFollower {
 
     // Wording
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 

@@ -5,10 +5,10 @@
 use super::text::SETTINGS;
 use crate::engine::algorithm;
 use crate::engine::algorithm::Line;
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Group, Latency, Param, Value, Values, choice};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Group, Latency, Param, Value, Values, choice};
+use sim::{Lines, Span};
 
 settings! {
     /// The pattern with its settings.

@@ -29,8 +29,6 @@
 //! The setting `coordinator=replicated` is not state machine replication: there is no leader and no
 //! log, membership is fixed, and the nodes contact all three coordinators themselves.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -50,19 +48,19 @@ pub use checks::{guarantees, history};
 pub use engine::{algorithm, client, coordinator, message, protocol, roles, store, trader};
 pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::algorithm::Line;
+use engine::message::{Command, Message, Note, Timer};
+use lesson::draw::{Item, Room, Scene};
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lasting, Lesson,
     MessageRole, Metric, Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study,
     Sweep, Theory, Tone, Values,
 };
-use crate::live::Act;
-use crate::sim::{Delay, Network, NodeId, Span, World};
-use engine::algorithm::Line;
-use engine::message::{Command, Message, Note, Timer};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, Span, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
@@ -95,7 +93,7 @@ impl Lesson for Lease {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 
@@ -116,7 +114,7 @@ impl Lesson for Lease {
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
-        crate::check::begin_timed::<Lease>(check)
+        lesson::check::begin_timed::<Lease>(check)
     }
 
     fn new(values: &Values) -> Lease {

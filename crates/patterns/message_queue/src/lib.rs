@@ -5,8 +5,6 @@
 //! continue. Shipping and committing are separate steps, so a fault between them either loses an
 //! order or repeats it. Disk writes are instant.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -21,18 +19,18 @@ mod text;
 
 pub use settings::MessageQueue;
 
-use crate::draw::{Item, Room, Scene};
-use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::telling::Story;
-use crate::lesson::{
-    About, Algorithm, Arg, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, NarrationTable,
-    Params, Run, Shot, Study, Tone, Values,
-};
-use crate::sim::{Delay, Network, NodeId, Span, World};
 use engine::commands::Command;
 use engine::message::Message;
 use engine::note::Note;
+use lesson::draw::{Item, Room, Scene};
+use lesson::kit::trade_offs::TradeOffs;
+use lesson::telling::Story;
+use lesson::{
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, NarrationTable,
+    Params, Run, Shot, Study, Tone, Values,
+};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, Span, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)

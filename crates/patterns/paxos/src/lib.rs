@@ -4,8 +4,6 @@
 //! Before a robot proposes a color, it closes all earlier ballots and asks what they accepted.
 //! Quorums overlap, so a chosen color is always found, and proposed again.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -20,17 +18,17 @@ mod text;
 
 pub use settings::Paxos;
 
-use crate::draw::{Item, Room, Scene};
-use crate::kit::trade_offs::TradeOffs;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Message, Note};
+use lesson::draw::{Item, Room, Scene};
+use lesson::kit::trade_offs::TradeOffs;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
     Phrase, Run, Shot, Study, Tone, Values,
 };
-use crate::sim::{Network, NodeId, World};
-use engine::message::{Message, Note};
 use pieces::Tables;
 use settings::Settings;
+use sim::{Network, NodeId, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)

@@ -1,10 +1,10 @@
 //! The settings, with their labels, ranges and defaults.
 
 use crate::engine::algorithm::{Line, OFF_VALUES, RULES};
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Param, Phrase, Value, Values, choice, phrase};
-use crate::sim::Lines;
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Param, Phrase, Value, Values, choice, phrase};
+use sim::Lines;
 
 const LABELS: &[Phrase] = &[
     phrase("protocol", "Protocol", "How the robots and the acceptors settle the color"),

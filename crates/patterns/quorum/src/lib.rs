@@ -22,8 +22,6 @@
 //! part of the write message's delay, as in the measurements of Probabilistically Bounded Staleness
 //! (PBS, Bailis and others 2012).
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -42,19 +40,19 @@ pub use checks::{guarantees, history, measures};
 pub use engine::protocol;
 pub use engine::{algorithm, coordinator, message, record, replica};
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::algorithm::Line;
+use engine::message::{Command, Message, Note};
+use lesson::draw::{Item, Room, Scene};
+use lesson::link::intervention::OptionalCommand;
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
     Moment, NarrationTable, Outline, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
-use crate::link::intervention::OptionalCommand;
-use crate::live::Act;
-use crate::sim::{Delay, Network, NodeId, Span, World};
-use engine::algorithm::Line;
-use engine::message::{Command, Message, Note};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, Span, World};
 
 pub use engine::latency::Latency;
 pub use settings::{Conflict, Contact, Handoff, Mistake, Quorum, Workload};
@@ -92,7 +90,7 @@ impl Lesson for Quorum {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 

@@ -7,10 +7,10 @@ use super::Latency;
 use super::text::{CONFLICT, CONTACT, HANDOFF, MISTAKE, SETTINGS, WORKLOAD};
 use crate::engine::algorithm::{self, Line};
 use crate::engine::message::OpKind;
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Param, Switch, Value, Values, choice};
-use crate::sim::{Lines, NodeId, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Choice, Group, Param, Switch, Value, Values, choice};
+use sim::{Lines, NodeId, Span};
 
 settings! {
     /// The pattern with its settings.

@@ -10,8 +10,6 @@
 //! that it does not own. Second, a node deletes a moved cart only after the new owner has
 //! acknowledged the handoff. State is durable as soon as a step ends, so no fsync is counted.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -24,20 +22,20 @@ mod story;
 mod tests;
 mod text;
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Command, Message, Note, Origin, Timer};
+use engine::placement::Hashing;
+use lesson::draw::{Item, Room, Scene};
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
     Values,
 };
-use crate::live::Act;
-use crate::sim::{Context, Delay, Event, Network, NodeId, Span, World};
-use engine::message::{Command, Message, Note, Origin, Timer};
-use engine::placement::Hashing;
 use pieces::Tables;
 use settings::Settings;
+use sim::{Context, Delay, Event, Network, NodeId, Span, World};
 use std::rc::Rc;
 
 /// The sharding pattern with its settings.
@@ -186,7 +184,7 @@ impl Lesson for Sharding {
         activities::experiments::study()
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 

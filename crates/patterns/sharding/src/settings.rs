@@ -5,10 +5,10 @@
 use super::text::SETTINGS;
 use crate::engine::algorithm::{self, Line};
 use crate::engine::placement::KEY_MAX;
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Value, Values, choice};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Choice, Group, Latency, Param, Params, Value, Values, choice};
+use sim::{Lines, Span};
 
 choice! {
     /// The function that maps a hash to a node.

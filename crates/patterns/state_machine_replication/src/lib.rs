@@ -27,8 +27,6 @@
 //! that it has queued is dropped, with a notice. A snapshot is sent as one message. The event
 //! stream, the database and the operators write to disk instantly.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -47,18 +45,18 @@ pub use checks::{calls, deliveries, guarantees, history, measures, paper, timing
 #[doc(hidden)]
 pub use engine::{algorithm, lease, log, machine, message, protocol, rules, state, voters};
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Command, Message, Note, Timer};
+use lesson::draw::{Item, Room, Scene};
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
     Values,
 };
-use crate::live::Act;
-use crate::sim::{Delay, Network, NodeId, Span, World};
-use engine::message::{Command, Message, Note, Timer};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, Span, World};
 use text::about::ABOUT;
 
 pub use settings::{Mistake, Raft, ReadsBy, Replication, Workload};
@@ -94,7 +92,7 @@ impl Lesson for Raft {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 

@@ -4,11 +4,11 @@
 
 use super::text::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
 use crate::engine::algorithm::{self, Line};
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::phrase::phrase_by_id;
+use lesson::{Choice, Group, Latency, Param, Params, Switch, Value, Values, choice};
+use sim::{Lines, Span};
 
 settings! {
     /// The pattern with its settings.

@@ -28,8 +28,6 @@
 //! - Only the coordinator's timeout for votes resolves deadlocks.
 //! - A saga has one coordinator, and each of its steps can be undone.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -50,20 +48,20 @@ pub use engine::{
     algorithm, coordinator, message, nodes, participant, protocol, record, replicas, termination,
 };
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Command, Message, Note};
+use engine::nodes::COORDINATOR;
+use engine::record::{Decision, Tx};
+use lesson::draw::{Item, Room, Scene};
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
     Values,
 };
-use crate::live::Act;
-use crate::sim::{Delay, Network, NodeId, OpId, Span, World};
-use engine::message::{Command, Message, Note};
-use engine::nodes::COORDINATOR;
-use engine::record::{Decision, Tx};
 use pieces::Tables;
+use sim::{Delay, Network, NodeId, OpId, Span, World};
 use text::about::ABOUT;
 
 pub use settings::{Mistake, TwoPhaseCommit, Variant};
@@ -99,7 +97,7 @@ impl Lesson for TwoPhaseCommit {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 

@@ -20,8 +20,6 @@
 //! The model leaves out multiple posts and servers that join or leave. It also never prunes vector
 //! entries that are no longer in use.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -43,19 +41,19 @@ pub use engine::{algorithm, feed, likes, message, protocol, server, slot};
 
 pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::message::{Command, Message, Note};
+use lesson::draw::{Item, Room, Scene};
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone,
     Values,
 };
-use crate::live::Act;
-use crate::sim::{Network, NodeId, Span, VectorClock, World};
-use engine::message::{Command, Message, Note};
 use pieces::Tables;
 use settings::USERS;
+use sim::{Network, NodeId, Span, VectorClock, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
@@ -87,7 +85,7 @@ impl Lesson for VectorClocks {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 

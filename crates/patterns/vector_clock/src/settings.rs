@@ -5,10 +5,10 @@
 use super::text::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};
 use crate::engine::algorithm;
 use crate::engine::algorithm::Line;
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Latency, Param, Value, Values, choice};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Latency, Param, Value, Values, choice};
+use sim::{Lines, Span};
 
 /// The user names. The first user wrote the post. A command may also name any other user.
 pub(super) const USERS: &[&str] = &["A", "B", "C", "D", "E", "F", "G", "H"];

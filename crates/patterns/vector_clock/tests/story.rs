@@ -1,10 +1,10 @@
 //! Tests the chapters under other settings and faults, with oracles that read the untyped trace.
 
-use lesson::lesson::telling::Telling;
-use lesson::lesson::{AnyLesson, Lesson};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::sim::NodeId;
+use lesson::telling::Telling;
+use lesson::{AnyLesson, Lesson};
+use sim::NodeId;
 use testing::stories::{Asked, CatalogEntry, Subject};
 use vector_clock::VectorClocks;
 

@@ -30,8 +30,6 @@
 //!
 //! Not modeled: multiple items, membership changes, and the compaction of old movements.
 
-use ::lesson::*;
-
 mod activities;
 mod checks;
 mod engine;
@@ -54,19 +52,19 @@ pub use engine::{
 
 pub use settings::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload};
 
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::narration::Narration;
-use crate::lesson::telling::Story;
-use crate::lesson::{
+use engine::algorithm::Line;
+use engine::message::{Command, Message, Note};
+use lesson::draw::{Item, Room, Scene};
+use lesson::live::Act;
+use lesson::narration::Narration;
+use lesson::telling::Story;
+use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
     Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Theory,
     Tone, Values,
 };
-use crate::live::Act;
-use crate::sim::{Network, NodeId, Span, World};
-use engine::algorithm::Line;
-use engine::message::{Command, Message, Note};
 use pieces::Tables;
+use sim::{Network, NodeId, Span, World};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
@@ -98,7 +96,7 @@ impl Lesson for VersionVectors {
         include_str!("activities/worksheet.txt")
     }
 
-    fn trade_offs() -> crate::kit::trade_offs::TradeOffs {
+    fn trade_offs() -> lesson::kit::trade_offs::TradeOffs {
         activities::trade_offs::TRADE_OFFS
     }
 

@@ -1,11 +1,11 @@
 //! Measures how long a result has waited for each fault, along the chain of events that caused it.
 
 use super::{clause, hindrance};
-use crate::lesson::Lesson;
-use crate::lesson::telling::{Holdup, Obstacle, Outcome, Run};
-use crate::run::Trace;
-use crate::run::trace::{RecordKind, Stretch, StretchKind};
-use crate::sim::{NodeId, Span, Time};
+use lesson::Lesson;
+use lesson::run::Trace;
+use lesson::run::trace::{RecordKind, Stretch, StretchKind};
+use lesson::telling::{Holdup, Obstacle, Outcome, Run};
+use sim::{NodeId, Span, Time};
 
 /// Gives the row of `outcome` [its wait](Outcome::waited) from `since` to its event, and the
 /// faults that it has waited for.

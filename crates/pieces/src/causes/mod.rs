@@ -7,12 +7,12 @@ mod wording;
 pub use holdups::{holdups, timed};
 pub use wording::{because, clause, clauses, noun};
 
-use crate::lesson::Lesson;
-use crate::lesson::telling::{Obstacle, Run};
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, StretchKind};
-use crate::sim::NodeId;
-use crate::sim::simulation::Loss;
+use lesson::Lesson;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, StretchKind};
+use lesson::telling::{Obstacle, Run};
+use sim::NodeId;
+use sim::simulation::Loss;
 
 /// Returns the first crash or pause of `node` that is in effect between two events.
 pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacle> {

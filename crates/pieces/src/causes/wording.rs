@@ -1,11 +1,11 @@
 //! Words obstacles as clauses, such as "Nodes A and B are down".
 
 use super::is_one_way;
-use crate::kit::words::listed;
-use crate::lesson::Lesson;
-use crate::lesson::telling::{AnyStory, Obstacle, Run};
-use crate::run::Trace;
-use crate::sim::NodeId;
+use lesson::Lesson;
+use lesson::kit::words::listed;
+use lesson::run::Trace;
+use lesson::telling::{AnyStory, Obstacle, Run};
+use sim::NodeId;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Kind {

@@ -1,9 +1,9 @@
 //! Follows the faults of free play: outages until their repair, and message faults until they hit.
 
-use crate::kit::faults::fault;
-use crate::lesson::Moment;
-use crate::live::{EntryId, Journal, duration};
-use crate::sim::{Fault, MessageFault, MessageName, NodeId, Outcome, Protocol, Time};
+use lesson::Moment;
+use lesson::kit::faults::fault;
+use lesson::live::{EntryId, Journal, duration};
+use sim::{Fault, MessageFault, MessageName, NodeId, Outcome, Protocol, Time};
 
 /// The crashes, pauses and cuts that are not repaired.
 #[derive(Clone, Default)]

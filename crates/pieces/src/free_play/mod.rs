@@ -7,10 +7,10 @@ mod requests;
 pub use faults::{MessageFaults, Outages};
 pub use requests::{Batch, Finished, Verdict};
 
-use crate::lesson::{Lesson, Moment};
-use crate::live::{Button, Journal};
-use crate::sim::{MessageFault, NodeId, OpId, Span, Status};
+use lesson::live::{Button, Journal};
+use lesson::{Lesson, Moment};
 use requests::Requests;
+use sim::{MessageFault, NodeId, OpId, Span, Status};
 
 /// A pattern's sentences for the [`Observer`].
 pub struct Wording<L: Lesson> {

@@ -2,9 +2,9 @@
 //! command begins, in its own step or in later steps at the same time, share its entry in the feed.
 
 use super::Wording;
-use crate::lesson::{Lesson, Milestone, Moment};
-use crate::live::{EntryId, Journal, Request};
-use crate::sim::{OpId, Span, Time};
+use lesson::live::{EntryId, Journal, Request};
+use lesson::{Lesson, Milestone, Moment};
+use sim::{OpId, Span, Time};
 
 /// The result of a request, as a sentence for the feed.
 #[derive(Clone, Debug)]

@@ -1,8 +1,8 @@
 //! Draws the connection between two nodes: its track, its cut, and its messages in both directions.
 
-use crate::draw::{CapsuleContent, Point, Progress, Scene, Track};
-use crate::lesson::Shot;
-use crate::sim::{NodeId, Protocol};
+use lesson::Shot;
+use lesson::draw::{CapsuleContent, Point, Progress, Scene, Track};
+use sim::{NodeId, Protocol};
 
 /// A track that two nodes share for both directions.
 #[derive(Clone, Debug)]

@@ -1,6 +1,6 @@
 //! Divides an area into equal cells, for lists that show their latest entries.
 
-use crate::draw::Rect;
+use lesson::draw::Rect;
 
 /// Equal cells in an area, numbered row by row.
 #[derive(Copy, Clone, Debug)]

@@ -12,9 +12,9 @@ pub use grid::Grid;
 pub use parcel::{missing_parcel, parcel};
 pub use tile::{Icon, Tile};
 
-use crate::draw::{Color, Dash, Item, Rect, Room, Shape, things};
-use crate::lesson::Shot;
-use crate::sim::{NodeId, Protocol, Status};
+use lesson::Shot;
+use lesson::draw::{Color, Dash, Item, Rect, Room, Shape, things};
+use sim::{NodeId, Protocol, Status};
 
 /// Returns an empty panel with a title, and the area below that title. The border is thin if it is
 /// [`Color::Edge`].

@@ -1,7 +1,7 @@
 //! Draws a parcel, and the outline of one that is missing.
 
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Point, Rect, Shape};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Dash, Point, Rect, Shape};
 
 /// Returns a parcel, 30 × 24 units at scale 1.
 pub fn parcel(center: Point, scale: f64, color: Color) -> [Shape; 2] {

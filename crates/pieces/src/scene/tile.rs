@@ -1,7 +1,7 @@
 //! Draws a tile: a box with an icon and a label, which chooses the wording that fits.
 
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 
 /// The icon in front of a [`Tile`]'s label.
 #[derive(Copy, Clone, Debug)]

@@ -2,10 +2,10 @@
 //! may be a classmate's, so it is saved only once the student changes it or says that it is theirs.
 
 use super::Tab;
-use crate::link::Link;
 use course::challenge;
 use course::exercise::assignment::normalize_id;
 use course::worksheet::{Answer, Submission, Worksheet};
+use lesson::link::Link;
 
 /// The result of [`Tab::record`].
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

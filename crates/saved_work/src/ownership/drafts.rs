@@ -3,11 +3,11 @@
 //! **Edit a copy**.
 
 use super::{Slot, Tab};
-use crate::link::Link;
 use crate::progress::{Attempt, Progress};
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
 use course::challenge::hand_in;
 use course::worksheet::Answer;
+use lesson::link::Link;
 use std::rc::Rc;
 
 /// A change to the learner's work.

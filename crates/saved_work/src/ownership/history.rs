@@ -5,11 +5,11 @@
 //! aside leads to the worksheet instead.
 
 use super::{Slot, Tab};
-use crate::link::Link;
-use crate::live::is_live;
 use crate::progress::hash;
 use course::worksheet::{NAME, Worksheet};
 use course::{challenge, exercise};
+use lesson::link::Link;
+use lesson::live::is_live;
 
 const PRACTICE: &str = "practice";
 /// The first line of [`Slot::Tasks`] for an assessed worksheet.

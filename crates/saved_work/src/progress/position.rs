@@ -6,7 +6,7 @@
 
 use super::added_parts::renumbered;
 use super::{Bookmark, Progress};
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 
 /// The kind of part at a [`Position`].
 #[derive(Copy, Clone, PartialEq, Eq)]

@@ -3,8 +3,8 @@
 //! been read, and only the newest of them are told. A rewind or a changed setting is silent.
 
 use crate::Session;
-use crate::live::{FeedItem, Outcome, Style};
-use crate::sim::time::Time;
+use lesson::live::{FeedItem, Outcome, Style};
+use sim::time::Time;
 
 /// Number of the feed's newest entries that are followed.
 const ENTRIES_MAX: usize = 30;

@@ -3,12 +3,12 @@
 //! where the learner left the other.
 
 use super::free_play::time_text;
-use crate::link::Link;
-use crate::link::intervention::split_time;
-use crate::live::{self, FeedItem, MODE, Outcome, Style};
-use crate::run::trace::Source;
-use crate::sim::time::Time;
 use crate::{SPEEDS, Session};
+use lesson::link::Link;
+use lesson::link::intervention::split_time;
+use lesson::live::{self, FeedItem, MODE, Outcome, Style};
+use lesson::run::trace::Source;
+use sim::time::Time;
 use std::rc::Rc;
 use what_if::timed_line;
 

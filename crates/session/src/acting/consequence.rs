@@ -6,13 +6,13 @@
 //! kind comes before later news, so that the scene still shows the action.
 
 use super::free_play::time_text;
-use crate::link::Link;
-use crate::live::{FeedItem, LOOKAHEAD_S, Outcome};
 use crate::reducer::on_demand;
-use crate::run::trace::{RecordKind, Trace};
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::time::Time;
 use crate::{Action, SPEEDS, Session};
+use lesson::link::Link;
+use lesson::live::{FeedItem, LOOKAHEAD_S, Outcome};
+use lesson::run::trace::{RecordKind, Trace};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::time::Time;
 use std::rc::Rc;
 use view::Target;
 

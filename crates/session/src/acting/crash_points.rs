@@ -2,8 +2,8 @@
 //! the messages that it sends, or after the event.
 
 use crate::Session;
-use crate::link::intervention::Act;
-use crate::sim::time::Time;
+use lesson::link::intervention::Act;
+use sim::time::Time;
 
 /// A point within an event at which its node can crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,10 +64,10 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
-    use crate::run::trace::{RecordKind, StretchKind};
     use crate::{Action, Route};
+    use lesson::link::Link;
+    use lesson::run::trace::{RecordKind, StretchKind};
 
     fn open(link: &str) -> Session {
         match Route::open(&catalog(), Link::parse(link)) {

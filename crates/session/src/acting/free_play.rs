@@ -4,14 +4,14 @@
 //! continued when the clock gets near its end. An action happens at the time on the screen, and
 //! discards the actions after that time.
 
-use crate::link::intervention::split_time;
-use crate::link::{Complaint, Link};
-use crate::live::{self, LOOKAHEAD_S, LiveRun};
 use crate::reducer::on_demand;
-use crate::run::Trace;
-use crate::sim::time::Time;
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::link::intervention::split_time;
+use lesson::link::{Complaint, Link};
+use lesson::live::{self, LOOKAHEAD_S, LiveRun};
+use lesson::run::Trace;
+use sim::time::Time;
 use std::rc::Rc;
 
 /// With no event ahead, a step lets this many milliseconds pass on the screen.

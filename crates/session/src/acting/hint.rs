@@ -2,7 +2,7 @@
 //! hint depends on the hovered or selected item, and on what an exercise allows.
 
 use crate::Session;
-use crate::run::trace::Ending;
+use lesson::run::trace::Ending;
 use view::Target;
 
 const NODE_HINT: &str = "Click a node to act on it.";
@@ -83,8 +83,8 @@ impl Session {
 mod tests {
     use super::*;
     use crate::Action;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     #[test]
     fn an_exercise_names_only_the_gestures_that_it_allows() {

@@ -6,13 +6,13 @@
 //! Dragging the same arrowhead again replaces the earlier intervention. So does setting the same
 //! clock again at the same moment.
 
-use crate::link::Link;
-use crate::link::intervention::Act;
-use crate::run::trace::{Message, PlannedIntervention, RecordKind, Source};
-use crate::sim::fault::MessageFault;
-use crate::sim::time::{NodeId, Span, Time};
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::link::intervention::Act;
+use lesson::run::trace::{Message, PlannedIntervention, RecordKind, Source};
+use sim::fault::MessageFault;
+use sim::time::{NodeId, Span, Time};
 
 impl Session {
     /// Returns the action that makes the intervention `act` at the current moment.

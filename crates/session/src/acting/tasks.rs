@@ -1,10 +1,10 @@
 //! Decides who completed a task of free play. A task is ticked unless the story or **Break it**
 //! completed it. It is saved only if the learner did, and not the author of a link.
 
-use crate::link::Link;
-use crate::live::Task;
-use crate::run::trace::Source;
 use crate::{Action, Session};
+use lesson::link::Link;
+use lesson::live::Task;
+use lesson::run::trace::Source;
 
 /// Maximum number of runs whose author is remembered.
 const RUNS_MAX: usize = 100;

@@ -12,10 +12,10 @@ mod rule;
 
 pub use rule::Rule;
 
-use crate::lesson::{Params, Value, Values};
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, StretchKind};
-use crate::sim::time::NodeId;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, StretchKind};
+use lesson::{Params, Value, Values};
+use sim::time::NodeId;
 
 /// Something that happened in a run, or that is true of it.
 #[derive(Default)]

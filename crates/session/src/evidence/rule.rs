@@ -16,11 +16,11 @@
 //! label in parentheses.
 
 use super::Evidence;
-use crate::kit::words::listed;
-use crate::lesson::SortedSet;
-use crate::lesson::text::capitalize;
-use crate::run::Trace;
-use crate::sim::time::{NodeId, Span};
+use lesson::SortedSet;
+use lesson::kit::words::listed;
+use lesson::run::Trace;
+use lesson::text::capitalize;
+use sim::time::{NodeId, Span};
 use std::cmp::Ordering;
 
 /// Clauses and a sentence.

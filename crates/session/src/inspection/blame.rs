@@ -7,10 +7,10 @@
 //! with all of them on.
 
 use crate::Session;
-use crate::lesson::algorithm::Line;
-use crate::lesson::{AnyLesson, Tone};
-use crate::link::Link;
-use crate::run::trace::{PropertyStatus, Verdict};
+use lesson::algorithm::Line;
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::{AnyLesson, Tone};
 use measure::variants::Outcome;
 
 /// The role of a disabled rule in a broken guarantee.
@@ -156,8 +156,8 @@ impl Cause {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::algorithm::Rule;
     use crate::patterns::catalog;
+    use lesson::algorithm::Rule;
 
     /// Simulates all trials and returns the guarantee and cause that are shown for each of `lines`.
     fn blamed(text: &str, lines: &[&str]) -> Vec<Option<(&'static str, Cause)>> {
@@ -214,8 +214,8 @@ mod tests {
 
     #[test]
     fn a_rule_is_blamed_in_the_run_that_needs_it_however_it_is_switched_off() {
-        use crate::lesson::Lesson;
         use crate::patterns::{quorum::Quorum, two_phase_commit::TwoPhaseCommit};
+        use lesson::Lesson;
         fn rules<L: Lesson>() -> Vec<(&'static str, &'static Rule)> {
             let algorithm = L::new(&L::params().resolve(&[]).0).algorithm();
             algorithm.lines().filter_map(|line| Some((L::about().name, line.rule?))).collect()

@@ -2,8 +2,8 @@
 //! current event. If many cells of a row changed, the sentence names only the row.
 
 use crate::Session;
-use crate::lesson::inspect;
-use crate::sim::time::NodeId;
+use lesson::inspect;
+use sim::time::NodeId;
 
 /// A change that one step made to a node's card. Both values are `None` if a row is reported as
 /// changed without details.

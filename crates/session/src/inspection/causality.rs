@@ -7,10 +7,10 @@
 
 use super::columns::{Column, by_entries, order};
 use crate::Session;
-use crate::lesson::text::capitalize;
-use crate::run::Trace;
-use crate::run::trace::{Record, RecordKind, Relation};
-use crate::sim::time::NodeId;
+use lesson::run::Trace;
+use lesson::run::trace::{Record, RecordKind, Relation};
+use lesson::text::capitalize;
+use sim::time::NodeId;
 use std::cmp::Ordering;
 use view::Target;
 

@@ -2,8 +2,8 @@
 //! clicks the value's cell in the inspector.
 
 use crate::Session;
-use crate::lesson::Cell;
-use crate::sim::time::NodeId;
+use lesson::Cell;
+use sim::time::NodeId;
 
 impl Session {
     /// Returns the last event up to the cursor that changed a cell on a node's card. The cell is
@@ -38,9 +38,9 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::{Action, Route};
+    use lesson::link::Link;
 
     fn open(link: &str) -> Session {
         match Route::open(&catalog(), Link::parse(link)) {

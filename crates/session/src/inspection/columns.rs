@@ -6,9 +6,9 @@
 //! and `[0, 1]` are concurrent, because each is ahead in one entry.
 
 use crate::Session;
-use crate::lesson::Cell;
-use crate::lesson::text::capitalize;
-use crate::sim::time::NodeId;
+use lesson::Cell;
+use lesson::text::capitalize;
+use sim::time::NodeId;
 use std::cmp::Ordering;
 
 /// One entry of both vectors.

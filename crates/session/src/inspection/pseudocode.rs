@@ -3,9 +3,9 @@
 //! when the user switches a line on or off.
 
 use crate::Session;
-use crate::lesson::algorithm::{Highlights, Line, Part, Row};
-use crate::link::Link;
-use crate::sim::lines::Lines;
+use lesson::algorithm::{Highlights, Line, Part, Row};
+use lesson::link::Link;
+use sim::lines::Lines;
 use what_if::RULE_SEPARATOR;
 
 impl Session {
@@ -27,7 +27,7 @@ impl Session {
     }
 
     /// Returns the line whose handler the code box shows. At the event of a story part, this is the
-    /// line that the part [declares](crate::lesson::Lesson::part_lines), if it does. Otherwise it
+    /// line that the part [declares](lesson::Lesson::part_lines), if it does. Otherwise it
     /// is the [current line](Session::line_now).
     #[doc(hidden)]
     pub fn shown_line(&self) -> Option<&Line> {

@@ -1,11 +1,11 @@
 //! The pattern's scene at the current event, as shapes or as an SVG file for export. Without a
 //! scene, the file shows the ring of cards. The drawing itself is in each pattern's folder.
 
-use crate::draw::{Room, Scene, SettingLine};
-use crate::lesson::Direction;
 use crate::playback::on_demand::motion;
 use crate::reducer::on_demand;
 use crate::{Narrator, Session, Viewing};
+use lesson::Direction;
+use lesson::draw::{Room, Scene, SettingLine};
 use view::{Sheet, TopologyOptions, stage, svg, topology};
 
 impl Session {

@@ -2,9 +2,9 @@
 //! highlights, so that all views agree.
 
 use crate::opening::target_text;
-use crate::run::trace::Ending;
-use crate::sim::time::NodeId;
 use crate::{Kind, Session};
+use lesson::run::trace::Ending;
+use sim::time::NodeId;
 use view::Target;
 
 /// The highlight of an item, which is the same in every view.

@@ -4,8 +4,8 @@
 
 use super::blame::Blame;
 use crate::Session;
-use crate::lesson::text::capitalize;
-use crate::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::text::capitalize;
 
 /// The status icon beside a guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -3,17 +3,17 @@
 //! the run is told as a short story, by `crates/session/src/story/found/mod.rs`.
 
 use crate::Session;
-use crate::kit::words::listed;
-use crate::lesson::text::capitalize;
-use crate::lesson::{AnyLesson, Group, Param};
-use crate::link::Link;
-use crate::live::{FaultName, FeedItem, MODE, Style, is_live, shown_time};
-use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, Source, Verdict};
-use crate::sim::time::Time;
 use crate::story::place::StoryPlace;
 use crate::teaching::notes::is_reserved;
 use fault_search::{FOUND, Scenario, keeps_every_rule, promised_by};
+use lesson::kit::words::listed;
+use lesson::link::Link;
+use lesson::live::{FaultName, FeedItem, MODE, Style, is_live, shown_time};
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, Source, Verdict};
+use lesson::text::capitalize;
+use lesson::{AnyLesson, Group, Param};
+use sim::time::Time;
 
 /// The explanation of a found run.
 #[derive(Clone, Debug, PartialEq, Eq)]

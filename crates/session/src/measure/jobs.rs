@@ -9,15 +9,15 @@
 //! last report is normally its result. `Request::Measure` instead reports a partial tally for each
 //! slice.
 
-use crate::kit::trade_offs::Source;
-use crate::lesson::{AnyLesson, Checked, Checking};
-use crate::link::Link;
-use crate::run::{IncrementalRun, Trace};
 use challenges::check::{self, Task, TaskResult, Work};
 use course::catalog::Catalog;
 use course::exercise::proof;
 use course::exercise::solver::Solver;
 use fault_search::{Search, Searched};
+use lesson::kit::trade_offs::Source;
+use lesson::link::Link;
+use lesson::run::{IncrementalRun, Trace};
+use lesson::{AnyLesson, Checked, Checking};
 use measure::alternatives;
 use measure::survey::Tally;
 use measure::variants::Outcome;
@@ -295,8 +295,8 @@ impl Scheduler {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::CheckResult;
     use crate::patterns::catalog;
+    use lesson::CheckResult;
     use measure::survey::Survey;
     use measure::variants::Variants;
 

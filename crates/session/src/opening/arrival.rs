@@ -5,10 +5,10 @@
 use super::numbered_part::has_part;
 use super::short_link::{named_chapter, with_interventions};
 use crate::Session;
-use crate::link::{Link, TOO_LONG};
 use crate::reducer::left::Left;
 use crate::story::narration::narration;
 use course::catalog::Catalog;
+use lesson::link::{Link, TOO_LONG};
 use what_if::Edits;
 
 /// The index and the note of the chapter that tells a pattern's default run.

@@ -3,15 +3,14 @@
 
 use super::target_text;
 use crate::END;
-use crate::lesson::SETUP;
-use crate::lesson::{CommandSpec, Params};
-use crate::link::{Link, intervention};
-use crate::run::Trace;
-use crate::run::cut::Cut;
-use crate::run::limits::ACTS_MAX;
 use crate::story::chapters::split_part;
 use crate::story::coming_part::event_under_way;
 use crate::story::experiments::INTRO;
+use lesson::link::{Link, intervention};
+use lesson::run::Trace;
+use lesson::run::cut::Cut;
+use lesson::run::limits::ACTS_MAX;
+use lesson::{CommandSpec, Params, SETUP};
 
 /// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
 /// as the user entered them.

@@ -1,14 +1,14 @@
 //! The session for a run that was imported from a log ("Your own log"). It opens at the first
 //! event, and allows only actions that change the view.
 
-use crate::lesson::{About, Params, Study, Values};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::imported::NAME;
 use crate::settings::Choices;
-use crate::sim::sorted::SortedMap;
 use crate::story::place::StoryPlace;
 use crate::{Action, Declarations, Session};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::imported::NAME;
+use lesson::{About, Params, Study, Values};
+use sim::sorted::SortedMap;
 use std::rc::Rc;
 
 /// Placeholder metadata, since an imported log has no pattern.

@@ -3,10 +3,10 @@
 //! `at=`.
 
 use crate::Session;
-use crate::lesson::text::pluralize;
-use crate::link::spelling::find_equivalent;
-use crate::link::{Complaint, Link};
 use course::catalog::Catalog;
+use lesson::link::spelling::find_equivalent;
+use lesson::link::{Complaint, Link};
+use lesson::text::pluralize;
 
 const PART: &str = "part";
 

@@ -24,7 +24,7 @@ pub const COMPARISON_IDS: &[&str] = &[
 
 /// Whether `name` is the name of a page.
 pub(crate) fn is_page(name: &str) -> bool {
-    let tools = [course::worksheet::NAME, crate::run::imported::NAME];
+    let tools = [course::worksheet::NAME, lesson::run::imported::NAME];
     let others = [WHICH, INTERVIEW, EXERCISES, MARK, GLOSSARY, CHALLENGES, TEACHERS];
     others.iter().chain(&tools).chain(COMPARISON_IDS).any(|page| *page == name)
 }

@@ -3,7 +3,7 @@
 //! again.
 
 use crate::Session;
-use crate::link::{Link, TAB, WAS, decode, encode, pasted};
+use lesson::link::{Link, TAB, WAS, decode, encode, pasted};
 
 /// The state of the page around a shared run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

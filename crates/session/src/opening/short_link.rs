@@ -2,15 +2,16 @@
 //! opening that chapter, changing the link's settings, and adding its interventions.
 
 use super::numbered_part::{has_part, names_part};
-use crate::lesson::{AnyLesson, Params, setting_change};
-use crate::link::spelling::find_equivalent;
-use crate::link::{CHAPTER, Link};
-use crate::live::is_live;
 use crate::story::origin::Origin;
 use crate::story::scripts::without;
 use crate::teaching::notes::is_reserved;
-use crate::{END, Session, Time};
+use crate::{END, Session};
 use course::catalog::Catalog;
+use lesson::link::spelling::find_equivalent;
+use lesson::link::{CHAPTER, Link};
+use lesson::live::is_live;
+use lesson::{AnyLesson, Params, setting_change};
+use sim::Time;
 use what_if::scripts::scripted;
 use what_if::{Baselines, Requests};
 

@@ -4,8 +4,8 @@
 //! message was duplicated, `A-B.3.2` is the duplicate.
 
 use crate::reducer::stale_ids::exists;
-use crate::run::Trace;
-use crate::run::trace::Message;
+use lesson::run::Trace;
+use lesson::run::trace::Message;
 use view::Target;
 
 /// Formats `target` for a link. The text is empty if the run has no such node or message.
@@ -29,7 +29,7 @@ pub fn text(trace: &Trace, target: Target) -> String {
 
 /// Returns a message's name as used in interventions: `A-B.3`.
 pub fn message_name(trace: &Trace, message: &Message) -> String {
-    let code = |node: crate::sim::time::NodeId| trace.cast[node.index()].code.as_str();
+    let code = |node: sim::time::NodeId| trace.cast[node.index()].code.as_str();
     let name = &message.name;
     format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)
 }

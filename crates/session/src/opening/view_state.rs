@@ -7,16 +7,16 @@
 
 use super::canonical_link::canonical_view;
 use super::target_text;
-use crate::lesson::SETUP;
-use crate::link::{Complaint, Link};
 use crate::reducer::on_demand;
-use crate::run::cut::Cut;
 use crate::story::coming_part::event_under_way;
 use crate::story::experiments::INTRO;
 use crate::story::origin::Origin;
 use crate::teaching::notes;
 use crate::{END, Session};
 use course::exercise::assignment;
+use lesson::SETUP;
+use lesson::link::{Complaint, Link};
+use lesson::run::cut::Cut;
 use view::Target;
 
 impl Session {

@@ -7,7 +7,7 @@ use super::clip::{Clip, Kind, Pictures};
 use super::groups::{GroupKind, Priority, Speech, StepGroup};
 use super::moves::Novelty;
 use super::plan::{Destination, EventRange};
-use crate::draw::Scene;
+use lesson::draw::Scene;
 use std::rc::Rc;
 use view::narration::{first_sentence, reading_ms};
 

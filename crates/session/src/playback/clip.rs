@@ -2,10 +2,10 @@
 
 use super::on_demand::{motion, plain_frame};
 use crate::Session;
-use crate::draw::{Color, Scene};
-use crate::lesson::Direction;
-use crate::run::Trace;
-use crate::sim::time::Time;
+use lesson::Direction;
+use lesson::draw::{Color, Scene};
+use lesson::run::Trace;
+use sim::time::Time;
 use std::rc::Rc;
 use view::stage::{
     Camera, Sequence, Transition, frame, rearranged, remove_labels, with_arrivals, with_past,

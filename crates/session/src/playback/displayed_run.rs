@@ -2,10 +2,10 @@
 //! run's scenes, and classifies its events by what they change there. That takes several scenes per
 //! event, so the results are cached, and the page computes them while it is idle.
 
-use crate::Span;
-use crate::draw::{Capsule, Item, Room, Scene};
-use crate::lesson::{AnyLesson, Direction};
-use crate::run::Trace;
+use lesson::draw::{Capsule, Item, Room, Scene};
+use lesson::run::Trace;
+use lesson::{AnyLesson, Direction};
+use sim::Span;
 use std::cell::RefCell;
 use std::rc::Rc;
 use view::narration::{Table, Weight};

@@ -2,7 +2,7 @@
 
 use super::clip::{Clip, Kind, Pictures};
 use super::displayed_run::DisplayedRun;
-use crate::draw::Scene;
+use lesson::draw::Scene;
 use std::rc::Rc;
 
 /// The least time of a fast-forward with all its pictures.

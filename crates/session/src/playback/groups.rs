@@ -5,8 +5,8 @@
 //! each.
 
 use super::plan::EventRange;
-use crate::draw::Room;
-use crate::run::trace::RecordKind;
+use lesson::draw::Room;
+use lesson::run::trace::RecordKind;
 use view::narration::{Row, Weight, is_intervention, reading_ms};
 
 /// The most subtitles of one key row in a range.

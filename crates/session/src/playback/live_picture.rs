@@ -7,11 +7,12 @@
 
 use super::clip::Clip;
 use super::displayed_run::Viewing;
-use crate::draw::{Capsule, CapsuleContent, Form, Progress, Room, Scene};
-use crate::run::Trace;
-use crate::run::trace::{Ending, RecordKind};
-use crate::sim::sorted::{SortedMap, sort_by_key};
-use crate::{Session, Time};
+use crate::Session;
+use lesson::draw::{Capsule, CapsuleContent, Form, Progress, Room, Scene};
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, RecordKind};
+use sim::Time;
+use sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
 use view::narration::{is_intervention, is_periodic, message_type};
 use view::stage::{Camera, Effect, frame, show_action};

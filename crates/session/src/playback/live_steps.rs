@@ -6,10 +6,10 @@ use super::clip::Clip;
 use super::displayed_run::Viewing;
 use super::on_demand::motion;
 use super::paced::{Drive, Pacing};
-use crate::lesson::Direction;
 use crate::rehearsal::Reducer;
-use crate::{Action, Session, live};
+use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::{Direction, live};
 use std::rc::Rc;
 use view::narration::{first_sentence, reading_ms};
 

@@ -4,8 +4,8 @@
 use super::clip::{Clip, Kind, Pictures};
 use super::displayed_run::DisplayedRun;
 use super::plan::Destination;
-use crate::draw::{Capsule, CapsuleContent, Form, Scene, Subject};
-use crate::run::trace::RecordKind;
+use lesson::draw::{Capsule, CapsuleContent, Form, Scene, Subject};
+use lesson::run::trace::RecordKind;
 use std::rc::Rc;
 use view::narration::is_intervention;
 use view::narration::reading_ms;

@@ -5,9 +5,9 @@
 use super::clip::Kind;
 use super::displayed_run::Viewing;
 use super::paced::Drive;
-use crate::run::trace::NarratedPart;
 use crate::tour::{Page, Stop};
 use crate::{Action, Session};
+use lesson::run::trace::NarratedPart;
 use view::narration::described;
 
 /// The words below the picture.

@@ -5,9 +5,10 @@
 use super::clip::{Clip, Kind};
 use super::displayed_run::Viewing;
 use super::moves::PLAIN_MOVE_MS;
-use crate::draw::{Room, Scene};
-use crate::split::Chunk;
-use crate::{Session, chunk};
+use crate::Session;
+use lesson::chunk;
+use lesson::draw::{Room, Scene};
+use lesson::split::Chunk;
 use view::stage::frame;
 
 /// The functions behind the split point.

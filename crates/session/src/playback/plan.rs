@@ -23,8 +23,8 @@ use super::captions::{Pace, total_ms};
 use super::clip::Clip;
 use super::displayed_run::DisplayedRun;
 use super::groups::{GroupKind, Priority, StepGroup, least_important};
-use crate::draw::Scene;
-use crate::lesson::telling::{KeyMoment, Repetition};
+use lesson::draw::Scene;
+use lesson::telling::{KeyMoment, Repetition};
 use std::rc::Rc;
 use view::narration::{Row, Table, Weight};
 

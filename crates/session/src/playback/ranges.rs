@@ -9,10 +9,10 @@ use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
 use super::on_demand::motion;
 use super::plan::{Destination, EventRange};
 use crate::Session;
-use crate::draw::Scene;
-use crate::lesson::Direction;
-use crate::lesson::telling::{KeyMoment, Repetition};
-use crate::run::trace::NarratedPart;
+use lesson::Direction;
+use lesson::draw::Scene;
+use lesson::run::trace::NarratedPart;
+use lesson::telling::{KeyMoment, Repetition};
 use std::rc::Rc;
 use view::narration::{first_sentence, reading_ms};
 

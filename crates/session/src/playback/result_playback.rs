@@ -1,8 +1,8 @@
 //! The playback around an intervention in a recorded run. A menu holds the playback while it is
 //! open. In an exercise, an intervention plays its result, and the verdict waits for that result.
 
-use crate::run::trace::Source;
 use crate::{Action, Session};
+use lesson::run::trace::Source;
 use view::Target;
 
 impl Session {

@@ -1,11 +1,11 @@
 //! Lists the actions that change a session (the learner's state in the lab). Actions come from the
 //! user or from automatic playback. `update.rs` defines what each action does.
 
-use crate::link::Link;
-use crate::run::cut::Cut;
 use crate::settings::showing::Showing;
-use crate::sim::time::{NodeId, Time};
 use crate::teaching::notes::Note;
+use lesson::link::Link;
+use lesson::run::cut::Cut;
+use sim::time::{NodeId, Time};
 use view::Target;
 
 /// A kind of item that the selection can cycle through.

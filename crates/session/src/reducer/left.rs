@@ -1,8 +1,8 @@
 //! The runs that the reader has left, which a session keeps to lead back to them.
 
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
 use crate::story::way_back::LeftChapter;
+use lesson::link::Link;
+use sim::sorted::SortedMap;
 use std::rc::Rc;
 
 /// A link opens with none of these. The reducer hands them on from session to session.

@@ -2,11 +2,11 @@
 //! mode is one entry of the browser's history, and each mode has its own undo steps.
 
 use super::on_demand;
-use crate::link::Link;
-use crate::live::is_live;
 use crate::story::origin::Origin;
 use crate::{END, Session};
 use challenges::PATTERN as CHALLENGES;
+use lesson::link::Link;
+use lesson::live::is_live;
 
 /// The name of a mode, such as `quorum story`. It has no tabs or line breaks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

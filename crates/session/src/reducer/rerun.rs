@@ -4,13 +4,13 @@
 
 use super::left::Left;
 use super::on_demand;
-use crate::link::Link;
-use crate::live;
 use crate::measure::found_run::told_finding;
 use crate::opening::target_text;
 use crate::settings::chosen;
 use crate::{Action, Authorship, Session};
 use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::live;
 use std::rc::Rc;
 use what_if::first_difference;
 

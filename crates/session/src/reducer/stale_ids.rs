@@ -1,10 +1,11 @@
 //! Checks ids against the current run. A click, a drag or a queued action may still carry a node, a
 //! message or an event of the run before, which the session then ignores.
 
-use crate::run::Trace;
-use crate::run::cut::Cut;
-use crate::run::trace::{Question, Source};
-use crate::{Action, Guess, NodeId, Session};
+use crate::{Action, Guess, Session};
+use lesson::run::Trace;
+use lesson::run::cut::Cut;
+use lesson::run::trace::{Question, Source};
+use sim::NodeId;
 use view::Target;
 
 /// Whether `trace` has this node, message or event.

@@ -3,9 +3,9 @@
 //! back the link's last action.
 
 use crate::acting::free_play::time_text;
-use crate::link::Link;
-use crate::link::intervention::split_time;
 use crate::{Action, Mode, Session};
+use lesson::link::Link;
+use lesson::link::intervention::split_time;
 
 /// Maximum number of steps of a mode.
 const STEPS_MAX: usize = 200;

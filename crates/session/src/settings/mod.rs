@@ -8,14 +8,14 @@ pub mod rehearsal;
 pub mod showing;
 
 use super::{Action, Declarations, Session};
-use crate::kit::words::listed;
-use crate::lesson::Param;
-use crate::lesson::setting_change::{self, Applied};
-use crate::link::Link;
-use crate::live::is_live;
-use crate::sim::time::Time;
 use crate::story::origin::Origin;
 use course::catalog::Catalog;
+use lesson::Param;
+use lesson::kit::words::listed;
+use lesson::link::Link;
+use lesson::live::is_live;
+use lesson::setting_change::{self, Applied};
+use sim::time::Time;
 use std::rc::Rc;
 use what_if::Requests;
 

@@ -4,11 +4,11 @@
 //! Each setting above the scene moves one step down and up, or to each of its other options.
 //! Exercises, free play and long runs are not rehearsed.
 
-use crate::lesson::{Kind, Param, Value, Values};
-use crate::link::Link;
-use crate::run::IncrementalRun;
 use crate::{Action, Credit, Session, Undo};
 use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::run::IncrementalRun;
+use lesson::{Kind, Param, Value, Values};
 use measure::variants::values;
 use std::hint::black_box;
 use std::rc::Rc;

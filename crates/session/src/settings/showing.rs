@@ -6,11 +6,13 @@
 //! plays the run with seed 17 that the column `stale` counts for R = W = 1, and its further group
 //! has the changed assumptions. In free play, `with=own.1.5s~w:3` has the time of the change.
 
+use crate::Session;
 use crate::acting::free_play::time_text;
-use crate::lesson::Param;
-use crate::link::{Complaint, Link};
 use crate::reducer::on_demand;
-use crate::{Session, Time, parse_us};
+use lesson::Param;
+use lesson::link::{Complaint, Link};
+use sim::Time;
+use sim::time::parse_us;
 use std::rc::Rc;
 
 type Settings = Vec<(String, String)>;

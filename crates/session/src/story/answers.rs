@@ -1,10 +1,10 @@
 //! Carries the reader's answers from one run to the next. An answer belongs to its question, since
 //! a part may ask another one, or have another right answer, once the run has changed.
 
-use crate::run::Trace;
-use crate::run::trace::Question;
-use crate::sim::sorted::SortedMap;
 use crate::{Guess, Session};
+use lesson::run::Trace;
+use lesson::run::trace::Question;
+use sim::sorted::SortedMap;
 use std::rc::Rc;
 
 /// Number of earlier runs whose answers are kept.

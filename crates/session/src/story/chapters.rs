@@ -7,10 +7,10 @@
 
 use super::place::StoryPlace;
 use crate::Session;
-use crate::lesson::Direction;
-use crate::lesson::storyboard::{Chapter, Storyboard};
-use crate::lesson::telling::{Telling, ToldPart};
-use crate::link::Link;
+use lesson::Direction;
+use lesson::link::Link;
+use lesson::storyboard::{Chapter, Storyboard};
+use lesson::telling::{Telling, ToldPart};
 use std::rc::Rc;
 
 impl Session {

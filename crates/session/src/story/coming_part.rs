@@ -1,9 +1,9 @@
 //! Names a story part while playback is still on its way there, so that the reader knows what to
 //! watch. The part's question, and the cues that assert something, wait until playback arrives.
 
-use crate::lesson::Direction;
-use crate::run::trace::NarratedPart;
 use crate::{Guess, Session};
+use lesson::Direction;
+use lesson::run::trace::NarratedPart;
 
 /// The end of an `at` value such as `12.next`: event 12, on the way to the next part.
 const UNDER_WAY: &str = ".next";

@@ -3,8 +3,8 @@
 
 use super::experiments;
 use crate::Session;
-use crate::link::Link;
-use crate::live::is_live;
+use lesson::link::Link;
+use lesson::live::is_live;
 use std::rc::Rc;
 
 impl Session {

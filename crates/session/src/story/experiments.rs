@@ -4,12 +4,12 @@
 
 use super::place::StoryPlace;
 use crate::Session;
-use crate::lesson::narration::ENDING;
-use crate::lesson::{AnyLesson, Experiment};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
 use export::narrator::is_about_faults;
+use lesson::link::Link;
+use lesson::narration::ENDING;
+use lesson::run::Trace;
+use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
+use lesson::{AnyLesson, Experiment};
 
 /// The `at` value that opens an experiment just before its first stop.
 pub(crate) const INTRO: &str = "intro";

@@ -1,9 +1,9 @@
 //! Collects the parts that the page tells, for `--story` and for the JSON document's field `story`.
 
 use crate::Session;
-use crate::lesson::telling::{ELSEWHERE, ToldPart};
-use crate::run::trace::NarratedPart;
 use export::json::Document;
+use lesson::run::trace::NarratedPart;
+use lesson::telling::{ELSEWHERE, ToldPart};
 use serde::Serialize;
 
 /// The output of `--json`.

@@ -6,15 +6,16 @@
 //! part that has a place in the chapter's own run offers its further run there as a button.
 
 use super::place::{StoryPlace, ToldChapter};
-use crate::lesson::storyboard::{Chapter, Part, Storyboard};
-use crate::lesson::telling::{ELSEWHERE, Telling, ToldPart};
-use crate::lesson::{AnyLesson, Direction};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::NarratedPart;
-use crate::{Action, Session, first_difference};
+use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::NarratedPart;
+use lesson::storyboard::{Chapter, Part, Storyboard};
+use lesson::telling::{ELSEWHERE, Telling, ToldPart};
+use lesson::{AnyLesson, Direction};
 use std::rc::Rc;
+use what_if::first_difference;
 
 /// The largest number of events that are played before the first part's picture.
 const PLAYED_EVENTS_MAX: u32 = 32;

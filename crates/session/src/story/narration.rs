@@ -5,14 +5,14 @@
 use super::experiments;
 use super::origin::Origin;
 use super::place::StoryPlace;
-use crate::lesson::{AnyLesson, Experiment};
-use crate::link::Link;
+use crate::Session;
 use crate::measure::found_run::told_finding;
-use crate::run::Trace;
-use crate::split::Chunk;
-use crate::{Session, chunk};
 use course::catalog::Catalog;
 use export::narrator;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::split::Chunk;
+use lesson::{AnyLesson, Experiment, chunk};
 use what_if::PartWriters;
 
 /// The session's functions in the chunk `narration`.

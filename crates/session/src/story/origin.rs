@@ -8,12 +8,12 @@
 use super::experiments;
 use super::further_run::FurtherRun;
 use crate::Session;
-use crate::lesson::storyboard::Part;
-use crate::lesson::{AnyLesson, Experiment};
-use crate::link::Link;
-use crate::live::is_live;
 use crate::measure::found_run::told_finding;
 use crate::teaching::notes;
+use lesson::link::Link;
+use lesson::live::is_live;
+use lesson::storyboard::Part;
+use lesson::{AnyLesson, Experiment};
 use what_if::scripts::{Place, own_link};
 
 #[derive(Copy, Clone)]

@@ -2,8 +2,8 @@
 //! graded answers with their explanations. Newly graded answers are listed apart from earlier ones.
 
 use super::predictions::Question;
-use crate::run::trace::NarratedPart;
 use crate::{Guess, Session};
+use lesson::run::trace::NarratedPart;
 
 /// A graded answer.
 #[derive(Clone, Debug)]
@@ -164,8 +164,8 @@ impl Session {
 mod tests {
     use super::*;
     use crate::Action;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     fn open(link: &str) -> Session {
         Session::open(&catalog(), Link::parse(link)).expect("a known pattern")

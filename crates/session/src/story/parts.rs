@@ -2,9 +2,9 @@
 //! which parts do not occur in this run.
 
 use crate::Session;
-use crate::run::trace::NarratedPart;
-use crate::sim::sorted::sort_by_key;
 use export::narrator::is_about_faults;
+use lesson::run::trace::NarratedPart;
+use sim::sorted::sort_by_key;
 
 impl Session {
     /// Returns the current story part.

@@ -1,11 +1,11 @@
 //! Colors the names in the story's texts.
 
 use crate::Session;
-use crate::draw::Color;
-use crate::lesson::Direction;
-use crate::lesson::storyboard::Storyboard;
-use crate::lesson::telling::{ToldPart, label};
-use crate::sim::time::NodeId;
+use lesson::Direction;
+use lesson::draw::Color;
+use lesson::storyboard::Storyboard;
+use lesson::telling::{ToldPart, label};
+use sim::time::NodeId;
 use std::cmp::Reverse;
 
 /// A piece of a story's text.

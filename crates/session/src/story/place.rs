@@ -3,9 +3,9 @@
 
 use super::further_run::FurtherRun;
 use super::origin::Origin;
-use crate::lesson::Experiment;
-use crate::lesson::telling::Telling;
-use crate::link::Link;
+use lesson::Experiment;
+use lesson::link::Link;
+use lesson::telling::Telling;
 use std::rc::Rc;
 use what_if::Edits;
 

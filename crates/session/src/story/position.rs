@@ -2,7 +2,7 @@
 
 use super::origin::Origin;
 use crate::Session;
-use crate::link::Link;
+use lesson::link::Link;
 use saved_work::progress::{Position, PositionKind, Progress};
 
 impl Session {

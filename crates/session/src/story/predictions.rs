@@ -10,9 +10,9 @@
 //! also shown if the reader jumped over the deciding event.
 
 use crate::reducer::stale_ids::is_answer_to;
-use crate::run::trace::{self, NarratedPart};
-use crate::sim::sorted::sort_by_key;
 use crate::{Action, Guess, Session};
+use lesson::run::trace::{self, NarratedPart};
+use sim::sorted::sort_by_key;
 
 /// A question that the story has reached.
 #[derive(Copy, Clone, Debug)]
@@ -151,9 +151,9 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
     use course::catalog::Catalog;
+    use lesson::link::Link;
 
     /// Calls `each` with the default story and the experiments of every pattern.
     fn stories(each: impl Fn(&Catalog, &str)) {

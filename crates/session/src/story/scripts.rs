@@ -3,9 +3,9 @@
 
 use super::origin::Origin;
 use crate::Session;
-use crate::lesson::AnyLesson;
-use crate::lesson::setting_change::{self, Applied};
-use crate::link::Link;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::setting_change::{self, Applied};
 use what_if::scripts::{Place, as_written, script_in, scripted};
 
 /// Returns `acts` without one occurrence of each of `others`.

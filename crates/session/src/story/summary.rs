@@ -1,8 +1,8 @@
 //! The way into the tab Summary, which is the story's closing page, and the way back to the story.
 
-use crate::link::Link;
 use crate::settings::Choices;
 use crate::{END, Session};
+use lesson::link::Link;
 use std::rc::Rc;
 
 impl Session {

@@ -7,10 +7,10 @@
 //! reader has answered, playback also stops at the event that decides the question. The page then
 //! shows whether the answer was right and why.
 
-use crate::lesson::telling::ELSEWHERE;
-use crate::run::trace::NarratedPart;
-use crate::sim::sorted::sort_by_key;
 use crate::{Guess, Session};
+use lesson::run::trace::NarratedPart;
+use lesson::telling::ELSEWHERE;
+use sim::sorted::sort_by_key;
 
 pub use super::panel::{GradedAnswer, Page};
 
@@ -127,8 +127,8 @@ impl Session {
 mod tests {
     use super::*;
     use crate::Action;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     fn open(link: &str) -> Session {
         Session::open(&catalog(), Link::parse(link)).expect("a known pattern")

@@ -2,8 +2,8 @@
 
 use super::place::StoryPlace;
 use crate::Session;
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
+use lesson::link::Link;
+use sim::sorted::SortedMap;
 use std::rc::Rc;
 
 /// A chapter at its last part.

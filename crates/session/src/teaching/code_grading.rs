@@ -1,12 +1,12 @@
 //! Connects the grader to the test of a challenge, for the command line and for the page.
 
-use crate::link::Link;
-use crate::sim::sorted::SortedSet;
 use challenges::check::{Cost, Test, Verdict, Version};
 use challenges::texts::task;
 use challenges::{challenge_of, source_of};
 use course::challenge::has_first_test;
 pub use course::challenge::{Tested, hand_in, name as challenge_name, without_test};
+use lesson::link::Link;
+use sim::sorted::SortedSet;
 
 /// Returns the test for a link from the grader. If the code cannot be read, returns the result at
 /// once.

@@ -9,8 +9,8 @@
 //! the notes are the only narration. `opening/reason.rs` and `measure/found_run.rs` read the
 //! other reserved values, and `Link::origin` holds the one that names a chapter or an experiment.
 
-use crate::link::Complaint;
 use crate::{Reason, Session};
+use lesson::link::Complaint;
 
 /// Maximum number of notes in a link.
 pub const NOTES_MAX: usize = 20;
@@ -77,7 +77,7 @@ pub(crate) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) 
         };
         complaints.push(Complaint::new(&format!("note={text}"), &why));
     }
-    crate::lesson::sort_by_key(&mut notes, |note| note.at);
+    lesson::sort_by_key(&mut notes, |note| note.at);
     (notes, complaints)
 }
 

@@ -7,13 +7,13 @@
 
 use crate::Session;
 use crate::canonical_link;
-use crate::link::Link;
-use crate::live::is_live;
 use crate::opening::short_link;
 use crate::story::origin::Origin;
 use course::catalog::Catalog;
 use course::exercise::Vocabulary;
 use course::worksheet::{Answer, Item, Kind, Worksheet};
+use lesson::link::Link;
+use lesson::live::is_live;
 
 impl Session {
     /// Returns the index of the item that this run belongs to. If several fit, it prefers `opened`,

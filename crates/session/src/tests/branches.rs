@@ -2,9 +2,10 @@
 //! intervention.
 
 use super::{after, open, play_out};
-use crate::link::Link;
 use crate::patterns::catalog;
-use crate::{Action, NodeId, Session, Time};
+use crate::{Action, Session};
+use lesson::link::Link;
+use sim::{NodeId, Time};
 use view::Target;
 
 fn branched(story: &Session, intervention: &str) -> Session {

@@ -2,8 +2,8 @@
 //! notes, which are stored in the link.
 
 use super::*;
-use crate::link::intervention::Act;
 use crate::teaching::notes::{NOTES_MAX, Note};
+use lesson::link::intervention::Act;
 
 fn refused(session: &Session) -> Option<&str> {
     session.refused.as_deref()

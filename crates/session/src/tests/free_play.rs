@@ -1,9 +1,10 @@
 //! Tests of the clock of free play: acting, rewinding, changing a setting and reopening a link.
 
-use crate::link::Link;
 use crate::patterns::catalog;
-use crate::run::Trace;
-use crate::{Action, Session, Time};
+use crate::{Action, Session};
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::Time;
 
 fn open(pattern: &str) -> Session {
     let catalog = catalog();

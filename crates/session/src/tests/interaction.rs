@@ -15,7 +15,7 @@ fn releasing_a_message_moves_to_its_arrival() {
         &[Action::Go(1), intervention("hold.A-B.1"), Action::End, intervention("deliver.A-B.1")],
     );
     let record = session.trace.record(session.cursor);
-    assert_eq!(record.kind, crate::run::trace::RecordKind::Deliver);
+    assert_eq!(record.kind, lesson::run::trace::RecordKind::Deliver);
     let name = target_text::read(&session.trace, "A-B.1").expect("the message");
     assert_eq!(record.message.map(Target::Letter), Some(name));
     let back = session.update(&catalog, Action::RemoveAct(2));
@@ -48,7 +48,7 @@ fn dragging_an_arrow_again_replaces_its_delay() {
 fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     let catalog = catalog();
     let mut session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Go(3)]);
-    let (node, time) = (crate::sim::time::NodeId(1), session.act_time());
+    let (node, time) = (sim::time::NodeId(1), session.act_time());
     for (offset_us, rate_ppm, intervention) in [
         (1_500_000, 1_000_000, "1.5s,100%"),
         (-2_000, 1_250_000, "-2ms,125%"),
@@ -64,7 +64,7 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     // Setting the clock at another moment, or on another node, adds a separate intervention.
     session = session.update(&catalog, Action::End);
     session = session.update(&catalog, Action::SetClock(node, 0, 1_000_000));
-    session = session.update(&catalog, Action::SetClock(crate::sim::time::NodeId(2), 7, 500_000));
+    session = session.update(&catalog, Action::SetClock(sim::time::NodeId(2), 7, 500_000));
     assert_eq!(session.link.acts.len(), 4);
 }
 
@@ -107,7 +107,7 @@ fn an_invalid_intervention_is_listed_and_can_be_fixed() {
 
 #[test]
 fn comparing_two_events_reports_their_relation() {
-    use crate::run::trace::Relation;
+    use lesson::run::trace::Relation;
     let catalog = catalog();
     let session = open("quorum?skip=all&do=6ms.write.A.penicillin");
     let last = session.trace.last();
@@ -174,7 +174,7 @@ fn a_question_is_asked_only_if_its_premise_holds() {
             .trace
             .stretches
             .iter()
-            .any(|stretch| matches!(stretch.kind, crate::run::trace::StretchKind::Down(_)));
+            .any(|stretch| matches!(stretch.kind, lesson::run::trace::StretchKind::Down(_)));
         assert_eq!(write.predict.is_some(), asked && crashed, "{text}");
     }
 }

@@ -1,9 +1,9 @@
 //! Tests the link of **Show me**, and the pace and the marks of its playback.
 
 use super::*;
-use crate::draw::Room;
 use crate::settings::showing::Subject;
 use crate::trade_offs::{Playback, Staging};
+use lesson::draw::Room;
 
 const PRICE: &str = "quorum?w=5&at=13&with=price~w:3";
 const LIVE: &str = "quorum?live=on&skip=all&do=1s.crash.E~20s.write.A.latex&at=21s";

@@ -1,17 +1,15 @@
 //! Counts how often the edits of a chapter simulate its baseline.
 
-use crate::check::{Check, Checking};
-use crate::lesson::storyboard::Storyboard;
-use crate::lesson::telling::AnyStory;
-use crate::lesson::{
-    About, AnyLesson, CommandSpec, Experiment, Params, Study, Sweep, Theory, Values,
-};
-use crate::link::Link;
 use crate::patterns::quorum::Quorum;
-use crate::run::trace::Verdict;
-use crate::run::{IncrementalRun, Trace};
 use crate::{Action, Session};
 use course::catalog::{Catalog, CatalogEntry};
+use lesson::check::{Check, Checking};
+use lesson::link::Link;
+use lesson::run::trace::Verdict;
+use lesson::run::{IncrementalRun, Trace};
+use lesson::storyboard::Storyboard;
+use lesson::telling::AnyStory;
+use lesson::{About, AnyLesson, CommandSpec, Experiment, Params, Study, Sweep, Theory, Values};
 use std::cell::Cell;
 
 thread_local! {

@@ -2,7 +2,8 @@
 
 use super::{after, open};
 use crate::patterns::catalog;
-use crate::{Action, Guess, NodeId};
+use crate::{Action, Guess};
+use sim::NodeId;
 use view::Target;
 
 #[test]

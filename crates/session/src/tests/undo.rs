@@ -1,9 +1,10 @@
 //! Tests of undo, of modes, and of who gets the credit for a task.
 
 use super::open;
-use crate::link::Link;
 use crate::patterns::catalog;
-use crate::{Action, Credit, Session, Span, Undo};
+use crate::{Action, Credit, Session, Undo};
+use lesson::link::Link;
+use sim::Span;
 
 /// A session with its steps, driven as the page does it.
 struct Tab {

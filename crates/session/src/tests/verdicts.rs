@@ -4,9 +4,9 @@
 use super::*;
 use crate::inspection::blame::Blame;
 use crate::inspection::verdict::Violation;
-use crate::lesson::text::{capitalize, split_vectors};
 use ::measure::survey::Survey;
 use ::measure::variants::{Outcome, Variants};
+use lesson::text::{capitalize, split_vectors};
 
 const STALE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &do=1ms.split.A.B,C~5ms.write.A.penicillin~40ms.read.B";

@@ -2,14 +2,15 @@
 //! settings have also moved a request to another node, or changed what a fault hits.
 
 use super::own_run::END;
-use crate::lesson::Tone;
-use crate::link::intervention::Act;
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Bar, PlannedIntervention, RecordKind, Source};
+use crate::Session;
 use crate::settings::change::Before;
 use crate::story::origin::Origin;
-use crate::{NodeId, Session, Time};
+use lesson::Tone;
+use lesson::link::intervention::Act;
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{Bar, PlannedIntervention, RecordKind, Source};
+use sim::{NodeId, Time};
 use what_if::Addition;
 use what_if::scripts::script_in;
 

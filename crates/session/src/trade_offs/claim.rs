@@ -3,9 +3,9 @@
 
 use super::{Change, Effect, Effects, Figure, Pair, Screen, Source, is_valid, with_query};
 use crate::Session;
-use crate::lesson::Param;
-use crate::link::Link;
 use crate::settings::change::{setting_label, value_name};
+use lesson::Param;
+use lesson::link::Link;
 
 /// Maximum number of other settings that are tried as the cause of a vanished effect.
 const SUSPECTS_MAX: usize = 5;

@@ -3,12 +3,12 @@
 use super::claim::judge;
 use super::{Assumed, Claim, Outcome, Pair, Played, Role, TradeOffs, named_value};
 use crate::Session;
-use crate::kit::words::listed;
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::run::Trace;
 use crate::settings::showing::{Showing, Subject};
-use crate::sim::time::Time;
+use lesson::AnyLesson;
+use lesson::kit::words::listed;
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::time::Time;
 use std::rc::Rc;
 
 /// Two runs, before and now, or a single counted run.

@@ -2,11 +2,11 @@
 
 use super::playback::PlaybackKind;
 use super::{Demonstration, Outcome, Playback, Side, Staging, Unit};
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::RecordKind;
-use crate::sim::time::Time;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
+use sim::time::Time;
 use std::rc::Rc;
 
 /// How far excerpts have been played for the first time.

@@ -2,11 +2,11 @@
 //! only the figures that are drawn.
 
 use super::{Column, Source, Statistic, Unit};
-use crate::lesson::AnyLesson;
-use crate::link::Link;
 use crate::measure::jobs::Request;
-use crate::sim::sorted::sort_by_key;
+use lesson::AnyLesson;
+use lesson::link::Link;
 use measure::survey::{SurveyRow, Tally};
+use sim::sorted::sort_by_key;
 
 /// Number of links beyond which results that nothing shows are dropped.
 const LINKS_MAX: usize = 1_000;

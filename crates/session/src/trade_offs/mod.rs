@@ -1,4 +1,4 @@
-//! Runs what a pattern [declares](crate::kit::trade_offs) about its settings. `claim.rs` finds the
+//! Runs what a pattern [declares](lesson::kit::trade_offs) about its settings. `claim.rs` finds the
 //! gain and the price of a change, `own_run.rs` its effect on the learner's run, and
 //! `demonstration.rs` the runs of **Show me**. `sheet.rs` lists the runs of **All values**, and
 //! `measurements.rs` holds their results.
@@ -19,10 +19,10 @@ mod sheet;
 mod staging;
 mod timeline;
 
-pub use crate::kit::trade_offs::*;
 pub use claim::{Basis, Claim, Role};
 pub use demonstration::{Demonstration, Side};
 pub use excerpt::{Excerpt, Phase};
+pub use lesson::kit::trade_offs::*;
 pub use measurements::{Measurements, Probe, Reading};
 pub use own_run::OwnRun;
 pub use playback::{Playback, PlaybackKind};
@@ -31,10 +31,10 @@ pub use staging::{OwnPicture, Staging};
 pub use timeline::{Mark, MarkKind, SIDES};
 
 use crate::Session;
-use crate::kit::words::listed;
-use crate::lesson::{AnyLesson, Params, Values};
-use crate::link::Link;
 use crate::settings::change::{setting_label, value_name};
+use lesson::kit::words::listed;
+use lesson::link::Link;
+use lesson::{AnyLesson, Params, Values};
 
 /// The settings that belong to the learner's run, and not to the design that is compared.
 const CIRCUMSTANCES: [&str; 4] = ["seed", "loss", "dup", "workload"];
@@ -121,7 +121,7 @@ fn named_value(
     Some(match param.text(values.get(name)).as_str() {
         word @ ("on" | "off") => format!("{label} {word}"),
         "none" => format!("{label}: {value}"),
-        _ if !matches!(param.kind, crate::lesson::Kind::Choice(_)) => format!("{label} = {value}"),
+        _ if !matches!(param.kind, lesson::Kind::Choice(_)) => format!("{label} = {value}"),
         _ if value.starts_with(char::is_uppercase) => value,
         _ => format!("{label}: {value}"),
     })

@@ -3,14 +3,14 @@
 use super::demonstration::has_same_script;
 use super::same_results::have_same_results;
 use super::{Demonstration, Outcome, Side, TradeOffs};
-use crate::NodeId;
 use crate::Session;
-use crate::lesson::text::capitalize;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, RecordKind, Source};
 use crate::settings::change::REACH_MS;
-use crate::sim::time::Time;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, RecordKind, Source};
+use lesson::text::capitalize;
+use sim::NodeId;
+use sim::time::Time;
 use std::rc::Rc;
 
 /// A time after the end of any run.
@@ -49,7 +49,7 @@ impl OwnRun {
         let mut verdicts: Vec<_> = traces.iter().flat_map(|trace| &trace.verdicts).collect();
         // A guarantee that this run does not judge has not begun to hold.
         verdicts.retain(|verdict| is_judged(&traces[1], verdict.name));
-        crate::sim::sorted::sort_by_key(&mut verdicts, |it| statements.rank(it.name));
+        sim::sorted::sort_by_key(&mut verdicts, |it| statements.rank(it.name));
         let guarantees = verdicts.iter().map(|verdict| Finding {
             happens: statements.violation(verdict.name, verdict.title),
             absent: (statements.absent(verdict.name))

@@ -3,11 +3,11 @@
 
 use super::{Demonstration, Staging};
 use crate::clip::{Clip, Kind, reading_ms};
-use crate::draw::Scene;
-use crate::live::duration;
 use crate::playback::displayed_run::Cache;
 use crate::playback::side_by_side::{Budget, PlayedRun, Schedule, SideAction, TimeSlot};
-use crate::sim::time::{Span, Time};
+use lesson::draw::Scene;
+use lesson::live::duration;
+use sim::time::{Span, Time};
 use std::cell::RefCell;
 use std::rc::Rc;
 use view::stage::remove_halos;

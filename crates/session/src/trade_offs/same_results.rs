@@ -2,9 +2,9 @@
 //!
 //! The feed alone cannot tell: it omits Traffic, and sums up a batch of requests only at its end.
 
-use crate::live::{FeedItem, Outcome, Score, Style};
-use crate::run::Trace;
-use crate::sim::time::{NodeId, Time};
+use lesson::live::{FeedItem, Outcome, Score, Style};
+use lesson::run::Trace;
+use sim::time::{NodeId, Time};
 
 /// The visible results of a live run up to some time.
 #[derive(PartialEq)]

@@ -4,12 +4,12 @@ use super::{
     CIRCUMSTANCES, Column, Measurements, Need, Picture, Probe, Reading, Setting, design, is_valid,
     named_value, with_query,
 };
-use crate::kit::words::listed;
-use crate::lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_change};
-use crate::link::Link;
 use crate::settings::change::value_name;
-use crate::sim::sorted::sort_by_key;
+use lesson::kit::words::listed;
+use lesson::link::Link;
+use lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_change};
 use measure::survey::values_to_try;
+use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 /// The [assumptions](super::Assumption) that the learner has changed, as (name, value) pairs.

@@ -2,13 +2,13 @@
 //! which each is drawn, and the events that it plays.
 
 use super::{Demonstration, Side};
-use crate::draw::{Room, Scene};
-use crate::lesson::Direction;
 use crate::playback::displayed_run::{Cache, DisplayedRun, Viewing};
 use crate::playback::side_by_side::PlayedRun;
-use crate::run::Trace;
-use crate::run::trace::{RecordKind, Source};
-use crate::sim::time::Time;
+use lesson::Direction;
+use lesson::draw::{Room, Scene};
+use lesson::run::Trace;
+use lesson::run::trace::{RecordKind, Source};
+use sim::time::Time;
 use std::cell::RefCell;
 use std::rc::Rc;
 use view::stage::{self, Painter};
@@ -50,7 +50,7 @@ impl Side {
     }
 
     fn direction(&self) -> Direction {
-        let cues = Vec::from_iter(self.trace.live().map(|_| crate::live::CUE));
+        let cues = Vec::from_iter(self.trace.live().map(|_| lesson::live::CUE));
         Direction { cues, ..Direction::default() }
     }
 }

@@ -2,12 +2,12 @@
 
 use super::staging::interventions;
 use super::{Playback, Side};
-use crate::lesson::CommandSpec;
-use crate::lesson::text::capitalize;
-use crate::link::intervention::split_time;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::Source;
-use crate::sim::sorted::sort_by_key;
+use lesson::CommandSpec;
+use lesson::link::intervention::split_time;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::Source;
+use lesson::text::capitalize;
+use sim::sorted::sort_by_key;
 
 /// The names of the two sides.
 pub const SIDES: [&str; 2] = ["Before", "Now"];

@@ -1,11 +1,11 @@
 //! Reads from a cause's text which obstacles it blames, and looks them up in the untyped trace.
 //! It shares no code with the patterns' causes.
 
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, Stretch, StretchKind};
-use crate::sim::NodeId;
-use crate::sim::simulation::Loss;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, Stretch, StretchKind};
+use sim::NodeId;
+use sim::simulation::Loss;
 
 /// The kinds of obstacle.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

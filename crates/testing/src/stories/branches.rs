@@ -6,9 +6,9 @@
 use super::cases::grid;
 use super::checks::shown_parts;
 use super::{Subject, assert_none, literals};
-use crate::lesson::SortedSet;
-use crate::lesson::telling::Outcome;
-use crate::link::Link;
+use lesson::SortedSet;
+use lesson::link::Link;
+use lesson::telling::Outcome;
 use session::Session;
 use std::sync::OnceLock;
 

@@ -2,11 +2,11 @@
 //! and single settings from the drawer.
 
 use super::Subject;
-use crate::lesson::{Kind, Param, Value, Values};
-use crate::link::Link;
-use crate::run::trace::Message;
-use crate::sim::{Span, Time};
+use lesson::link::Link;
+use lesson::run::trace::Message;
+use lesson::{Kind, Param, Value, Values};
 use session::{Action, Session};
+use sim::{Span, Time};
 
 /// A count with at most this many values takes them all.
 const COUNT_MAX: i64 = 9;

@@ -8,12 +8,12 @@
 use super::blame::{Blame, Course};
 use super::random_faults::{Case, VERBS};
 use super::{Subject, assert_none};
-use crate::lesson::telling::Outcome;
-use crate::run::Trace;
-use crate::run::trace::RecordKind;
-use crate::sim::NodeId;
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
+use lesson::telling::Outcome;
 use session::Session;
 use session::what_if::{Row, WhatIf};
+use sim::NodeId;
 
 /// Number of cases at full effort.
 const CASES: u64 = 280;

@@ -3,12 +3,13 @@
 use super::branches::{GRID_POINTS, QUICK_COMBINATIONS, is_exhaustive, labels_of};
 use super::cases::grid;
 use super::{Asked, Subject, assert_none};
-use crate::draw::Room;
-use crate::lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
-use crate::run::trace::{PropertyStatus, Verdict};
 use crate::wording::empty_clause;
-use session::{Session, first_difference};
+use lesson::draw::Room;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
+use session::Session;
 use view::stage;
+use what_if::first_difference;
 
 /// The most words in a part that a pattern writes.
 const WORDS_MAX: usize = 40;

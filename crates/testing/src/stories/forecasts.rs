@@ -1,12 +1,12 @@
 //! Tests a row about later requests by adding those requests to the run.
 
 use super::Subject;
-use crate::lesson::AnyLesson;
-use crate::lesson::telling::{Outcome, Row};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::sim::{Span, Time};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::telling::{Outcome, Row};
 use session::Session;
+use sim::{Span, Time};
 
 /// The words that make a row about the end of a run a forecast.
 const FUTURE_WORDS: [&str; 8] =

@@ -24,10 +24,10 @@ mod pinned;
 mod random_faults;
 mod what_if;
 
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::run::Trace;
 use course::catalog::Catalog;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
 use session::Session;
 use std::path::PathBuf;
 

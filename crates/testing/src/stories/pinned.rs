@@ -2,7 +2,7 @@
 //! ids, their order and their events, so edit the snapshot only to reword a part.
 
 use super::Subject;
-use crate::lesson::storyboard::{Chapter, Part};
+use lesson::storyboard::{Chapter, Part};
 
 impl Subject {
     pub fn assert_pinned(&self) {

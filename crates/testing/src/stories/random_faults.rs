@@ -3,9 +3,9 @@
 use super::Subject;
 use super::checks::shown_parts;
 use super::what_if::has_void_addition;
-use crate::sim::random::below;
 use rand_pcg::Pcg32;
 use session::{Action, Session};
+use sim::random::below;
 
 /// The verbs of the faults, in the order in which the cases take them.
 pub(super) const VERBS: [&str; 7] = ["crash", "cut", "disk", "split", "pause", "drop", "delay"];

@@ -2,10 +2,10 @@
 
 use super::checks::{broken_only_in, shown_parts};
 use super::{Subject, assert_none};
-use crate::lesson::algorithm::Rule;
-use crate::lesson::telling::{ADDED_FAULTS, Row};
-use crate::link::Link;
-use crate::run::trace::Source;
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::run::trace::Source;
+use lesson::telling::{ADDED_FAULTS, Row};
 use session::{Action, Session};
 
 /// The most characters in a cell.

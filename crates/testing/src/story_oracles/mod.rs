@@ -12,13 +12,13 @@
 pub mod phrases;
 pub mod queries;
 
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::run::Trace;
 use crate::support::nemesis::{settings, with_faults};
 use crate::support::{
     Rules, link, pick, random_link, seeded_rng, stories, with_random_interventions,
 };
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
 use queries::name_of;
 
 /// The ID of a story part, and a function that finds the first event at which that part's situation

@@ -1,8 +1,8 @@
 //! Fails a caption test if a phrase that its oracles look for occurs in none of its runs. Without
 //! this check, rewording a caption would silently disable its oracle.
 
-use crate::run::Trace;
 use crate::support::grammar::texts;
+use lesson::run::Trace;
 
 /// The phrases that no run has contained yet.
 #[derive(Debug)]

@@ -1,8 +1,8 @@
 //! Trace queries for the oracles of all patterns: announcements, messages, intervals and metrics.
 
-use crate::run::Trace;
-use crate::run::trace::{Bar, Ending, Message, PropertyStatus, StretchKind};
-use crate::sim::NodeId;
+use lesson::run::Trace;
+use lesson::run::trace::{Bar, Ending, Message, PropertyStatus, StretchKind};
+use sim::NodeId;
 
 /// Returns the events at which `fact` was announced.
 pub fn announced(trace: &Trace, fact: &str) -> impl Iterator<Item = u32> {

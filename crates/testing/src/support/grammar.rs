@@ -1,8 +1,8 @@
 //! Checks number agreement in generated text. Finds errors such as "1 clinics", "2 clinics is" and
 //! "the only node have".
 
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
 
 /// Singular forms of the nouns that follow counts in generated text. The check ignores all other
 /// words.

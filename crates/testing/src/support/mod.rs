@@ -8,13 +8,13 @@
 pub mod grammar;
 pub mod nemesis;
 
-use crate::lesson::{AnyLesson, ArgKind, CommandSpec, Group};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::limits::{ACTS_MAX, EVENTS_MAX};
-use crate::run::trace::{Ending, PropertyStatus};
-use crate::sim::random::{Random, Tag, below};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::limits::{ACTS_MAX, EVENTS_MAX};
+use lesson::run::trace::{Ending, PropertyStatus};
+use lesson::{AnyLesson, ArgKind, CommandSpec, Group};
 use rand_pcg::Pcg32;
+use sim::random::{Random, Tag, below};
 
 /// Returns the random stream for `(seed, number)`, so that every failure is reproducible.
 pub fn seeded_rng(seed: u64, number: u64) -> Pcg32 {
@@ -146,7 +146,7 @@ pub fn random_intervention(commands: &[CommandSpec], trace: &Trace, rng: &mut Pc
 /// Returns a message name such as `A-B.3`: usually a message of `trace`, sometimes one that may
 /// never be sent.
 fn random_message(trace: &Trace, rng: &mut Pcg32) -> String {
-    let code = |id: crate::sim::NodeId| trace.cast[id.index()].code.as_str();
+    let code = |id: sim::NodeId| trace.cast[id.index()].code.as_str();
     if trace.letters.is_empty() || below(rng, 5) == 0 {
         let (a, b) = (pick(rng, &trace.cast), pick(rng, &trace.cast));
         return format!("{}-{}.{}", a.code, b.code, below(rng, 9) + 1);

@@ -2,11 +2,11 @@
 //! for random tests of any pattern.
 
 use super::{Rules, pick, random_link, seeded_rng, stories};
-use crate::lesson::{AnyLesson, Kind};
-use crate::link::Link;
-use crate::sim::random::below;
 use fault_search::Nemesis;
+use lesson::link::Link;
+use lesson::{AnyLesson, Kind};
 use rand_pcg::Pcg32;
+use sim::random::below;
 
 /// Returns the link of nemesis run `number`. Faults target only the first `events` events.
 pub fn schedule(lesson: &dyn AnyLesson, rules: Rules, number: u64, events: u32) -> Link {

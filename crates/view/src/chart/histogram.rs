@@ -4,10 +4,10 @@
 //! The tail is the area under the curve to the right of `Distribution::tail`, if that field is set.
 
 use crate::labels::{Face, SMALL, text_width};
-use crate::lesson::chart::Distribution;
-use crate::lesson::format_number;
 use crate::shapes::{Anchor, Point, Scene, Shape};
 use crate::svg::path::PathData;
+use lesson::chart::Distribution;
+use lesson::format_number;
 
 /// Number of bins.
 const BINS: usize = 32;

@@ -8,10 +8,10 @@
 use super::line_class;
 use super::y_axis::step;
 use crate::labels::{Face, SMALL, fit, text_width};
-use crate::lesson::{Spacing, format_number, format_rounded};
-use crate::run::Summary;
 use crate::shapes::{Anchor, Group, Point, Scene, Shape};
 use crate::svg::path::PathData;
+use lesson::run::Summary;
+use lesson::{Spacing, format_number, format_rounded};
 
 const MARGIN_TOP: f64 = 22.0;
 /// Height of the bottom margin, which holds the x-axis labels and the parameter's name.

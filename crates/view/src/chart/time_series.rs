@@ -17,12 +17,12 @@ use crate::diagram::x_axis::Scale;
 use crate::diagram::{SpacetimeOptions, scale_of};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, SMALL, fit, text_width, tone_class};
-use crate::lesson::chart::{Chart, Curve, Level, Line};
-use crate::lesson::format_number;
-use crate::run::trace::{Bar, Trace};
 use crate::shapes::{Anchor, Group, Point, Scene, Shape, Target};
-use crate::sim::time::Time;
 use crate::svg::path::PathData;
+use lesson::chart::{Chart, Curve, Level, Line};
+use lesson::format_number;
+use lesson::run::trace::{Bar, Trace};
+use sim::time::Time;
 
 /// Horizontal distance between the samples of a curve.
 const SAMPLE_SPACING: f64 = 2.0;
@@ -235,7 +235,7 @@ impl Frame<'_> {
     /// shading is drawn under the line's curve and in its row of event marks.
     fn shades(&self, at: usize, line: &Line, curve: &Curve) -> Vec<Shape> {
         let shaded = |bar: &&Bar| {
-            let same = |shade: &&crate::lesson::chart::Shade| {
+            let same = |shade: &&lesson::chart::Shade| {
                 shade.node == bar.node && shade.words == bar.what.words
             };
             line.shades.iter().find(same).is_some()

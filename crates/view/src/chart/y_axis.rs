@@ -7,8 +7,8 @@
 
 use super::ChartOptions;
 use crate::diagram::x_axis::nice_ceil;
-use crate::lesson::chart::Chart;
-use crate::run::trace::Trace;
+use lesson::chart::Chart;
+use lesson::run::trace::Trace;
 
 /// Height of the top margin, which holds the title and half of the highest value's label.
 const MARGIN_TOP: f64 = 22.0;

@@ -9,8 +9,8 @@ use super::layout::{Plot, RAIL};
 use super::routes::{clip, route};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, look_class, text_width};
-use crate::run::trace::Message;
 use crate::shapes::{Anchor, Group, Point, Shape};
+use lesson::run::trace::Message;
 use std::ops::RangeInclusive;
 
 const TEXT_SIZE: f64 = 12.0;

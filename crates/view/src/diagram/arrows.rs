@@ -7,11 +7,11 @@
 use super::layout::Plot;
 use super::routes::{self, clip, route};
 use crate::labels;
-use crate::run::trace::{Ending, Message, MessageRole};
 use crate::shapes::{Anchor, Grip, Group, Point, Shape, Target};
-use crate::sim::time::Time;
 use crate::svg::path::PathData;
 use crate::symbols;
+use lesson::run::trace::{Ending, Message, MessageRole};
+use sim::time::Time;
 
 /// Distance from an arrowhead's tip to the center of its target event.
 const HEAD_STOP: f64 = 5.0;

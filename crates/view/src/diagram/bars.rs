@@ -18,10 +18,10 @@
 use super::layout::Plot;
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{self, Face, SMALL, fit, text_width};
-use crate::run::trace::Bar;
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::sim::time::Time;
 use crate::svg::path::PathData;
+use lesson::run::trace::Bar;
+use sim::time::Time;
 
 /// Maximum number of bars. The first ones within the window are drawn.
 pub const BARS_MAX: usize = 200;

@@ -8,10 +8,10 @@
 use super::divergence_flag::DIVERGENCE_FLAG_WIDTH;
 use super::layout::{Plot, RAIL};
 use crate::labels::{Face, SMALL, text_width};
-use crate::run::cut::Cut;
 use crate::shapes::{Anchor, Grip, Group, Point, Shape};
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
+use lesson::run::cut::Cut;
+use sim::time::NodeId;
 
 /// Maximum distance from the last event inside the cut to the line.
 const OFFSET_MAX: f64 = 14.0;

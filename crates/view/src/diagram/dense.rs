@@ -8,10 +8,10 @@ use super::events;
 use super::layout::{Plot, relation_class};
 use crate::label_placement::Placer;
 use crate::labels::{self, look_class};
-use crate::run::trace::{Ending, Message, RecordKind, Relation};
 use crate::shapes::{Shape, Target};
-use crate::sim::sorted::SortedMap;
 use crate::svg::path::PathData;
+use lesson::run::trace::{Ending, Message, RecordKind, Relation};
+use sim::sorted::SortedMap;
 
 /// The width of one histogram bucket, in drawing units.
 const BUCKET_WIDTH: f64 = 3.0;
@@ -77,7 +77,7 @@ pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>)
     let max_height = plot.gap * 0.55;
     let mut shapes = Vec::with_capacity(bars.len());
     for ((node, future, class), counts) in bars {
-        let lane = plot.lane_y(crate::sim::time::NodeId(node));
+        let lane = plot.lane_y(sim::time::NodeId(node));
         let mut d = PathData::default();
         for (column, count) in counts.iter().enumerate().filter(|(_, count)| **count > 0) {
             let x = plot.scale.left + (column as f64 + 0.5) * BUCKET_WIDTH + shift(class);

@@ -11,9 +11,9 @@ use super::layout::Plot;
 use super::{bars, dense, event_labels, fold, local_clock, overlaps, part, routes};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels;
-use crate::run::trace::Message;
 use crate::shapes::{Point, Shape, Target};
-use crate::sim::sorted::sort_by_key;
+use lesson::run::trace::Message;
+use sim::sorted::sort_by_key;
 
 /// Maximum number of elements in a diagram; see
 /// [`Scene::elements`](crate::Scene::elements).

@@ -9,9 +9,9 @@
 
 use super::Axis;
 use super::x_axis::{axis_length, nice_ceil};
-use crate::run::trace::Trace;
 use crate::shapes::Point;
-use crate::sim::time::{LocalTime, Span, TRUE_RATE_PPM};
+use lesson::run::trace::Trace;
+use sim::time::{LocalTime, Span, TRUE_RATE_PPM};
 use std::f64::consts::{PI, TAU};
 
 /// The angle from the top to either end of the rate ring.

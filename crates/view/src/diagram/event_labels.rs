@@ -7,10 +7,10 @@
 use super::layout::{CHIP_ROW_HEIGHT, Plot};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{self, Face, SMALL, fit, text_width};
-use crate::lesson::Tone;
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
+use lesson::Tone;
+use sim::time::NodeId;
 
 const TEXT_SIZE: f64 = SMALL;
 const CHIP_HEIGHT: f64 = 17.0;

@@ -4,11 +4,11 @@
 
 use super::layout::{Plot, RAIL};
 use crate::labels;
-use crate::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};
 use crate::shapes::{Group, Point, Shape, Target};
-use crate::sim::sorted::SortedMap;
 use crate::svg::path::PathData;
 use crate::symbols;
+use lesson::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};
+use sim::sorted::SortedMap;
 
 /// The events that start or end a fault, by event number.
 pub type FaultTransitions = SortedMap<u32, FaultTransition>;

@@ -3,8 +3,8 @@
 
 use super::{SpacetimeOptions, spacetime};
 use crate::chart::{self, ChartOptions};
-use crate::run::trace::Trace;
 use crate::shapes::{Group, Point, Scene, Shape};
+use lesson::run::trace::Trace;
 
 /// The height of a chart.
 const CHART_HEIGHT: f64 = 220.0;

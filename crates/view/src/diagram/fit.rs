@@ -4,7 +4,7 @@
 use super::Axis;
 use super::viewport::least_width;
 use super::x_axis::{axis_length, share_of};
-use crate::run::trace::Trace;
+use lesson::run::trace::Trace;
 
 /// A gap between two events is a wait if it takes more than this share of the window.
 const WAIT_SHARE: f64 = 1.0 / 16.0;

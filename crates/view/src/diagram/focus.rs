@@ -11,10 +11,10 @@ use super::SpacetimeOptions;
 use super::layout::Plot;
 use super::routes;
 use crate::labels::mark_target;
-use crate::run::cut::CutVerdict;
-use crate::run::trace::{Ending, Message, Relation, Trace};
 use crate::shapes::{Shape, Target};
 use crate::svg::path::PathData;
+use lesson::run::cut::CutVerdict;
+use lesson::run::trace::{Ending, Message, Relation, Trace};
 
 /// The highlight state of a diagram.
 pub struct Focus {

@@ -17,10 +17,10 @@
 use super::dense;
 use super::layout::{GAP_MIN, MARGINS, Plot, lane_height};
 use super::{SpacetimeOptions, scale_of};
-use crate::run::trace::{Message, RecordKind, Trace};
 use crate::shapes::{Anchor, Group, Point, Shape};
-use crate::sim::sorted::{SortedSet, sort_by_key};
-use crate::sim::time::NodeId;
+use lesson::run::trace::{Message, RecordKind, Trace};
+use sim::sorted::{SortedSet, sort_by_key};
+use sim::time::NodeId;
 
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
@@ -252,8 +252,8 @@ pub fn band(plot: &Plot<'_>) -> Option<Shape> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     #[test]
     fn a_short_diagram_folds_its_least_active_nodes() {

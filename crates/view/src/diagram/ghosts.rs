@@ -5,11 +5,11 @@ use super::fold;
 use super::layout::Plot;
 use super::routes::{Extent, arc, clip};
 use super::{Axis, Ghost};
-use crate::run::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::shapes::{Group, Point, Shape};
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
 use crate::symbols;
+use lesson::run::trace::{Ending, Message, Record, RecordKind, Trace};
+use sim::time::NodeId;
 
 /// Maximum number of arrows drawn for the ghost. The first ones are kept.
 const ARROWS_MAX: usize = 600;

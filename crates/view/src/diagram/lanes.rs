@@ -3,9 +3,9 @@
 //! the lanes and shortens their names.
 
 use super::layout::Plot;
-use crate::run::trace::{Stretch, StretchKind};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::sim::time::NodeId;
+use lesson::run::trace::{Stretch, StretchKind};
+use sim::time::NodeId;
 
 /// Draws the visible lanes.
 pub fn lanes(plot: &Plot<'_>) -> Vec<Shape> {

@@ -12,11 +12,11 @@ use super::focus::Focus;
 use super::fold::{BAND, Lanes};
 use super::x_axis::Scale;
 use crate::labels::{Face, fit, text_width};
-use crate::run::trace::{Ending, Message, RecordKind, Relation, Trace};
 use crate::shapes::{Point, Target};
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::{NodeId, Span};
+use lesson::run::trace::{Ending, Message, RecordKind, Relation, Trace};
+use sim::simulation::Loss;
+use sim::sorted::SortedSet;
+use sim::time::{NodeId, Span};
 
 /// The y-coordinate of the rail.
 pub const RAIL: f64 = 24.0;
@@ -336,8 +336,8 @@ fn lane_gap(options: &SpacetimeOptions) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     /// The diagram fills the available height unless the spacing is at its maximum, and overflows
     /// only at the minimum spacing.

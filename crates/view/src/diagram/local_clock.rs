@@ -20,11 +20,11 @@ use super::Axis;
 use super::layout::Plot;
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, SMALL, text_width};
-use crate::run::clocks::ClockInterval;
-use crate::run::trace::StretchKind;
 use crate::shapes::{Anchor, Point, Shape};
-use crate::sim::time::{LocalTime, NodeId, Percent, Span, TRUE_RATE_PPM, Time};
 use crate::svg::path::PathData;
+use lesson::run::clocks::ClockInterval;
+use lesson::run::trace::StretchKind;
+use sim::time::{LocalTime, NodeId, Percent, Span, TRUE_RATE_PPM, Time};
 
 /// Number of minor intervals between two major ticks.
 const MINOR_TICKS: i64 = 5;

@@ -44,13 +44,13 @@ pub mod viewport;
 pub(super) mod x_axis;
 
 use crate::label_placement::Placer;
-use crate::run::trace::Trace;
 use crate::shapes::{Scene, Shape};
-use crate::sim::sorted::SortedSet;
 use dense::draw_dense;
 use detail::{Detail, Visible, draw_clocks, draw_full, draw_plain};
 use layout::Plot;
+use lesson::run::trace::Trace;
 use playhead::playhead;
+use sim::sorted::SortedSet;
 use x_axis::Scale;
 
 pub use detail::ELEMENTS_MAX;

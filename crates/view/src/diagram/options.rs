@@ -1,9 +1,9 @@
 //! The options for drawing the space-time diagram, and their defaults.
 
-use crate::run::cut::Cut;
-use crate::run::trace::Trace;
 use crate::shapes::Target;
-use crate::sim::time::{NodeId, Time};
+use lesson::run::cut::Cut;
+use lesson::run::trace::Trace;
+use sim::time::{NodeId, Time};
 use std::fmt;
 use std::rc::Rc;
 

@@ -15,10 +15,10 @@ use super::bars::BAR_TOP;
 use super::layout::Plot;
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, SMALL, text_width};
-use crate::run::intervals::Overlap;
-use crate::run::trace::Trace;
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
+use lesson::run::intervals::Overlap;
+use lesson::run::trace::Trace;
 
 /// Maximum number of overlaps drawn.
 const OVERLAPS_MAX: usize = 40;

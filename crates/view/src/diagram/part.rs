@@ -6,9 +6,9 @@
 
 use super::layout::Plot;
 use super::{SpacetimeOptions, detail, routes};
-use crate::run::trace::{Ending, Message, MessageRole, RecordKind, Trace};
 use crate::shapes::Target;
-use crate::sim::sorted::{SortedSet, sort_by_key};
+use lesson::run::trace::{Ending, Message, MessageRole, RecordKind, Trace};
+use sim::sorted::{SortedSet, sort_by_key};
 
 /// Maximum number of messages to keep: two rounds between a node and four others.
 const KEPT_MAX: usize = 16;
@@ -99,8 +99,8 @@ pub(super) fn has_event(plot: &Plot<'_>, at: u32) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     #[test]
     fn a_crowded_diagram_keeps_the_latest_exchanges_and_leaves_out_heartbeats() {

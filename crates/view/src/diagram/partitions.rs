@@ -3,11 +3,11 @@
 
 use super::lanes::{split_at_playhead, visible_range};
 use super::layout::{Plot, RAIL};
-use crate::run::trace::StretchKind;
 use crate::shapes::{Group, Point, Shape, Target};
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
 use crate::symbols;
+use lesson::run::trace::StretchKind;
+use sim::time::NodeId;
 
 /// Maximum number of arrows drawn for the links that a partition cuts in one direction only.
 const ONE_WAY_MAX: usize = 4;

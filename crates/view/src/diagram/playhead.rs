@@ -4,10 +4,10 @@
 use super::Axis;
 use super::layout::{HANDLE_HEIGHT, Plot, RAIL};
 use super::x_axis::Scale;
-use crate::run::trace::Trace;
 use crate::shapes::{Grip, Group, Motion, Point, Shape};
-use crate::sim::time::Time;
 use crate::svg::path::PathData;
+use lesson::run::trace::Trace;
+use sim::time::Time;
 
 /// Radius around the handle's tip within which the pointer can grab it.
 const HIT_RADIUS: f64 = 11.0;

@@ -3,9 +3,9 @@
 
 use super::x_axis::{Scale, axis_length};
 use super::{Axis, SpacetimeOptions, scale_of};
-use crate::run::trace::Trace;
 use crate::shapes::Point;
-use crate::sim::time::{NodeId, Time};
+use lesson::run::trace::Trace;
+use sim::time::{NodeId, Time};
 
 /// Returns the event nearest to `point` along the axis. Of several events at one position, returns
 /// the last.

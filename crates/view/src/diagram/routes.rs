@@ -3,8 +3,8 @@
 //! run ends. A message from a node to itself is an arc.
 
 use super::layout::Plot;
-use crate::run::trace::{Ending, Message};
 use crate::shapes::Point;
+use lesson::run::trace::{Ending, Message};
 
 /// The path of a message in the diagram.
 pub struct Route {
@@ -129,10 +129,10 @@ pub fn clip(points: &[Point], left: f64, right: f64) -> Vec<Point> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
     use crate::svg::path::PathData;
     use crate::{Axis, SpacetimeOptions};
+    use lesson::link::Link;
 
     #[test]
     fn a_window_visits_its_own_messages_and_few_others() {

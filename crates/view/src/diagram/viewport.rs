@@ -7,7 +7,7 @@
 
 use super::Axis;
 use super::x_axis::{NARROWEST, axis_length};
-use crate::run::trace::Trace;
+use lesson::run::trace::Trace;
 
 pub use super::pointer::{frontier_at, moment, share_at, time_at};
 

@@ -6,8 +6,8 @@
 
 use super::Axis;
 use crate::labels::{Face, SMALL, text_width};
-use crate::run::trace::Trace;
-use crate::sim::time::Time;
+use lesson::run::trace::Trace;
+use sim::time::Time;
 
 /// Padding on both sides of the window, so that the first and last events are not on the edge.
 const PAD: f64 = 12.0;

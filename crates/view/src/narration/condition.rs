@@ -1,10 +1,10 @@
 //! The conditions of a narration table's rows, such as `gets=ACK` and `!fact=confirmed`.
 
 use super::kinds::{is_void, message_type};
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{RecordKind, StretchKind};
-use crate::sim::lines::Lines;
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{RecordKind, StretchKind};
+use sim::lines::Lines;
 
 /// The kinds of events, by their names in JSON.
 const KINDS: [(&str, RecordKind); 7] = [

@@ -1,8 +1,8 @@
 //! Tells which events are of one kind. It compares facts, ids and the types of messages, which the
 //! JSON export fixes, so rewording a sentence changes no step.
 
-use crate::run::Trace;
-use crate::run::trace::{Record, RecordKind};
+use lesson::run::Trace;
+use lesson::run::trace::{Record, RecordKind};
 
 /// The most events between two turns of a periodic timer.
 const PERIOD_MAX: usize = 100;

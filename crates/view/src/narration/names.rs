@@ -1,9 +1,9 @@
 //! The names of nodes inside a sentence, alone and in a list.
 
-use crate::kit::words::listed;
-use crate::run::Trace;
-use crate::run::trace::RecordKind;
-use crate::sim::time::NodeId;
+use lesson::kit::words::listed;
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
+use sim::time::NodeId;
 
 /// More nodes of one kind than this are counted instead of listed.
 const LISTED_MAX: usize = 4;

@@ -2,9 +2,9 @@
 //! to be read.
 
 use super::names::{is_code, list};
-use crate::lesson::text::capitalize;
-use crate::run::Trace;
-use crate::run::trace::{Announcement, Record};
+use lesson::run::Trace;
+use lesson::run::trace::{Announcement, Record};
+use lesson::text::capitalize;
 
 /// A subtitle stays for this long, plus `WORD_MS` for each word.
 const NOTICING_MS: f64 = 1_000.0;

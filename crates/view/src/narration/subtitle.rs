@@ -4,12 +4,12 @@ use super::condition::{Condition, goes_down};
 use super::names::{list, name};
 use super::sentences::{first_sentence, sentence};
 use super::table::Row;
-use crate::lesson::text::capitalize;
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Message, RecordKind};
-use crate::sim::time::NodeId;
 use crate::stage::Change;
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{Message, RecordKind};
+use lesson::text::capitalize;
+use sim::time::NodeId;
 
 /// The placeholders whose values have to be the same for all events of a subtitle.
 const VALUES: [&str; 7] = ["from", "to", "message", "sent", "sentence", "note", "text"];

@@ -3,8 +3,8 @@
 
 use super::condition::Condition;
 use super::kinds::are_alike;
-use crate::run::Trace;
-use crate::run::trace::RecordKind;
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
 
 const SHARED: &str = include_str!("shared.txt");
 

@@ -24,13 +24,13 @@ use super::layout::{CARD_HEIGHT, CELLS_HEIGHT, COMPACT_CARD_HEIGHT, STRIP_CARD_H
 use super::log_strip;
 use super::pictures;
 use crate::labels::{self, Face, SMALL, fit, text_width};
-use crate::lesson::inspect::has_groups;
-use crate::lesson::{Card, Cell, Durability};
-use crate::run::trace::Trace;
 use crate::shapes::{Anchor, Point, Shape};
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::Status;
 use crate::symbols;
+use lesson::inspect::has_groups;
+use lesson::run::trace::Trace;
+use lesson::{Card, Cell, Durability};
+use sim::time::{NodeId, Time};
+use sim::world::Status;
 
 pub const NAME_SIZE: f64 = 13.0;
 pub const BADGE_SIZE: f64 = 12.0;

@@ -4,11 +4,11 @@
 
 use super::cards::PAD;
 use crate::labels::{self, Face, SMALL, fit, text_width};
-use crate::lesson::inspect::{CellDiff, diff_cells};
-use crate::lesson::{Card, Cell, Durability, Tone};
 use crate::shapes::{Anchor, Group, Point, Shape};
-use crate::sim::world::Status;
 use crate::svg::path::PathData;
+use lesson::inspect::{CellDiff, diff_cells};
+use lesson::{Card, Cell, Durability, Tone};
+use sim::world::Status;
 
 pub(super) const LABEL_SIZE: f64 = SMALL;
 pub(super) const VALUE_SIZE: f64 = SMALL;

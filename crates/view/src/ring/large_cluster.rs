@@ -9,11 +9,11 @@ use super::layout::{CARD_HEIGHT, CARD_WIDTHS, Form, Ring};
 use super::{Stage, border};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{self, Face, text_width};
-use crate::lesson::Card;
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::NodeId;
-use crate::sim::world::Status;
+use lesson::Card;
+use sim::sorted::SortedSet;
+use sim::time::NodeId;
+use sim::world::Status;
 
 /// A ring with more discs than this is a large cluster.
 const LABELED_DISCS_MAX: usize = 24;

@@ -6,8 +6,8 @@
 
 use super::{TopologyOptions, cards};
 use crate::labels::{Face, text_width};
-use crate::run::trace::{Actor, Trace};
 use crate::shapes::Point;
+use lesson::run::trace::{Actor, Trace};
 use std::f64::consts::{PI, TAU};
 
 /// Stage height below which compact cards are used.

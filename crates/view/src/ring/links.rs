@@ -4,10 +4,10 @@
 use super::Stage;
 use super::layout::Form;
 use crate::shapes::{Group, Shape};
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
 use crate::symbols;
+use sim::sorted::SortedSet;
+use sim::time::NodeId;
 
 /// With more network links than this, the intact ones are not drawn, because they would merge into
 /// a gray disc.

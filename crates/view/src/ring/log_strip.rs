@@ -17,11 +17,11 @@
 
 use super::cells::cell_label;
 use crate::labels::{Face, SMALL, fit, text_width};
-use crate::lesson::inspect::{CellDiff, diff_cells, mark_names};
-use crate::lesson::{Card, Cell, Durability, Mark, Tone};
 use crate::shapes::{Anchor, Group, Point, Shape};
-use crate::sim::sorted::sort_by_key;
 use crate::svg::path::PathData;
+use lesson::inspect::{CellDiff, diff_cells, mark_names};
+use lesson::{Card, Cell, Durability, Mark, Tone};
+use sim::sorted::sort_by_key;
 
 /// The height of the entries.
 pub const HEIGHT: f64 = 15.0;

@@ -8,14 +8,13 @@ use super::Stage;
 use super::layout::{Form, LOOP_MARGIN, Ring};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{self, Face, SMALL, fit, text_width};
-use crate::run::trace::{Ending, Message};
 use crate::shapes::{Anchor, Group, Motion, Point, Shape, Target};
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::SortedMap;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{Span, Time};
 use crate::svg::path::PathData;
 use crate::symbols;
+use lesson::run::trace::{Ending, Message};
+use sim::simulation::Loss;
+use sim::sorted::{SortedMap, sort_by_key};
+use sim::time::{Span, Time};
 
 /// Maximum number of in-flight messages drawn at once.
 const MESSAGES_MAX: usize = 400;

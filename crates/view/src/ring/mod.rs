@@ -24,16 +24,16 @@ mod zoom;
 
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::mark_target;
-use crate::run::trace::Trace;
 use crate::shapes::{Point, Scene, Shape, Target};
-use crate::sim::fault::MessageName;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::Status;
 use crate::stage::description::faults;
 use cards::Row;
 use layout::{Form, Ring, ring};
+use lesson::run::trace::Trace;
 use links::links;
 use node_frame::node;
+use sim::fault::MessageName;
+use sim::time::{NodeId, Time};
+use sim::world::Status;
 
 pub use node_frame::border;
 pub use zoom::max_zoom;

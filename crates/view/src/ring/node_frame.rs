@@ -5,11 +5,11 @@
 use super::layout::{Form, Ring};
 use super::{Stage, cards, tags_and_discs};
 use crate::labels;
-use crate::lesson::Card;
 use crate::shapes::{Group, Point, Shape, Target};
-use crate::sim::time::NodeId;
-use crate::sim::world::Status;
 use crate::symbols;
+use lesson::Card;
+use sim::time::NodeId;
+use sim::world::Status;
 
 /// Draws a node at its position.
 pub(super) fn node(

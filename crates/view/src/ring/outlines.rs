@@ -18,11 +18,11 @@ use super::Stage;
 use super::layout::Form;
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, look_class, text_width};
-use crate::lesson::Outline;
 use crate::shapes::{Anchor, Group, Point, Shape};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
+use lesson::Outline;
+use sim::sorted::sort_by_key;
+use sim::time::NodeId;
 
 /// Padding of the first and the second outline. The values differ, so that the two outlines do not
 /// coincide around nodes that are in both groups.

@@ -4,9 +4,9 @@
 use super::layout::Ring;
 use super::{TopologyOptions, ring, with_valid_size};
 use crate::label_placement::BoundingBox;
-use crate::run::trace::Trace;
 use crate::shapes::Point;
-use crate::sim::time::NodeId;
+use lesson::run::trace::Trace;
+use sim::time::NodeId;
 
 /// A position for a panel.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -8,12 +8,12 @@ mod illustrations;
 use super::Stage;
 use super::cards::{BADGE_SIZE, DIAL_RADIUS, NAME_SIZE, badge_class, dial_width};
 use crate::labels::{self, Face, fit, text_width};
-use crate::lesson::{Card, Picture};
 use crate::shapes::{Anchor, Point, Shape};
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::Status;
 use crate::symbols;
 use illustrations::Area;
+use lesson::{Card, Picture};
+use sim::time::{NodeId, Time};
+use sim::world::Status;
 
 pub use illustrations::gauge;
 

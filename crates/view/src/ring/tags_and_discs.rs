@@ -23,11 +23,11 @@ use super::cells::visible_cells;
 use super::log_strip::HEIGHT;
 use super::pictures;
 use crate::labels::{self, Face, fit, text_width};
-use crate::lesson::{Card, Cell, Durability};
 use crate::shapes::{Anchor, Group, Point, Shape};
-use crate::sim::time::NodeId;
-use crate::sim::world::Status;
 use crate::symbols;
+use lesson::{Card, Cell, Durability};
+use sim::time::NodeId;
+use sim::world::Status;
 
 /// The radius of the countdown dial on a tag.
 const DIAL_RADIUS: f64 = 4.0;

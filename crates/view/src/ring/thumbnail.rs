@@ -18,12 +18,12 @@ use super::pictures;
 use super::{Stage, TopologyOptions};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, fit, look_class, text_width};
-use crate::lesson::Outline;
 use crate::ring;
-use crate::run::trace::Trace;
 use crate::shapes::{Anchor, Group, Point, Scene, Shape};
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
+use lesson::Outline;
+use lesson::run::trace::Trace;
+use sim::time::NodeId;
 
 /// Maximum number of nodes in a thumbnail.
 pub const MOST: usize = 5;
@@ -169,8 +169,8 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     /// Up to event 300 of every pattern's story, the thumbnail has 2 to `MOST` nodes, and their
     /// centers are well inside it.

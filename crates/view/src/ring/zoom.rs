@@ -2,7 +2,7 @@
 
 use super::layout::{Form, ring};
 use super::{TopologyOptions, with_valid_size};
-use crate::run::trace::Trace;
+use lesson::run::trace::Trace;
 
 /// Returns the largest zoom factor, up to `max`, at which a stage of this size still has room for
 /// full cards and for the messages between them. The result is between 1 and 5.

@@ -4,13 +4,13 @@
 //! Two consecutive scenes differ even if only time has passed. So the state before the event is
 //! drawn again at the event's time, and then compared with the state after it.
 
-use crate::draw::{Capsule, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Text};
-use crate::lesson::Direction;
 use crate::narration::is_void;
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Record, RecordKind};
-use crate::sim::time::{NodeId, Span, Time};
+use lesson::Direction;
+use lesson::draw::{Capsule, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Text};
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{Record, RecordKind};
+use sim::time::{NodeId, Span, Time};
 use std::rc::Rc;
 
 /// The size of the area around the end of a track in which its receiver is looked for.

@@ -2,11 +2,11 @@
 //! cross, or as lost if there is no room for it. Once lost, it lies as near to the cross as it can.
 
 use super::obstacles::Obstacles;
-use crate::draw::cross::cross_position;
-use crate::draw::{Capsule, Item, Progress, Rect, Scene};
-use crate::run::Trace;
-use crate::run::trace::Ending;
-use crate::sim::simulation::Loss;
+use lesson::draw::cross::cross_position;
+use lesson::draw::{Capsule, Item, Progress, Rect, Scene};
+use lesson::run::Trace;
+use lesson::run::trace::Ending;
+use sim::simulation::Loss;
 
 /// The preferred position of a stopped message, as a fraction of the way to the cross.
 const IN_FRONT: f64 = 0.5;

@@ -2,9 +2,9 @@
 //! It comes first, before the pattern's own summary. Long lists end with a count.
 
 use super::partition_text::{CutGroup, cut_groups, names};
-use crate::draw::Scene;
-use crate::run::Trace;
-use crate::sim::{NodeId, Status};
+use lesson::draw::Scene;
+use lesson::run::Trace;
+use sim::{NodeId, Status};
 
 /// Maximum number of names in a list.
 const NAMES_MAX: usize = 9;

@@ -1,7 +1,7 @@
 //! Tells the items that a transition removes from those that stay. The page gives the former no
 //! input, because they may stand for something that the run no longer has.
 
-use crate::draw::{Capsule, Item, Scene};
+use lesson::draw::{Capsule, Item, Scene};
 
 /// The state of an item after a transition.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +39,7 @@ impl Fate {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::Room;
+    use lesson::draw::Room;
 
     #[test]
     fn an_item_leaves_if_the_target_lacks_it_or_its_parent() {

@@ -4,7 +4,7 @@
 //! it or on another track, it fades over to that place. It keeps its label until it has landed.
 
 use super::motion::{counterpart, ease, lerp};
-use crate::draw::{Capsule, Form, Progress, Room, Scene};
+use lesson::draw::{Capsule, Form, Progress, Room, Scene};
 use std::mem::discriminant;
 
 /// The shortest flight of a labeled message, and that of a dot.

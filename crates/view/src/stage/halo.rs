@@ -5,7 +5,7 @@
 //! acts twice in a row.
 
 use super::change::Effect;
-use crate::draw::{Capsule, Color, Form, Item, Progress, Rect, Scene, Shape};
+use lesson::draw::{Capsule, Color, Form, Item, Progress, Rect, Scene, Shape};
 use std::rc::Rc;
 
 /// The starts of the keys of a halo and of a mark.

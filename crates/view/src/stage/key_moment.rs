@@ -11,8 +11,8 @@ use super::motion::{
 };
 use super::signs::ARRIVED;
 use super::transition::LANDING_MS;
-use crate::draw::{Capsule, Item, Progress, Scene};
-use crate::lesson::telling::KeyMoment;
+use lesson::draw::{Capsule, Item, Progress, Scene};
+use lesson::telling::KeyMoment;
 
 /// Time for one group.
 const GROUP_MS: f64 = 800.0;

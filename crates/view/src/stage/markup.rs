@@ -1,9 +1,9 @@
 //! Converts a pattern's scene to SVG: single elements for the page, or a complete file with fonts
 //! and a background for saving. The patterns of dashed and dotted lines are defined here too.
 
-use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::number;
 use crate::svg::element::{Element, Escaped, Value, anchor_word};
+use lesson::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use std::fmt::Write;
 
 /// The font stack of a scene. `draw::text` uses the metrics of the first font, and

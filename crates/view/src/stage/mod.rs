@@ -26,14 +26,13 @@ mod transition;
 mod wait;
 
 #[doc(hidden)]
-use crate::draw::{Form, Item, Room, Scene};
-use crate::lesson::{AnyLesson, Direction};
-use crate::run::Trace;
-use crate::sim::sorted::sort_by_key;
-#[doc(hidden)]
 pub use description::with_faults;
 #[doc(hidden)]
 pub use fate::Fate;
+#[doc(hidden)]
+use lesson::draw::{Form, Item, Room, Scene};
+use lesson::run::Trace;
+use lesson::{AnyLesson, Direction};
 pub use markup::to_svg;
 #[doc(hidden)]
 pub use markup::{code_attributes, element, group_element, opacity_attribute};
@@ -43,6 +42,7 @@ pub use partition_text::describe_cuts;
 pub use paused::label_messages;
 #[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
+use sim::sorted::sort_by_key;
 #[doc(hidden)]
 pub use {
     change::{Camera, Change, Effect, Painter},
@@ -134,7 +134,7 @@ pub fn remove_labels(scene: &mut Scene) {
     }
 }
 
-/// Returns the pattern's [poster](crate::lesson::Lesson::poster), which is empty if it has none.
+/// Returns the pattern's [poster](lesson::Lesson::poster), which is empty if it has none.
 /// The poster shows the run at the last part of the first chapter.
 pub fn poster(lesson: &dyn AnyLesson) -> Vec<Item> {
     let first = lesson.storyboard().and_then(|storyboard| storyboard.chapters.first());

@@ -12,7 +12,7 @@
 //! appear, and a text that fades is blank while a message or a lasting text is in its place.
 
 use super::obstacles::vertices;
-use crate::draw::{Capsule, Geometry, Item, Point, Rect, Scene, Shape, Text};
+use lesson::draw::{Capsule, Geometry, Item, Point, Rect, Scene, Shape, Text};
 use std::mem::discriminant;
 
 /// Distance that a new item slides down while it fades in.
@@ -317,7 +317,7 @@ fn number_in(text: &str) -> Option<(&str, u64, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::{CapsuleContent, Flight, Progress, Rect, Room, Track};
+    use lesson::draw::{CapsuleContent, Flight, Progress, Rect, Room, Track};
 
     /// Returns a scene with a balance and the given messages.
     fn scene(balance: &str, messages: &[(u32, Progress)]) -> Scene {

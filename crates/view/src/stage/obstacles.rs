@@ -1,8 +1,8 @@
 //! Lists the things in a scene that a message or a sign must not cover: boxes, and the labels,
 //! crosses and lines of backdrops.
 
-use crate::draw::cross::cross_bounds;
-use crate::draw::{Geometry, Item, Point, Rect, Scene, Shape};
+use lesson::draw::cross::cross_bounds;
+use lesson::draw::{Geometry, Item, Point, Rect, Scene, Shape};
 
 /// The occupied places of a scene, apart from its messages.
 pub struct Obstacles {

@@ -1,8 +1,8 @@
 //! Describes the cut connections for the caption of a scene, with the names in the picture.
 
-use crate::kit::words::listed;
-use crate::run::Trace;
-use crate::sim::NodeId;
+use lesson::kit::words::listed;
+use lesson::run::Trace;
+use sim::NodeId;
 
 /// Maximum number of names in a list.
 const NAMES_MAX: usize = 4;
@@ -94,8 +94,8 @@ pub(super) fn cut_groups(trace: &Trace, event: u32) -> Vec<CutGroup> {
 #[cfg(test)]
 mod tests {
     use super::describe_cuts;
-    use crate::link::Link;
     use crate::patterns::catalog;
+    use lesson::link::Link;
 
     #[test]
     fn splits_and_one_way_cuts_are_named_once() {

@@ -2,10 +2,10 @@
 //! label has no room. In a pause, it slides along its track to where it has, but not past a cut.
 
 use super::spacing::spread_messages;
-use crate::draw::cross::cross_position;
-use crate::draw::{Capsule, Form, Progress, Scene};
-use crate::run::Trace;
-use crate::sim::sorted::sort_by_key;
+use lesson::draw::cross::cross_position;
+use lesson::draw::{Capsule, Form, Progress, Scene};
+use lesson::run::Trace;
+use sim::sorted::sort_by_key;
 
 const MIDDLE: f64 = 0.5;
 

@@ -2,9 +2,9 @@
 //! hides the least. When the user draws a line to split the network, finds the nodes on each side.
 
 use super::obstacles::distance;
-use crate::draw::{Capsule, Item, Point, Rect, Scene, Subject};
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
+use lesson::draw::{Capsule, Item, Point, Rect, Scene, Subject};
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 
 /// The gap between a menu and its subject, the node or message that was clicked.
 const GAP: f64 = 8.0;
@@ -84,7 +84,7 @@ fn cost(scene: &Scene, messages: &[Rect], subject: Rect, menu: Rect) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::Room;
+    use lesson::draw::Room;
 
     const SUBJECT: Rect = Rect::new(400.0, 160.0, 220.0, 120.0);
     /// The sizes of a menu in one row and in four rows.

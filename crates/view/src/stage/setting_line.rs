@@ -2,7 +2,7 @@
 //! it.
 
 use super::obstacles::vertices;
-use crate::draw::{Dash, Item, Point, Scene, SettingLine};
+use lesson::draw::{Dash, Item, Point, Scene, SettingLine};
 
 /// Returns the foot and the opacity of `line` in `picture`, if that draws it.
 pub fn line_in(picture: &Scene, line: &SettingLine) -> Option<(Point, f64)> {

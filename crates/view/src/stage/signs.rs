@@ -3,12 +3,12 @@
 //! icon, or is left out.
 
 use super::obstacles::{Obstacles, crosses, vertices};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Form, Item, Point, Progress, Rect, Scene, Shape, Subject, things};
-use crate::lesson::Direction;
-use crate::run::Trace;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Status};
+use lesson::Direction;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Form, Item, Point, Progress, Rect, Scene, Shape, Subject, things};
+use lesson::run::Trace;
+use lesson::run::trace::StretchKind;
+use sim::{NodeId, Status};
 
 /// The start of the key of the sign "arrived".
 pub(super) const ARRIVED: &str = "arrived-";

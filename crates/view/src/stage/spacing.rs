@@ -3,8 +3,8 @@
 //! which there is no room.
 
 use super::obstacles::{Obstacles, crosses, distance};
-use crate::draw::cross::cross_bounds;
-use crate::draw::{Capsule, Form, Geometry, Progress, Rect, Scene};
+use lesson::draw::cross::cross_bounds;
+use lesson::draw::{Capsule, Form, Geometry, Progress, Rect, Scene};
 
 /// The desired gap between a message and a box or another message.
 const GAP: f64 = 8.0;

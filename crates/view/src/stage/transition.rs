@@ -12,9 +12,9 @@ use super::motion::{
     ease, elapsed, interpolate_items, lifted, paired, with_legible_texts, without_children,
 };
 use super::signs::ARRIVED;
-use crate::draw::things::{bubble_color, is_person};
-use crate::draw::{Color, Item, Scene};
-use crate::lesson::telling::ChangeOrder;
+use lesson::draw::things::{bubble_color, is_person};
+use lesson::draw::{Color, Item, Scene};
+use lesson::telling::ChangeOrder;
 
 /// Time in which the halo moves, and the signs of the previous move fade.
 const OPENING_MS: f64 = 250.0;

@@ -4,10 +4,10 @@
 use super::change::{Camera, Effect, is_moving_dot};
 use super::motion::counterpart;
 use super::{cuts, signs};
-use crate::draw::{Capsule, Form, Progress, Scene};
-use crate::run::Trace;
-use crate::run::trace::Ending;
-use crate::sim::time::Time;
+use lesson::draw::{Capsule, Form, Progress, Scene};
+use lesson::run::Trace;
+use lesson::run::trace::Ending;
+use sim::time::Time;
 use std::rc::Rc;
 
 impl Camera<'_> {

@@ -14,7 +14,7 @@
 //! A computed style depends only on the names and classes of an element and its ancestors, so the
 //! style is memoized. Interactive states such as `:hover` match nothing.
 
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 use simplecss::{AttributeOperator, PseudoClass, StyleSheet};
 
 /// The CSS properties that are exported, each as the presentation attribute of the same name. The

@@ -2,8 +2,8 @@
 //! files and static pages print it, and the page writes it to the DOM.
 
 use super::path::number;
-use crate::draw::Color;
 use crate::shapes::{Anchor, Dial, Grip, Point, Shape, Target, Track};
+use lesson::draw::Color;
 use std::borrow::Cow;
 use std::fmt::{self, Write};
 

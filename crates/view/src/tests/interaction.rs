@@ -6,10 +6,10 @@ use super::{runs, short_runs};
 use crate::diagram::viewport::{frontier_at, least_width, share_at, time_at};
 use crate::diagram::{Axis, Ghost, SpacetimeOptions, sides, spacetime};
 use crate::ring::{TopologyOptions, sides_of_line, topology};
-use crate::run::cut::Cut;
-use crate::run::trace::{Ending, Relation, StretchKind, Trace};
 use crate::shapes::{Grip, Group, Point, Scene, Target};
-use crate::sim::time::{NodeId, Time};
+use lesson::run::cut::Cut;
+use lesson::run::trace::{Ending, Relation, StretchKind, Trace};
+use sim::time::{NodeId, Time};
 use std::rc::Rc;
 
 /// Returns the first group with this class.
@@ -37,7 +37,7 @@ fn a_drawing_with_everything_at_once_is_sound() {
         let other = lesson
             .iter()
             .next()
-            .map(|lesson| Rc::new(lesson.run(&crate::link::Link::parse(other))));
+            .map(|lesson| Rc::new(lesson.run(&lesson::link::Link::parse(other))));
         for cursor in effort::sample(effort::by_level(6, 12, 12), 0..=trace.last()) {
             let skewed = Cut::at(trace, cursor).with(NodeId(0), trace.last() - cursor);
             for (axis, from, to, lane_height) in [
@@ -144,7 +144,7 @@ fn a_ghost_shows_only_the_differences() {
     let (link, first) = &runs[0];
     let lessons = crate::patterns::catalog();
     let lesson = lessons.iter().next().expect("a pattern");
-    let run = |link: &str| Rc::new(lesson.run(&crate::link::Link::parse(link)));
+    let run = |link: &str| Rc::new(lesson.run(&lesson::link::Link::parse(link)));
     let ghost_of = |trace: Rc<Trace>, axis| {
         let ghost = Some(Ghost { trace, from: 0 });
         let options = SpacetimeOptions { axis, ghost, ..SpacetimeOptions::default() };
@@ -179,7 +179,7 @@ fn a_dragged_message_is_shown_where_it_would_arrive() {
         let id = (0..).zip(&trace.letters);
         let mut arrived = id.filter(|(_, message)| matches!(message.ending, Ending::Arrived(_)));
         let Some((id, message)) = arrived.next() else { continue };
-        let time = message.sent.after(crate::sim::time::Span::ms(3));
+        let time = message.sent.after(sim::time::Span::ms(3));
         let dragged = Some((id, time));
         let options = SpacetimeOptions { dragged, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, trace.last(), &options);
@@ -292,7 +292,7 @@ fn one_way_cuts_are_marked() {
 #[test]
 fn concurrent_versions_fork_the_lane() {
     let catalog = crate::patterns::catalog();
-    let link = crate::link::Link::parse("version-vector?skip=8");
+    let link = lesson::link::Link::parse("version-vector?skip=8");
     let trace = catalog.get(&link.pattern).expect("a pattern of the catalog").run(&link);
     let fork = trace.bars.iter().find(|bar| bar.what.strands.len() == 2).expect("a fork");
     assert_eq!(fork.what.strands[0], "130 by Warehouse A: A.2 [2, 0, 0]");

@@ -41,7 +41,7 @@ fn the_selection_panel_covers_no_node() {
             assert_eq!(boxes.len(), trace.cast.len(), "{link}");
             let covers = boxes.iter().any(|card| card.overlaps(&panel));
             assert!(!covers, "{link} at {width} × {height}: {side:?}");
-            for node in (0..trace.cast.len() as u16).map(crate::sim::NodeId) {
+            for node in (0..trace.cast.len() as u16).map(sim::NodeId) {
                 let at = beside(&trace, &options, node, PANEL);
                 let middle = Point::new(at.x + PANEL.0 / 2.0, at.y + PANEL.1 / 2.0);
                 let panel = BoundingBox::around(middle, PANEL.0, PANEL.1);
@@ -86,7 +86,7 @@ fn strand_labels_are_not_covered() {
     let catalog = crate::patterns::catalog();
     let mut checked = 0;
     for query in ["version-vector", "version-vector?skip=8", "version-vector?warehouses=4&skip=8"] {
-        let link = crate::link::Link::parse(query);
+        let link = lesson::link::Link::parse(query);
         let trace = catalog.get(&link.pattern).expect("a pattern").run(&link);
         for lane_height in [60.0, 64.0, 70.0, 76.0, 84.0] {
             let options = SpacetimeOptions { lane_height, width: 1_100.0, ..Default::default() };

@@ -3,9 +3,9 @@
 
 use super::invariants::{check, class_of, groups};
 use crate::diagram::{Axis, ELEMENTS_MAX, SpacetimeOptions, scale_of, spacetime};
-use crate::link::Link;
-use crate::run::Trace;
 use crate::shapes::{Point, Scene, Shape};
+use lesson::link::Link;
+use lesson::run::Trace;
 
 fn run(query: &str) -> Trace {
     let catalog = crate::patterns::catalog();
@@ -185,7 +185,7 @@ fn a_lease_is_drawn_until_its_node_expects_it_to_end() {
     assert_eq!(bar.end(&trace).map(|end| end.0), Some(3_300_000));
     assert_eq!(trace.record(bar.to.expect("it wakes")).time.0, 8_000_000);
     // While A holds the lease, both A and the node that granted it show when they expect it to end.
-    let holds = trace.event_at(crate::sim::time::Time(40_000));
+    let holds = trace.event_at(sim::time::Time(40_000));
     let scene = spacetime(&trace, holds, &wide());
     let ends: Vec<f64> = groups(&scene.shapes)
         .iter()

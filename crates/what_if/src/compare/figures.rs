@@ -1,9 +1,9 @@
 //! Completes two outcomes of one row that differ only in a figure. A pattern sees one run at a
 //! time, so only this comparison may call a result late.
 
-use crate::lesson::telling::{Holdup, Outcome, Row};
-use crate::live::duration;
-use crate::sim::Span;
+use lesson::live::duration;
+use lesson::telling::{Holdup, Outcome, Row};
+use sim::Span;
 
 /// Ranks the outcomes by their figures, shows a wait in both cells, and names its cause.
 pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {

@@ -1,11 +1,11 @@
 //! Tells that a run was cut off at a limit, and which faults of the reader it never reached.
 
 use crate::edits::Edits;
-use crate::kit::words::listed;
-use crate::live::duration;
-use crate::run::Trace;
-use crate::sim::simulation::End;
-use crate::sim::time::Span;
+use lesson::kit::words::listed;
+use lesson::live::duration;
+use lesson::run::Trace;
+use sim::simulation::End;
+use sim::time::Span;
 
 /// Returns the notice, unless the run is complete.
 pub fn notice(trace: &Trace, edits: &Edits) -> Option<String> {

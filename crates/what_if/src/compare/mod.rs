@@ -5,9 +5,9 @@ mod figures;
 pub(crate) mod limit;
 mod run_end;
 
-use crate::lesson::telling::{AnyStory, Harm, Outcome, Row};
-use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, Verdict};
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::telling::{AnyStory, Harm, Outcome, Row};
 use run_end::{end_of_requests, is_open, postpone_final_state};
 
 pub struct Comparison {

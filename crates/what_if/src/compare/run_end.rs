@@ -2,9 +2,9 @@
 //! may be told, and which outcomes a run that was cut off leaves open.
 
 use super::is_lasting;
-use crate::lesson::telling::Outcome;
-use crate::run::Trace;
-use crate::run::trace::{Ending, RecordKind};
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, RecordKind};
+use lesson::telling::Outcome;
 
 /// Whether `outcome` depends on an end that `trace` has not reached.
 pub(super) fn is_open(trace: &Trace, outcome: &Outcome) -> bool {

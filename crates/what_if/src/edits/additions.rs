@@ -1,11 +1,11 @@
 //! A fault, a repair or a request that the reader has added to a chapter, and its place in the run.
 
-use crate::link::intervention::{Act, Target};
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{Ending, Message, PlannedIntervention, Source, Stretch, StretchKind};
-use crate::sim::fault::MessageFault;
-use crate::sim::time::{NodeId, TRUE_RATE_PPM};
+use lesson::link::intervention::{Act, Target};
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{Ending, Message, PlannedIntervention, Source, Stretch, StretchKind};
+use sim::fault::MessageFault;
+use sim::time::{NodeId, TRUE_RATE_PPM};
 
 pub struct Addition {
     /// The index in the link's interventions.

@@ -1,9 +1,9 @@
 //! Memoizes the runs that a changed chapter is compared with. A session shares them with the
 //! sessions that follow it, because a further fault, a repair or an undo keeps the baseline.
 
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::run::Trace;
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -9,13 +9,13 @@
 
 use super::baselines::Baselines;
 use super::scripts::{Place, script_in};
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::split_time;
-use crate::run::Trace;
-use crate::run::trace::Source;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{Span, Time, parse_us};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::link::intervention::split_time;
+use lesson::run::Trace;
+use lesson::run::trace::Source;
+use sim::sorted::sort_by_key;
+use sim::time::{Span, Time, parse_us};
 
 /// The time from a fault to a request that was already overdue when that fault stalled it.
 const OVERDUE_WAIT: Span = Span(1_000);

@@ -7,19 +7,19 @@ pub(crate) mod kept_requests;
 pub mod scripts;
 
 use crate::compare::{Comparison, first_difference, outcome_in};
-use crate::lesson::AnyLesson;
-use crate::lesson::algorithm::Rule;
-use crate::lesson::telling::AnyStory;
-use crate::link::Link;
-use crate::link::intervention::{Act, split_time};
-use crate::run::Trace;
-use crate::run::trace::Source;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::Time;
 use additions::Addition;
 use baselines::Baselines;
 use kept_requests::{Kept, Requests};
+use lesson::AnyLesson;
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::link::intervention::{Act, split_time};
+use lesson::run::Trace;
+use lesson::run::trace::Source;
+use lesson::telling::AnyStory;
 use scripts::{Place, script_in, scripted, with_settings_of};
+use sim::sorted::sort_by_key;
+use sim::time::Time;
 use std::cell::OnceCell;
 use std::rc::Rc;
 

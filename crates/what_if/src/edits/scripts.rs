@@ -1,8 +1,8 @@
 //! The scripts that count as a chapter's own under some settings. Whatever else a link has is the
 //! reader's.
 
-use crate::lesson::{AnyLesson, Values, setting_change};
-use crate::link::Link;
+use lesson::link::Link;
+use lesson::{AnyLesson, Values, setting_change};
 
 /// The index of a chapter, and that of a part if its further run is meant.
 pub type Place = (usize, Option<usize>);

@@ -1,7 +1,7 @@
 //! Words the offset and the speed of a clock that the reader has set.
 
-use crate::live::duration;
-use crate::sim::time::{Percent, Span, TRUE_RATE_PPM};
+use lesson::live::duration;
+use sim::time::{Percent, Span, TRUE_RATE_PPM};
 
 /// Completes "The clock of Node A …".
 pub(super) fn change(offset_us: i64, rate_ppm: u32) -> String {

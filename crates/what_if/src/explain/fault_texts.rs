@@ -4,16 +4,16 @@
 use super::clock_texts;
 use super::impact::keeps_state;
 use crate::edits::additions::Addition;
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::{AnyStory, Disturbance};
-use crate::link::intervention::Act;
-use crate::link::intervention::Target::{self, Node};
-use crate::live::duration;
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, PlannedIntervention};
-use crate::sim::fault::MessageFault;
-use crate::sim::simulation::Loss;
-use crate::sim::time::NodeId;
+use lesson::kit::words::{capitalize, listed};
+use lesson::link::intervention::Act;
+use lesson::link::intervention::Target::{self, Node};
+use lesson::live::duration;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, PlannedIntervention};
+use lesson::telling::{AnyStory, Disturbance};
+use sim::fault::MessageFault;
+use sim::simulation::Loss;
+use sim::time::NodeId;
 
 /// Maximum number of nodes that a text lists.
 pub(crate) const NAMED_MAX: usize = 3;

@@ -2,13 +2,13 @@
 //! or holds up.
 
 use crate::edits::additions::Addition;
-use crate::link::intervention::Act;
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, PlannedIntervention, RecordKind, Stretch, StretchKind};
-use crate::sim::fault::MessageFault;
-use crate::sim::simulation::Loss;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{NodeId, Time};
+use lesson::link::intervention::Act;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, PlannedIntervention, RecordKind, Stretch, StretchKind};
+use sim::fault::MessageFault;
+use sim::simulation::Loss;
+use sim::sorted::sort_by_key;
+use sim::time::{NodeId, Time};
 
 #[derive(Copy, Clone)]
 pub(crate) enum Hit<'t> {

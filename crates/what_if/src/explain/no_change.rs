@@ -7,13 +7,13 @@ use super::substitutes::substitute;
 use crate::compare::{Comparison, is_lasting};
 use crate::edits::Edits;
 use crate::edits::additions::Addition;
-use crate::kit::words::{capitalize, counted};
-use crate::link::intervention::Act;
-use crate::live::duration;
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, RecordKind, Stretch, StretchKind};
-use crate::sim::fault::MessageFault;
-use crate::sim::time::{NodeId, Span};
+use lesson::kit::words::{capitalize, counted};
+use lesson::link::intervention::Act;
+use lesson::live::duration;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, RecordKind, Stretch, StretchKind};
+use sim::fault::MessageFault;
+use sim::time::{NodeId, Span};
 
 /// Any fault shifts the random delays of later messages, by about this much.
 const SHORTEST_TOLD_WAIT: Span = Span::ms(1);

@@ -5,11 +5,11 @@ use super::fault_texts::FaultTexts;
 use super::impact::usual_act;
 use crate::edits::Edits;
 use crate::edits::additions::Addition;
-use crate::live::duration;
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{PlannedIntervention, Stretch, StretchKind};
-use crate::sim::time::{NodeId, Span};
+use lesson::live::duration;
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{PlannedIntervention, Stretch, StretchKind};
+use sim::time::{NodeId, Span};
 use std::mem::discriminant;
 
 pub struct Clash {

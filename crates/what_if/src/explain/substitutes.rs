@@ -2,11 +2,11 @@
 
 use super::fault_texts::{FaultTexts, NAMED_MAX};
 use super::impact::{arrival, keeps_state};
-use crate::kit::words::{listed, spelled};
-use crate::live::duration;
-use crate::run::Trace;
-use crate::run::trace::{Message, Record, RecordKind};
-use crate::sim::time::NodeId;
+use lesson::kit::words::{listed, spelled};
+use lesson::live::duration;
+use lesson::run::Trace;
+use lesson::run::trace::{Message, Record, RecordKind};
+use sim::time::NodeId;
 
 /// Returns a clause about the substitute of `missed`, if it has one.
 pub(super) fn substitute(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {

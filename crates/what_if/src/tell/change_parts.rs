@@ -7,9 +7,9 @@ use super::{Teller, first_use, numbered};
 use crate::compare::{first_difference, limit};
 use crate::edits::additions::Addition;
 use crate::explain::fault_texts::FaultTexts;
-use crate::lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
 
 // These ids begin with `ADDED_FAULTS`, so their parts may follow a question.
 const VOID: &str = "fault-added-void";

@@ -1,6 +1,6 @@
 //! Keeps the added parts short enough for the story's column.
 
-use crate::lesson::telling::ToldPart;
+use lesson::telling::ToldPart;
 
 /// Maximum number of words in a part's text.
 const WORDS_MAX: usize = 55;

@@ -12,10 +12,10 @@ mod script_parts;
 
 use crate::edits::Edits;
 use crate::edits::scripts::Place;
-use crate::lesson::algorithm::Rule;
-use crate::lesson::storyboard::{Chapter, Part};
-use crate::lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
-use crate::run::Trace;
+use lesson::algorithm::Rule;
+use lesson::run::Trace;
+use lesson::storyboard::{Chapter, Part};
+use lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
 
 pub use outcome_parts::is_result;
 

@@ -5,8 +5,8 @@
 use super::length::shorten;
 use super::{Teller, numbered};
 use crate::compare::{Comparison, is_lasting, newly_broken};
-use crate::lesson::telling::{ADDED_FAULTS, Outcome, Row, Telling, ToldPart, label};
-use crate::sim::sorted::sort_by_key;
+use lesson::telling::{ADDED_FAULTS, Outcome, Row, Telling, ToldPart, label};
+use sim::sorted::sort_by_key;
 
 pub(super) const OUTCOME: &str = "other-course";
 /// The id in a chapter that has all its parts, and differs only in settings.

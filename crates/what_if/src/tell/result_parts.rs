@@ -4,8 +4,8 @@
 use super::outcome_parts::OUTCOME;
 use super::{Teller, numbered};
 use crate::compare::is_lasting;
-use crate::lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
-use crate::sim::sorted::sort_by_key;
+use lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
+use sim::sorted::sort_by_key;
 
 fn is_about_fault(part: &ToldPart) -> bool {
     part.id.starts_with(ADDED_FAULTS)

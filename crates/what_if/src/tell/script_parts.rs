@@ -4,9 +4,9 @@ use super::length::shorten;
 use super::{Teller, numbered};
 use crate::edits::additions::Addition;
 use crate::explain::fault_texts::FaultTexts;
-use crate::lesson::telling::{Telling, ToldPart, label};
-use crate::link::intervention::{Act, Target};
-use crate::run::trace::{Stretch, StretchKind};
+use lesson::link::intervention::{Act, Target};
+use lesson::run::trace::{Stretch, StretchKind};
+use lesson::telling::{Telling, ToldPart, label};
 
 const SCRIPTED_FAULT: &str = "other-fault";
 

@@ -1,9 +1,9 @@
 //! What the number of screens buys and costs.
 
-use crate::kit::trade_offs::{
+use lesson::Values;
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs,
 };
-use crate::lesson::Values;
 
 pub const TRADE_OFFS: TradeOffs =
     TradeOffs { settings: &[Setting::new("screens", effects, picture)], happenings: &[] };

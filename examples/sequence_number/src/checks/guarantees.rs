@@ -1,9 +1,9 @@
 //! The guarantee, with its wording and its check.
 
 use crate::SequenceNumber;
-use crate::kit::guarantees::guarantee;
-use crate::sim::{When, World};
+use lesson::kit::guarantees::guarantee;
 use pieces::{Guarantee, Guarantees};
+use sim::{When, World};
 
 pub const FORWARD: &str = "forward";
 

@@ -2,7 +2,7 @@
 
 use crate::SequenceNumber;
 use crate::engine::protocol::SERVER;
-use crate::lesson::{Metric, Run};
+use lesson::{Metric, Run};
 
 pub fn metrics(run: &Run<'_, SequenceNumber>) -> Vec<Metric> {
     let behind = run.world.nodes().filter(|(_, it)| it.number < run.world.node(SERVER).number);

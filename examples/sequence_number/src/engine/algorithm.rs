@@ -1,7 +1,7 @@
 //! The ids of the pseudocode's lines, and the rule that the learner can switch off.
 
 use crate::checks::guarantees::FORWARD;
-use crate::lesson::{Rule, lines};
+use lesson::{Rule, lines};
 use pieces::rule;
 
 lines! {

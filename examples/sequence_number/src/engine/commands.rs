@@ -1,6 +1,6 @@
 //! The command that the server accepts.
 
-use crate::lesson::CommandSpec;
+use lesson::CommandSpec;
 
 pub const PUBLISH: &str = "publish";
 

@@ -1,6 +1,6 @@
 //! The message and the note, each with its wording.
 
-use crate::lesson::Tone;
+use lesson::Tone;
 use pieces::{MessageKind, NoteKind, describe, fact, request};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

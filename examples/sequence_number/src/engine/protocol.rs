@@ -4,8 +4,8 @@ use super::algorithm::Line;
 use super::message::{Ignores, Update};
 use crate::SequenceNumber;
 use crate::checks::guarantees::GUARANTEES;
-use crate::kit::names::letter;
-use crate::sim::{Context, Input, Lines, NodeId, Protocol, Role};
+use lesson::kit::names::letter;
+use sim::{Context, Input, Lines, NodeId, Protocol, Role};
 
 pub const SERVER: NodeId = NodeId(0);
 

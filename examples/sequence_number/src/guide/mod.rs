@@ -1,6 +1,6 @@
 //! The pattern's entry in the catalog.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::SequenceNumber);
 

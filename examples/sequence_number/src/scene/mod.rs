@@ -1,11 +1,11 @@
 //! The picture of one moment, and the poster.
 
 use crate::SequenceNumber;
-use crate::draw::{Color, Item, POSTER, Point, Rect, Room, Scene, things};
 use crate::engine::protocol::SERVER;
-use crate::lesson::Shot;
-use crate::sim::NodeId;
+use lesson::Shot;
+use lesson::draw::{Color, Item, POSTER, Point, Rect, Room, Scene, things};
 use pieces::scene::Connection;
+use sim::NodeId;
 
 pub fn draw(pattern: &SequenceNumber, shot: &Shot<'_, SequenceNumber>, room: Room) -> Scene {
     let (area, mut scene) = (room.area(), Scene::new(room));

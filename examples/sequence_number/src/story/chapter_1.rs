@@ -2,8 +2,8 @@
 
 use crate::SequenceNumber;
 use crate::engine::message::Update;
-use crate::lesson::telling::{Plot, Run, Telling};
-use crate::sim::NodeId;
+use lesson::telling::{Plot, Run, Telling};
+use sim::NodeId;
 
 const SCREEN_A: NodeId = NodeId(1);
 

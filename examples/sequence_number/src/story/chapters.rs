@@ -3,7 +3,7 @@
 use super::chapter_1::LATE_UPDATE;
 use super::outcomes::outcomes;
 use crate::SequenceNumber;
-use crate::lesson::telling::Story;
+use lesson::telling::Story;
 
 pub static STORY: Story<SequenceNumber> =
     Story::new(&[LATE_UPDATE], outcomes).settings(&[("screens", "Screens")]);

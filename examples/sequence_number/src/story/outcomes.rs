@@ -1,8 +1,8 @@
 //! The update that each screen shows at the end of any run.
 
 use crate::SequenceNumber;
-use crate::lesson::telling::{Outcome, Run};
-use crate::sim::{NodeId, Status};
+use lesson::telling::{Outcome, Run};
+use sim::{NodeId, Status};
 
 pub fn outcomes(run: &Run<'_, SequenceNumber>) -> Vec<Outcome> {
     (1..=run.settings.screens).map(|id| outcome(run, NodeId(id))).collect()

@@ -3,8 +3,8 @@
 use crate::SequenceNumber;
 use crate::engine::commands::PUBLISH;
 use crate::engine::protocol::SERVER;
-use crate::lesson::Cue;
-use crate::sim::{Intervention, MessageFault, Span, Time};
+use lesson::Cue;
+use sim::{Intervention, MessageFault, Span, Time};
 
 pub fn script() -> Vec<Cue<SequenceNumber>> {
     let publish = |us| Cue::at(Time(us), Intervention::Command(SERVER, PUBLISH));

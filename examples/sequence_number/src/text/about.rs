@@ -1,7 +1,7 @@
 //! The pattern's title and the text of **About**.
 
 use crate::guide::PROFILE;
-use crate::lesson::About;
+use lesson::About;
 
 pub const ABOUT: About = About {
     name: PROFILE.name,

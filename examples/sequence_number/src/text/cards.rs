@@ -1,8 +1,8 @@
 //! Each node's state as text, for the inspector and the diagram.
 
 use crate::SequenceNumber;
-use crate::lesson::{Card, Row, Tone};
-use crate::sim::{NodeId, World};
+use lesson::{Card, Row, Tone};
+use sim::{NodeId, World};
 
 pub fn card(world: &World<SequenceNumber>, node: NodeId) -> Card {
     Card { rows: vec![Row::durable("number", world.node(node).number)], ..Card::default() }

@@ -2,9 +2,9 @@
 
 use crate::SequenceNumber;
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
-use crate::sim::Lines;
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 const LISTING: &str = "
 ## Server

@@ -3,8 +3,8 @@
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
 use super::drafts::Form;
-use patternscope::session::Session;
-use patternscope::session::draft::{BudgetRow, budget_verbs};
+use session::Session;
+use session::draft::{BudgetRow, budget_verbs};
 use yew::prelude::*;
 
 const ADD: &str = "[data-test=add-budget]";

@@ -4,10 +4,10 @@
 
 use crate::exercise::solution_search::Solver;
 use crate::widgets::icon::icon;
-use patternscope::lesson::text::pluralize;
-use patternscope::link::Link;
-use patternscope::session::draft::Solvability;
-use patternscope::session::jobs::SolveResult;
+use lesson::link::Link;
+use lesson::text::pluralize;
+use session::draft::Solvability;
+use session::jobs::SolveResult;
 use yew::prelude::*;
 
 const ALREADY: &str = "The goal is met before a student does anything. Choose another goal, or \

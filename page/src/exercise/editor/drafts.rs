@@ -4,9 +4,9 @@
 use super::is_custom_exercise;
 use crate::browser::window;
 use crate::panel::Panel;
-use patternscope::lesson::SortedMap;
-use patternscope::session::draft::{Draft, Drafts, Runs};
-use patternscope::session::{Action, Session};
+use lesson::SortedMap;
+use session::draft::{Draft, Drafts, Runs};
+use session::{Action, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Storage;

@@ -4,9 +4,9 @@
 use super::controls::{Select, problem, remove_button, suggestion, value};
 use super::drafts::Form;
 use crate::text::prose;
-use patternscope::exercise::describe_goals;
-use patternscope::session::Session;
-use patternscope::session::draft::{GoalKind, GoalRow};
+use course::exercise::describe_goals;
+use session::Session;
+use session::draft::{GoalKind, GoalRow};
 use yew::prelude::*;
 
 const ADD: &str = "[data-test=add-goal]";

@@ -8,9 +8,9 @@
 use super::controls::remove_button;
 use super::drafts::Form;
 use crate::text::{capitalize, time};
-use patternscope::run::trace::{PlannedIntervention, Source};
-use patternscope::session::Action;
-use patternscope::session::draft::Role;
+use lesson::run::trace::{PlannedIntervention, Source};
+use session::Action;
+use session::draft::Role;
 use yew::prelude::*;
 
 const ROLES: [(Role, &str, &str); 2] =

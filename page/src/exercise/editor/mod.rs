@@ -21,10 +21,10 @@ use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use controls::{checked, value};
 use drafts::{Form, Store, use_drafts};
-use patternscope::link::Link;
+use lesson::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::session::Session;
-use patternscope::session::draft::{Drafts, Review, Runs};
+use session::Session;
+use session::draft::{Drafts, Review, Runs};
 use std::rc::Rc;
 use yew::prelude::*;
 

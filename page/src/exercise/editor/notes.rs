@@ -7,9 +7,9 @@ use super::drafts::Form;
 use crate::browser::focus;
 use crate::text::time;
 use crate::widgets::icon::icon;
-use patternscope::session::Action;
-use patternscope::session::draft::DraftNote;
-use patternscope::session::notes::NOTES_MAX;
+use session::Action;
+use session::draft::DraftNote;
+use session::notes::NOTES_MAX;
 use yew::prelude::*;
 
 const NEW_NOTE: &str = "#make-note";

@@ -3,7 +3,7 @@
 
 use super::controls::{problem, value};
 use super::drafts::Form;
-use patternscope::lesson::Param;
+use lesson::Param;
 use yew::prelude::*;
 
 pub(super) fn settings(form: &Form) -> Html {

@@ -4,9 +4,9 @@
 use crate::browser::{focus, href, window};
 use crate::clipboard::copy;
 use crate::worksheet::add_to_draft;
-use patternscope::lesson::text::pluralize;
-use patternscope::link::Link;
-use patternscope::session::draft::{Review, Solvability};
+use lesson::link::Link;
+use lesson::text::pluralize;
+use session::draft::{Review, Solvability};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

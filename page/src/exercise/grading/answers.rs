@@ -2,9 +2,9 @@
 //! the students' written answers. The fields for points and comments are in `fields.rs`.
 
 use super::Grading;
-use patternscope::exercise::gradebook::marking::Marked;
-use patternscope::exercise::gradebook::{Grade, Status};
-use patternscope::worksheet::{Item, Kind};
+use course::exercise::gradebook::marking::Marked;
+use course::exercise::gradebook::{Grade, Status};
+use course::worksheet::{Item, Kind};
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@ use super::files::Place;
 use super::{Export, Grading, Msg};
 use crate::code;
 use crate::widgets::icon::icon;
-use patternscope::exercise::gradebook::marking::{Marked, Pair};
-use patternscope::exercise::gradebook::{Grade, Grader, Status, points_text};
-use patternscope::link::Link;
-use patternscope::worksheet::{Item, Kind};
+use course::exercise::gradebook::marking::{Marked, Pair};
+use course::exercise::gradebook::{Grade, Grader, Status, points_text};
+use course::worksheet::{Item, Kind};
+use lesson::link::Link;
 use yew::html::Scope;
 use yew::prelude::*;
 

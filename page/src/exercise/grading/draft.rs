@@ -3,7 +3,7 @@
 
 use super::{Grading, Msg, Question};
 use crate::owner::tab;
-use patternscope::worksheet::Worksheet;
+use course::worksheet::Worksheet;
 use yew::html::Scope;
 use yew::prelude::*;
 

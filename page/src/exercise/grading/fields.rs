@@ -2,8 +2,8 @@
 //! written answer or override the grader.
 
 use super::{Edit, Grading, Msg};
-use patternscope::exercise::gradebook::marking::{COMMENT_MAX, Marked, parse_points};
-use patternscope::exercise::gradebook::{Status, points_text};
+use course::exercise::gradebook::marking::{COMMENT_MAX, Marked, parse_points};
+use course::exercise::gradebook::{Status, points_text};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;

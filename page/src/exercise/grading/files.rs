@@ -9,9 +9,9 @@ use crate::browser::window;
 use crate::clipboard::copy;
 use crate::save::save_text;
 use crate::text::capitalize;
-use patternscope::exercise::gradebook::marking::{Attachment, Marked, Marking, Marks};
-use patternscope::exercise::gradebook::{BYTES_MAX, Grader};
-use patternscope::worksheet::Worksheet;
+use course::exercise::gradebook::marking::{Attachment, Marked, Marking, Marks};
+use course::exercise::gradebook::{BYTES_MAX, Grader};
+use course::worksheet::Worksheet;
 use yew::prelude::*;
 
 /// Something that can be saved or copied. A number is the index of a student.

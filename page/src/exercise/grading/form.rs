@@ -7,7 +7,7 @@ use super::uploads::chosen;
 use super::{Grading, Msg, State};
 use crate::widgets::icon::icon;
 use crate::widgets::progress_bar::ProgressBar;
-use patternscope::exercise::gradebook::marking::Attachment;
+use course::exercise::gradebook::marking::Attachment;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;

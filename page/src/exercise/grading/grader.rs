@@ -7,13 +7,13 @@ use super::storage::Browser;
 use super::{Grading, Msg, State};
 use crate::chunks::{self, LoadState, Wait};
 use crate::{breakdown, code};
+use course::exercise::gradebook::marking::Attachment;
+use course::exercise::gradebook::{Grader, Plan, Upload};
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
-use patternscope::exercise::gradebook::marking::Attachment;
-use patternscope::exercise::gradebook::{Grader, Plan, Upload};
-use patternscope::link::Link;
-use patternscope::live::opening_link;
-use patternscope::session::code_grading::Tested;
+use lesson::link::Link;
+use lesson::live::opening_link;
+use session::code_grading::Tested;
 use yew::prelude::*;
 
 /// Main-thread time slice, in ms.

@@ -3,8 +3,8 @@
 
 use super::files::{Place, feedback};
 use super::{Export, Grading, Msg};
-use patternscope::exercise::gradebook::marking::Marked;
-use patternscope::exercise::gradebook::{Grader, Targets};
+use course::exercise::gradebook::marking::Marked;
+use course::exercise::gradebook::{Grader, Targets};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -5,11 +5,11 @@
 use super::files::Place;
 use super::{Export, Grading, Msg};
 use crate::widgets::icon::icon;
-use patternscope::exercise::gradebook::marking::Marked;
-use patternscope::exercise::gradebook::{
+use course::exercise::gradebook::marking::Marked;
+use course::exercise::gradebook::{
     Grade, Gradebook, Grader, Ids, Repeats, Status, Student, points_text,
 };
-use patternscope::worksheet::{Item, Kind};
+use course::worksheet::{Item, Kind};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;

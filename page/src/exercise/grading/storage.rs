@@ -8,7 +8,7 @@ use super::form::{Choice, file_button};
 use super::{Export, Grading, Msg, Question};
 use crate::browser::window;
 use crate::storage_warning::STORAGE_WARNING;
-use patternscope::exercise::gradebook::marking::{Desk, Kept, Store};
+use course::exercise::gradebook::marking::{Desk, Kept, Store};
 use std::cell::RefCell;
 use web_sys::Storage;
 use yew::html::Scope;

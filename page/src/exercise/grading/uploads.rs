@@ -1,9 +1,9 @@
 //! Reads the files and folders that the lecturer chooses or drops, with their relative paths.
 
+use course::exercise::gradebook::marking::{Attachment, Marking};
+use course::exercise::gradebook::{BYTES_MAX, Upload};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use patternscope::encoding::text_of;
-use patternscope::exercise::gradebook::marking::{Attachment, Marking};
-use patternscope::exercise::gradebook::{BYTES_MAX, Upload};
+use lesson::encoding::text_of;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File, FileList};

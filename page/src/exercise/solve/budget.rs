@@ -5,10 +5,10 @@
 use crate::panel::Panel;
 use crate::widgets::field::field;
 use crate::widgets::stop_slider::duration_slider;
-use patternscope::exercise::{Allowed, Attempt, Exercise, noun, plural_noun};
-use patternscope::lesson::{Param, Value};
-use patternscope::session::Action;
-use patternscope::session::controls::slider_stops;
+use course::exercise::{Allowed, Attempt, Exercise, noun, plural_noun};
+use lesson::{Param, Value};
+use session::Action;
+use session::controls::slider_stops;
 use yew::prelude::*;
 
 /// The allowed interventions and the remaining budget.

@@ -7,11 +7,11 @@ use crate::exercise::copy_links::{Assign, HandIn};
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::worksheet::next_button;
-use patternscope::exercise::Exercise;
-use patternscope::exercise::assignment::{base_name, student_of};
+use course::exercise::Exercise;
+use course::exercise::assignment::{base_name, student_of};
+use lesson::link::Link;
 use patternscope::guide::{Page, offered_links};
-use patternscope::link::Link;
-use patternscope::session::Action;
+use session::Action;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

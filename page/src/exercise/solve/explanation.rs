@@ -9,11 +9,10 @@ use crate::exercise::minimality::MinimalityCheck;
 use crate::owner::tab;
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
-use patternscope::exercise;
-use patternscope::exercise::assignment::base_name;
-use patternscope::exercise::{Exercise, Par};
-use patternscope::link::Link;
-use patternscope::session::Action;
+use course::exercise::assignment::base_name;
+use course::exercise::{self, Exercise, Par};
+use lesson::link::Link;
+use session::Action;
 use yew::prelude::*;
 
 /// Explains why the solution works, and offers another variant. `used` is the solution's number of
@@ -60,7 +59,7 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
 /// For each guarantee that the goals ask to break, shows why it broke and a button that goes to
 /// that event.
 fn violations(panel: &Panel) -> Html {
-    use patternscope::run::trace::PropertyStatus;
+    use lesson::run::trace::PropertyStatus;
     let goals = panel.session.exercise.iter().flat_map(|it| &it.goals);
     let names = goals.filter_map(|goal| match goal {
         exercise::Goal::Break(name) => Some(name.as_str()),

@@ -3,7 +3,7 @@
 
 use super::interventions;
 use crate::exercise::another_variant;
-use patternscope::exercise::{Exercise, Par};
+use course::exercise::{Exercise, Par};
 use yew::prelude::*;
 
 /// Returns the par, which is the fewest interventions known to solve the exercise. It is declared

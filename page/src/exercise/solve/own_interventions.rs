@@ -5,8 +5,8 @@
 use crate::panel::Panel;
 use crate::text::{capitalize, time};
 use crate::widgets::icon::icon;
-use patternscope::run::trace::{PlannedIntervention, Source};
-use patternscope::session::Action;
+use lesson::run::trace::{PlannedIntervention, Source};
+use session::Action;
 use yew::prelude::*;
 
 /// Returns `planned` with its index in the link if the learner added it, or `None` if it comes from

@@ -8,8 +8,8 @@ use super::interventions;
 use super::own_interventions::own_intervention;
 use crate::panel::Panel;
 use crate::text::{capitalize, prose};
-use patternscope::exercise::Attempt;
-use patternscope::session::{Action, Session};
+use course::exercise::Attempt;
+use session::{Action, Session};
 use yew::prelude::*;
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.

@@ -1,8 +1,8 @@
 //! The buttons of an exercise's action bar: one for each kind of intervention that it allows.
 
-use patternscope::live::{Button, Style};
-use patternscope::session::Session;
-use patternscope::session::controls::{self, Control, Filter, Pick};
+use lesson::live::{Button, Style};
+use session::Session;
+use session::controls::{self, Control, Filter, Pick};
 
 /// A button of the bar.
 pub struct Offer {

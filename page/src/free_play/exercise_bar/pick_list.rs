@@ -4,9 +4,9 @@
 use super::{ChooserProps, choose};
 use crate::panel::Highlight;
 use crate::text::time;
-use patternscope::run::Trace;
-use patternscope::session::controls::{Filter, MESSAGES_MAX, Pick, WAITS_MS, picks};
-use patternscope::session::{NodeId, Span, Time};
+use lesson::run::Trace;
+use session::controls::{Filter, MESSAGES_MAX, Pick, WAITS_MS, picks};
+use sim::{NodeId, Span, Time};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@ use super::{ChooserProps, choose};
 use crate::panel::{Highlight, Panel};
 use crate::text::time;
 use crate::widgets::node_picker::nodes;
-use patternscope::live::Act;
-use patternscope::session::NodeId;
-use patternscope::session::controls::{Filter, cut, picks, split};
-use patternscope::view::Target;
+use lesson::live::Act;
+use session::controls::{Filter, cut, picks, split};
+use sim::NodeId;
+use view::Target;
 use yew::prelude::*;
 
 type Chosen = UseStateHandle<Vec<NodeId>>;

@@ -4,7 +4,7 @@
 
 use super::Pane;
 use crate::logs::msg::Msg;
-use patternscope::logs::Note;
+use logs::Note;
 use yew::prelude::*;
 
 /// Number of contradictions that are always visible. Further ones are in a collapsed section. Notes

@@ -3,9 +3,9 @@
 
 use super::Pane;
 use crate::logs::msg::Msg;
-use patternscope::logs::CLOCKS_MAX;
-use patternscope::logs::timestamps::{lamport_timestamp, vector_clock};
-use patternscope::run::Trace;
+use lesson::run::Trace;
+use logs::CLOCKS_MAX;
+use logs::timestamps::{lamport_timestamp, vector_clock};
 use yew::prelude::*;
 
 /// Maximum number of hosts for which a vector clock also lists the entries that are 0.

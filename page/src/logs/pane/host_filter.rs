@@ -3,7 +3,7 @@
 
 use super::Pane;
 use crate::logs::msg::Msg;
-use patternscope::session::NodeId;
+use sim::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

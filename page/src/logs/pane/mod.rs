@@ -18,11 +18,12 @@ use crate::lazy::{Lazy, LazyView};
 use crate::stage::{Props, TEXT_PX};
 use crate::widgets::player::Player;
 use host_filter::BUTTONS_MAX;
-use patternscope::lesson::pluralize;
-use patternscope::logs::Execution;
-use patternscope::session::{Action, NodeId, Session};
-use patternscope::view::Target;
+use lesson::pluralize;
+use logs::Execution;
+use session::{Action, Session};
+use sim::NodeId;
 use std::rc::Rc;
+use view::Target;
 use yew::prelude::*;
 
 const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only on its own host. \

@@ -5,7 +5,7 @@
 use super::Pane;
 use crate::logs::msg::{Direction, Msg};
 use crate::widgets::icon::icon;
-use patternscope::logs::search::{matching_events, next};
+use logs::search::{matching_events, next};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

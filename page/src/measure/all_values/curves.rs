@@ -5,8 +5,8 @@ use super::axes::{Area, Point, label_area, positions, text_width, ticks};
 use super::figures::{Figures, Shared, on_keys};
 use crate::browser::focus;
 use crate::widgets::size::use_size;
-use patternscope::session::trade_offs::Unit;
-use patternscope::view::number;
+use session::trade_offs::Unit;
+use view::number;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@
 use super::measurements::with_results;
 use crate::browser::focus;
 use crate::widgets::icon::icon;
-use patternscope::session::Action;
-use patternscope::session::showing::{Showing, Subject};
-use patternscope::session::trade_offs::{Reading, Sheet};
+use session::Action;
+use session::showing::{Showing, Subject};
+use session::trade_offs::{Reading, Sheet};
 use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;

@@ -6,7 +6,7 @@
 
 use super::figures::{Figures, Shared, bar, on_keys};
 use crate::widgets::size::use_size;
-use patternscope::session::trade_offs::{Reading, Statistic, Unit};
+use session::trade_offs::{Reading, Statistic, Unit};
 use yew::prelude::*;
 
 /// Below this width in CSS pixels, the first column has only numbers.

@@ -3,8 +3,8 @@
 
 use crate::workers::{self, Job, Screen};
 use gloo_timers::callback::Timeout;
-use patternscope::session::jobs::Report;
-use patternscope::session::trade_offs::{Measurements, Probe};
+use session::jobs::Report;
+use session::trade_offs::{Measurements, Probe};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;

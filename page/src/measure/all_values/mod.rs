@@ -18,8 +18,8 @@ use crate::widgets::field::Select;
 use figures::{Figures, Shared, badge};
 use measurements::{use_measuring, with_results};
 use patternscope::patterns::trade_offs;
-use patternscope::session::Action;
-use patternscope::session::trade_offs::{Control, Offer, Probe, Sheet, Unit};
+use session::Action;
+use session::trade_offs::{Control, Offer, Probe, Sheet, Unit};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -9,11 +9,11 @@ use super::violations::verdict;
 use crate::browser::href;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::{number, overlaid, picture};
-use patternscope::lesson::{MetricKind, Plot, Spacing, format_rounded};
-use patternscope::run::Summary;
-use patternscope::session::survey::{Survey, SurveyLine, SurveyRow};
-use patternscope::view::chart::sweep::{Graph, GraphLine, graph, legend};
+use lesson::run::Summary;
+use lesson::{MetricKind, Plot, Spacing, format_rounded};
+use measure::survey::{Survey, SurveyLine, SurveyRow};
 use std::rc::Rc;
+use view::chart::sweep::{Graph, GraphLine, graph, legend};
 use yew::prelude::*;
 
 /// The size of a unit of the drawings, in CSS pixels.
@@ -131,7 +131,7 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)
     };
     let plotted = graph(&drawn, size.0, size.1);
     // These links are not tab stops, because the table offers the same links to keyboard users.
-    let link = |(line, value, at): &(usize, usize, patternscope::view::Point)| {
+    let link = |(line, value, at): &(usize, usize, view::Point)| {
         let (name, row) = (survey.lines[*line].name, &survey.lines[*line].rows[*value]);
         let (stats, href) = stats[*line][*value].clone().unzip();
         let stats = stats.map(|stats| format_summary(&stats, plot)).unwrap_or_default();

@@ -3,8 +3,8 @@
 
 use super::{Msg, SurveyChart};
 use crate::measure::select_value;
-use patternscope::session::Session;
-use patternscope::session::survey::Survey;
+use measure::survey::Survey;
+use session::Session;
 use yew::prelude::*;
 
 impl SurveyChart {

@@ -2,10 +2,10 @@
 //! The summary shows only the most frequent ones.
 
 use crate::browser::href;
-use patternscope::lesson::statement::violation_by_title;
-use patternscope::lesson::{AnyLesson, pluralize};
+use lesson::statement::violation_by_title;
+use lesson::{AnyLesson, pluralize};
+use measure::survey::{Finding, Survey, SurveyRow};
 use patternscope::patterns::catalog;
-use patternscope::session::survey::{Finding, Survey, SurveyRow};
 use yew::prelude::*;
 
 /// Maximum number of broken guarantees in the summary.

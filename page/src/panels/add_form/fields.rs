@@ -5,8 +5,8 @@ use crate::stage::choices::action;
 use crate::stage::menu::duration_form::parse_duration;
 use crate::text;
 use crate::widgets::field::Select;
-use patternscope::live::Act;
-use patternscope::session::{Span, Time};
+use lesson::live::Act;
+use sim::{Span, Time};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::fields::{duration, form, labeled, menu, text_field};
 use crate::panel::Panel;
 use crate::stage::choices::message_name;
-use patternscope::live::Act;
-use patternscope::run::trace::Message;
-use patternscope::sim::fault::MessageFault;
+use lesson::live::Act;
+use lesson::run::trace::Message;
+use sim::fault::MessageFault;
 use yew::prelude::*;
 
 #[derive(Copy, Clone, PartialEq, Eq)]

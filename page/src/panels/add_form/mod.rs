@@ -10,12 +10,12 @@ mod request;
 use crate::panel::Panel;
 use crate::widgets::scroll::scroll_into_view;
 use fields::{labeled, menu};
+use lesson::CommandSpec;
 use message::{MessageFields, MessageKind};
 use network::{NetworkFields, NetworkKind};
 use node::{NodeFields, NodeKind};
-use patternscope::lesson::CommandSpec;
-use patternscope::session::Session;
 use request::RequestFields;
+use session::Session;
 use yew::prelude::*;
 
 #[derive(Copy, Clone)]

@@ -3,10 +3,10 @@
 use super::fields::{form, labeled, menu};
 use crate::panel::Panel;
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
-use patternscope::lesson::SortedSet;
-use patternscope::live::Act;
-use patternscope::run::Trace;
-use patternscope::session::NodeId;
+use lesson::SortedSet;
+use lesson::live::Act;
+use lesson::run::Trace;
+use sim::NodeId;
 use std::rc::Rc;
 use yew::prelude::*;
 

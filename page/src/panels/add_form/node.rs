@@ -5,9 +5,9 @@ use crate::panel::Panel;
 use crate::stage::choices::status;
 use crate::stage::menu::clock_form;
 use crate::widgets::node_picker::node_select;
-use patternscope::live::Act;
-use patternscope::session::{NodeId, Status};
-use patternscope::view::Target;
+use lesson::live::Act;
+use sim::{NodeId, Status};
+use view::Target;
 use yew::prelude::*;
 
 #[derive(Copy, Clone, PartialEq, Eq)]

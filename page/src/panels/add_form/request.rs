@@ -6,8 +6,8 @@ use crate::panel::Panel;
 use crate::stage::arguments::{Argument, use_arguments};
 use crate::text::capitalize;
 use crate::widgets::node_picker::{node_select, nodes};
-use patternscope::lesson::CommandSpec;
-use patternscope::session::NodeId;
+use lesson::CommandSpec;
+use sim::NodeId;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -4,11 +4,12 @@
 use crate::stage::arguments::{Argument, use_arguments};
 use crate::text::capitalize;
 use crate::widgets::stop_slider::stop_slider;
-use patternscope::lesson::{ArgKind, CommandSpec};
-use patternscope::live::Act;
-use patternscope::run::Trace;
-use patternscope::session::controls::slider_stops;
-use patternscope::session::{NodeId, Session};
+use lesson::live::Act;
+use lesson::run::Trace;
+use lesson::{ArgKind, CommandSpec};
+use session::Session;
+use session::controls::slider_stops;
+use sim::NodeId;
 use std::rc::Rc;
 use yew::prelude::*;
 

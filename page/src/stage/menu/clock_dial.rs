@@ -6,11 +6,9 @@
 //! is released, or shortly after the last key press.
 
 use gloo_timers::callback::Timeout;
-use patternscope::session::{LocalTime, Span};
-use patternscope::view::diagram::dial::{
-    Dial, angle_of, point_at, rate_angle, rate_at, rate_of, rotation,
-};
-use patternscope::view::{Point, number};
+use sim::{LocalTime, Span};
+use view::diagram::dial::{Dial, angle_of, point_at, rate_angle, rate_at, rate_of, rotation};
+use view::{Point, number};
 use web_sys::Element;
 use yew::prelude::*;
 

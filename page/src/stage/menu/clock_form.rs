@@ -4,10 +4,12 @@
 use super::clock_dial::{ClockDial, Setting, format_offset};
 use super::duration_form::{DURATION, parse_duration};
 use crate::text;
-use patternscope::live::Act;
-use patternscope::session::{Action, LocalTime, NodeId, Session, parse_us};
-use patternscope::view::diagram::dial::Dial;
+use lesson::live::Act;
+use session::{Action, Session};
+use sim::time::parse_us;
+use sim::{LocalTime, NodeId};
 use std::rc::Rc;
+use view::diagram::dial::Dial;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -3,9 +3,10 @@
 use super::parts::note;
 use crate::text::time;
 use crate::widgets::stop_slider::coarse_slider;
-use patternscope::session::controls::delay_stops;
-use patternscope::session::{Span, Time, parse_us};
-use patternscope::view::number;
+use session::controls::delay_stops;
+use sim::time::parse_us;
+use sim::{Span, Time};
+use view::number;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

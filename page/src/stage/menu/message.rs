@@ -7,11 +7,12 @@ use crate::panel::Panel;
 use crate::stage::choices::{Choice, is_in_flight, message_choices};
 use crate::stage::choices::{message_name, status, suggested_delay};
 use crate::text::time;
-use patternscope::live::Act;
-use patternscope::run::trace::Message;
-use patternscope::session::{Action, Session, Span, Status};
-use patternscope::sim::fault::MessageFault;
-use patternscope::view::labels;
+use lesson::live::Act;
+use lesson::run::trace::Message;
+use session::{Action, Session};
+use sim::fault::MessageFault;
+use sim::{Span, Status};
+use view::labels;
 use yew::prelude::*;
 
 /// Returns the contents for the message with index `id`, if the run has it.

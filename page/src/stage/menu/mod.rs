@@ -17,11 +17,11 @@ use super::choices::{Effect, is_in_flight};
 use crate::browser::focus;
 use crate::chunks::{self, Urgency, use_chunks};
 use crate::panel::Panel;
+use lesson::CommandSpec;
 use menu_box::MenuBox;
-use patternscope::lesson::CommandSpec;
-use patternscope::session::{Action, Session};
-use patternscope::view::Target;
-use patternscope::view::ring::overlay::Side;
+use session::{Action, Session};
+use view::Target;
+use view::ring::overlay::Side;
 use yew::prelude::*;
 
 pub use menu_box::Place;

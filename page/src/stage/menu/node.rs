@@ -10,11 +10,12 @@ use crate::panel::Panel;
 use crate::stage::choices::{Choice, Effect, node_choices, status};
 use crate::stage::effects::apply;
 use crate::text::capitalize;
-use patternscope::lesson::CommandSpec;
-use patternscope::live::{Act, Click};
-use patternscope::session::{NodeId, Session, Span, Status};
-use patternscope::sim::time::TRUE_RATE_PPM;
-use patternscope::view::labels;
+use lesson::CommandSpec;
+use lesson::live::{Act, Click};
+use session::Session;
+use sim::time::TRUE_RATE_PPM;
+use sim::{NodeId, Span, Status};
+use view::labels;
 use yew::prelude::*;
 
 /// The suggested duration of a slow fsync.

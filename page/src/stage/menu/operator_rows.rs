@@ -2,8 +2,9 @@
 
 use crate::algorithm::operator_tree::operator_details;
 use crate::panel::Panel;
-use patternscope::lesson::tree::Operator;
-use patternscope::session::{Action, NodeId};
+use lesson::tree::Operator;
+use session::Action;
+use sim::NodeId;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

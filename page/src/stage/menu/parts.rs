@@ -6,9 +6,10 @@ use crate::free_play::icons::{CLOCK, COPY, DISK, glyph, outline, tone};
 use crate::stage::choices::{Choice, Effect, perform};
 use crate::widgets::icon::icon;
 use crate::widgets::node_picker::nodes;
-use patternscope::live::{Act, Style};
-use patternscope::session::{NodeId, Session, Time};
-use patternscope::sim::fault::MessageFault;
+use lesson::live::{Act, Style};
+use session::Session;
+use sim::fault::MessageFault;
+use sim::{NodeId, Time};
 use yew::prelude::*;
 
 impl Menu<'_> {

@@ -8,12 +8,12 @@ use crate::panel::Panel;
 use crate::stage::choices::{Effect, perform};
 use crate::stage::partition_gesture::CutLine;
 use crate::stage::scene::Fitted;
-use patternscope::draw::Rect;
-use patternscope::live::{Act, Style};
-use patternscope::patterns::kit::words::listed;
-use patternscope::run::Trace;
-use patternscope::session::NodeId;
-use patternscope::view::ring::overlay::Side;
+use lesson::draw::Rect;
+use lesson::kit::words::listed;
+use lesson::live::{Act, Style};
+use lesson::run::Trace;
+use sim::NodeId;
+use view::ring::overlay::Side;
 use yew::prelude::*;
 
 /// Maximum number of lines that list one side.

@@ -8,10 +8,10 @@ use crate::text::{prose, raw};
 use crate::widgets::icon::icon;
 use crate::widgets::scroll::scroll_into_view;
 use crate::widgets::size::use_size;
+use lesson::link::Link;
 use patternscope::guide::read::Item;
 use patternscope::guide::summary;
 use patternscope::guide::write::strip_citations;
-use patternscope::link::Link;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

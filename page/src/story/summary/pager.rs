@@ -3,11 +3,11 @@
 
 use crate::browser::href;
 use crate::widgets::icon::icon;
+use course::catalog::Catalog;
+use lesson::link::Link;
 use patternscope::guide::interview::title;
 use patternscope::guide::{CLOSINGS, Page, next};
-use patternscope::lesson::Catalog;
-use patternscope::link::Link;
-use patternscope::session::Session;
+use session::Session;
 use yew::prelude::*;
 
 pub(super) fn pager(catalog: &Catalog, pattern: &str) -> Html {

@@ -5,12 +5,12 @@ use crate::browser::href;
 use crate::context::AppContext;
 use crate::panel::Panel;
 use crate::text::raw;
+use lesson::link::Link;
+use lesson::pluralize;
 use patternscope::guide::closing::{KeyMoment, key_moments};
 use patternscope::guide::write::UrlContext;
 use patternscope::guide::{pictures, recap};
-use patternscope::lesson::pluralize;
-use patternscope::link::Link;
-use patternscope::session::{Action, Session};
+use session::{Action, Session};
 use yew::prelude::*;
 
 /// Number of story parts in the recap.
@@ -20,7 +20,7 @@ const RECAP_PARTS: usize = 3;
 /// parts if they all occurred. Otherwise they are the run's last few parts.
 fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     let parts = key_moments(session.declared.about.name);
-    let to_moment = |part: &patternscope::run::trace::NarratedPart| {
+    let to_moment = |part: &lesson::run::trace::NarratedPart| {
         let (title, text) = (part.title.to_string(), part.text.clone());
         Some(KeyMoment { title, text, at: part.at? })
     };

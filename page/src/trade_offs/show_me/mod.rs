@@ -14,11 +14,11 @@ use crate::panel::Panel;
 use crate::replay::adopt_player_styles;
 use crate::stage::key_settings::key_settings;
 use crate::widgets::icon::icon;
-use patternscope::draw::{Color, Room};
-use patternscope::session::showing::Subject;
-use patternscope::session::trade_offs::Playback;
-use patternscope::session::{Action, Session};
+use lesson::draw::{Color, Room};
 use player::Player;
+use session::showing::Subject;
+use session::trade_offs::Playback;
+use session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -7,7 +7,7 @@ use crate::replay::sides::Sides;
 use crate::replay::staging::use_staged;
 use crate::shortcuts::{Listener, capture, is_inside, unclaimed_key};
 use crate::speed::use_speed;
-use patternscope::session::Session;
+use session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 

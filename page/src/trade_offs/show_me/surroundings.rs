@@ -3,7 +3,7 @@
 
 use crate::browser::{focus, window};
 use gloo_timers::callback::Timeout;
-use patternscope::session::showing::Subject;
+use session::showing::Subject;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -5,10 +5,10 @@ use crate::replay::clock::{Clock, Msg};
 use crate::replay::transport::step_buttons;
 use crate::widgets::icon::icon;
 use crate::widgets::size::use_size;
-use patternscope::session::Session;
-use patternscope::session::trade_offs::{Mark, MarkKind};
-use patternscope::view::number;
+use session::Session;
+use session::trade_offs::{Mark, MarkKind};
 use std::rc::Rc;
+use view::number;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

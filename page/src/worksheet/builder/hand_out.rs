@@ -7,8 +7,8 @@ use crate::save::save_text;
 use crate::storage_warning::STORAGE_WARNING;
 use crate::worksheet::controls::{file_name, sentence, url};
 use crate::worksheet::copy_link::CopyLink;
+use course::worksheet::{Problem, Worksheet};
 use patternscope::guide::Page;
-use patternscope::worksheet::{Problem, Worksheet};
 use yew::prelude::*;
 
 /// Maximum number of problems that are listed. Each item also shows its own.

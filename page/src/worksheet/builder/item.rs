@@ -6,11 +6,11 @@ use crate::browser::{focus, href};
 use crate::widgets::icon::icon;
 use crate::worksheet::controls::{on_input, sentence, text_area, text_field};
 use crate::worksheet::student::{card_selector, describe};
-use patternscope::exercise::assignment::{practice_reason, variant_count};
+use course::catalog::{Catalog, CatalogEntry};
+use course::exercise::assignment::{practice_reason, variant_count};
+use course::worksheet::limits::{OPTIONS_MAX, POINTS_MAX};
+use course::worksheet::{Item, Kind, Problem};
 use patternscope::guide::text_lessons;
-use patternscope::lesson::{Catalog, CatalogEntry};
-use patternscope::worksheet::limits::{OPTIONS_MAX, POINTS_MAX};
-use patternscope::worksheet::{Item, Kind, Problem};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

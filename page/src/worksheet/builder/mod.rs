@@ -12,13 +12,13 @@ use crate::browser::{Watcher, focus, set_title, window};
 use crate::context::AppContext;
 use crate::owner::tab;
 use crate::save::save_text;
+use course::catalog::Catalog;
+use course::worksheet::limits::ITEMS_MAX;
+use course::worksheet::{Item, Kind, Problem, Worksheet};
 use patternscope::guide::Page;
 use patternscope::guide::text_lessons::worksheet::unknown_target;
-use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog_with_exercises;
-use patternscope::session::ownership::Slot;
-use patternscope::worksheet::limits::ITEMS_MAX;
-use patternscope::worksheet::{Item, Kind, Problem, Worksheet};
+use saved_work::ownership::Slot;
 use yew::prelude::*;
 
 const UNNOTICED_COPIES: &str = "Grading cannot notice a copied option, a written answer that is \

@@ -3,10 +3,10 @@
 
 use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};
-use patternscope::encoding::text_of;
+use course::worksheet::Worksheet;
+use course::worksheet::limits::check_file_size;
+use lesson::encoding::text_of;
 use patternscope::patterns::builtin_worksheets;
-use patternscope::worksheet::Worksheet;
-use patternscope::worksheet::limits::check_file_size;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

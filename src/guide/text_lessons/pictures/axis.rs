@@ -5,8 +5,8 @@
 use super::bar::Bar;
 use super::history::History;
 use super::layout::Layout;
-use crate::run::Trace;
-use crate::sim::sorted::SortedSet;
+use lesson::run::Trace;
+use sim::sorted::SortedSet;
 
 /// The least distance between two moments.
 const GAP: f64 = 8.0;

@@ -4,8 +4,8 @@
 use super::history::{Kind, Operation};
 use super::layout::Layout;
 use super::value::Value;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Item, Rect, Shape};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Item, Rect, Shape};
 
 /// The length of the pointed end.
 const POINT: f64 = 7.0;

@@ -3,10 +3,10 @@
 
 use super::people::Person;
 use super::value::Value;
-use crate::draw::Color;
-use crate::live::duration;
-use crate::run::Trace;
-use crate::sim::{NodeId, Span};
+use lesson::draw::Color;
+use lesson::live::duration;
+use lesson::run::Trace;
+use sim::{NodeId, Span};
 
 #[derive(Copy, Clone, PartialEq)]
 pub(super) enum Kind {

@@ -1,7 +1,7 @@
 //! Divides a side between its scene and its strip, so that their text is as large as possible.
 
 use super::SCENE;
-use crate::draw::Rect;
+use lesson::draw::Rect;
 
 /// The widths at which the fullest strip fits, without and with icons and full names.
 const NARROW: f64 = 380.0;

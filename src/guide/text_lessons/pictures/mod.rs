@@ -17,11 +17,11 @@ mod value;
 mod words;
 
 use super::Part;
-use crate::draw::{Rect, Scene};
-use crate::run::Trace;
-use crate::session::trade_offs::{OwnPicture, Side};
 use history::History;
 pub use layout::Layout;
+use lesson::draw::{Rect, Scene};
+use lesson::run::Trace;
+use session::trade_offs::{OwnPicture, Side};
 use std::rc::Rc;
 
 /// The area of a scene.

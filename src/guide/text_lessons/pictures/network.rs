@@ -1,9 +1,9 @@
 //! The network of a plain scene: the messages to draw, and the crack of a partition.
 
-use crate::draw::{Color, Flight, Item, Point, Progress, Rect, Shape};
-use crate::lesson::{SentMessage, Shot};
-use crate::run::trace::{Ending, Message};
-use crate::sim::Protocol;
+use lesson::draw::{Color, Flight, Item, Point, Progress, Rect, Shape};
+use lesson::run::trace::{Ending, Message};
+use lesson::{SentMessage, Shot};
+use sim::Protocol;
 
 /// Returns the messages between different nodes. A lost one explains what follows, so it stays
 /// until its connection is used again.

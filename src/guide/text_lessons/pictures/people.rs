@@ -2,11 +2,11 @@
 
 use super::history::{History, Kind, Operation};
 use super::value::Value;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Geometry, Item, Point, Rect, Shape};
-use crate::patterns::kit::words::capitalize;
-use crate::sim::NodeId;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Geometry, Item, Point, Rect, Shape};
+use lesson::kit::words::capitalize;
+use sim::NodeId;
 
 #[derive(PartialEq)]
 pub(super) struct Person {

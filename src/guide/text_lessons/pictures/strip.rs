@@ -6,10 +6,10 @@ use super::bar::Bar;
 use super::history::{History, Operation, Pair};
 use super::layout::Layout;
 use super::people::Person;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::Mood;
-use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Scene, Shape, Sign};
-use crate::run::Trace;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::things::Mood;
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Scene, Shape, Sign};
+use lesson::run::Trace;
 
 /// The distance between a marked bar and the ring around it.
 const RING: f64 = 3.5;

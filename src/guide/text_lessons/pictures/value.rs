@@ -1,8 +1,8 @@
 //! The values that people read and write, with the name, color and icon that both pictures use.
 
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Point, Shape};
-use crate::patterns::leader_follower::guide::{Address, building, color};
+use leader_follower::guide::{Address, building, color};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Point, Shape};
 
 /// The width of an icon with its margin.
 pub(super) const ICON: f64 = 20.0;

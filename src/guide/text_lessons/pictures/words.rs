@@ -2,8 +2,8 @@
 //! and no version numbers, and name each doctor after their clinic.
 
 use super::Pictures;
-use crate::run::fault_kinds::FaultKind;
-use crate::view::narration::{Table, Weight};
+use lesson::run::fault_kinds::FaultKind;
+use view::narration::{Table, Weight};
 
 /// The names that quorum's events have for a doctor.
 const DOCTORS: [&str; 4] = ["Doctor 1", "Doctor 2", "A doctor", "Another doctor"];

@@ -2,10 +2,10 @@
 //! loads: its header and playback controls. The live controls that replace them are in `page/src`.
 
 use super::{icon, live_selector, stage, story};
-use crate::lesson::telling::ToldPart;
-use crate::session::{SPEEDS, Session};
-use crate::view::number;
+use lesson::telling::ToldPart;
 use maud::{Markup, html};
+use session::{SPEEDS, Session};
+use view::number;
 
 /// Renders the counterpart of `page/src/frame.rs`, with an empty stage and a closed drawer.
 pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {

@@ -2,12 +2,12 @@
 //! settings above it. The markup mirrors that of `page/src/stage`.
 
 use super::{icon, live_selector};
-use crate::draw::{Color, Item, Scene, Subject};
-use crate::lesson::text::capitalize;
-use crate::lesson::{Choice, Kind, Param, Switch, Value, Values};
-use crate::session::Session;
-use crate::view::stage::{code_attributes, element, opacity_attribute};
+use lesson::draw::{Color, Item, Scene, Subject};
+use lesson::text::capitalize;
+use lesson::{Choice, Kind, Param, Switch, Value, Values};
 use maud::{Markup, PreEscaped, html};
+use session::Session;
+use view::stage::{code_attributes, element, opacity_attribute};
 
 /// Maximum range of a number setting that gets − and + buttons.
 const STEPPER_MAX: i64 = 20;

@@ -3,14 +3,14 @@
 //! markup mirrors that of `page/src/story`.
 
 use super::{icon, live_selector};
-use crate::draw::Color;
 use crate::guide::terms::{Piece, Punctuated, punctuated};
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::ToldPart;
-use crate::lesson::text::split_vectors;
-use crate::link::Link;
-use crate::session::Session;
+use lesson::draw::Color;
+use lesson::link::Link;
+use lesson::storyboard::Word;
+use lesson::telling::ToldPart;
+use lesson::text::split_vectors;
 use maud::{Markup, html};
+use session::Session;
 
 /// Renders the chapters, the text of `part`, and the Back and Next buttons.
 pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {

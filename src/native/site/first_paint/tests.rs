@@ -1,8 +1,8 @@
 //! Tests the prerendered HTML that shows the start of each chapter while the engine loads.
 
 use super::*;
-use crate::draw::{Geometry, Item};
 use crate::patterns::catalog;
+use lesson::draw::{Geometry, Item};
 
 /// Parses markup as XML. First rewrites void elements and boolean attributes, because their HTML
 /// form is not valid XML.

@@ -1,9 +1,10 @@
 //! Checks **Play**, **Pause**, **Replay**, and other input while a way plays.
 
 use super::*;
-use patternscope::session::{Guess, Narrator, NodeId};
-use patternscope::split::set_probe;
-use patternscope::view::Target;
+use lesson::split::set_probe;
+use session::{Guess, Narrator};
+use sim::NodeId;
+use view::Target;
 
 #[test]
 fn play_rests_at_every_part_and_stops_only_at_questions_and_at_the_end() {

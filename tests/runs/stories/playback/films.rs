@@ -1,7 +1,7 @@
 //! Checks that the default GIF of a chapter tells a whole thought.
 
 use super::*;
-use patternscope::session::footage::{Extent, Segment};
+use session::footage::{Extent, Segment};
 
 fn film(link: &Link) -> Vec<Segment> {
     open(link.clone()).footage(&catalog(), Extent::Loop, Some(Room::Wide))

@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::runs::fault_search::without_each_rule;
-use patternscope::fault_search::Search;
-use patternscope::run::trace::{PropertyStatus, RecordKind};
-use patternscope::session::found_run::story_link;
+use fault_search::Search;
+use lesson::run::trace::{PropertyStatus, RecordKind};
+use session::found_run::story_link;
 
 /// Number of random runs in a search. It is enough for most rules and guarantees.
 const RUNS: u32 = 200;

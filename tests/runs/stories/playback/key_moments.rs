@@ -3,7 +3,7 @@
 use super::super::walk::set;
 use super::ways::frames;
 use super::*;
-use patternscope::session::clip::Kind;
+use session::clip::Kind;
 
 /// Plays a chapter. Returns the id of each part that has a key moment, with the groups that play.
 fn played(viewing: Viewing, mut session: Session) -> Vec<(&'static str, Vec<&'static str>)> {

@@ -17,10 +17,10 @@ mod tables;
 mod ways;
 
 use super::walk::changed_links;
-use patternscope::draw::{Item, Room, Scene};
-use patternscope::lesson::AnyLesson;
-use patternscope::link::Link;
-use patternscope::session::{Action, Session, Viewing};
+use lesson::AnyLesson;
+use lesson::draw::{Item, Room, Scene};
+use lesson::link::Link;
+use session::{Action, Session, Viewing};
 use test_catalog::{catalog, is_example};
 use testing::page::{LAPTOP, send_in};
 use testing::support::{seeded_rng, with_random_interventions};

@@ -5,12 +5,12 @@ use super::sentences::absent_names;
 use super::ways::words;
 use super::*;
 use crate::golden;
-use patternscope::run::Trace;
-use patternscope::run::trace::RecordKind;
-use patternscope::session::clip::{Clip, Kind};
-use patternscope::view::narration::{Row, Table, Weight};
-use patternscope::view::stage::Camera;
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
+use session::clip::{Clip, Kind};
 use std::fmt::Write;
+use view::narration::{Row, Table, Weight};
+use view::stage::Camera;
 
 const PART_MAX_MS: f64 = 20_000.0;
 

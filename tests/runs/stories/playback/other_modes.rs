@@ -3,8 +3,8 @@
 use super::rules::pace_faults;
 use super::ways::{frames, words};
 use super::*;
-use patternscope::exercise;
-use patternscope::session::clip::Kind;
+use course::exercise;
+use session::clip::Kind;
 
 /// Only the beginning of a longer run is watched.
 const CLIPS_MAX: usize = 40;

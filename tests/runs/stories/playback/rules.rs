@@ -1,7 +1,7 @@
 //! The rules of motion that hold in every playback, checked on its frames alone: the speed and the
 //! direction of messages, the time for reading, and the longest stretch without words or movement.
 
-use patternscope::draw::{Capsule, Form, Room, Scene};
+use lesson::draw::{Capsule, Form, Room, Scene};
 
 /// The time between two sampled frames, at most.
 pub const FRAME_MS: f64 = 100.0;

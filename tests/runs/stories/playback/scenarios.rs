@@ -3,9 +3,9 @@
 use super::rules::{Frame, labels};
 use super::ways::{frames, words};
 use super::*;
-use patternscope::session::clip::Kind;
-use patternscope::view::stage::line_in;
-use patternscope::view::stage::obstacles::{crosses, vertices};
+use session::clip::Kind;
+use view::stage::line_in;
+use view::stage::obstacles::{crosses, vertices};
 
 fn film(link: &str, viewing: Viewing) -> Vec<Frame> {
     let start = at(link);

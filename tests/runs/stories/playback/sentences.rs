@@ -1,9 +1,10 @@
 //! Checks that the sentences of a chapter's events are short, and use the names in the picture.
 
 use super::*;
-use patternscope::run::Trace;
-use patternscope::run::trace::Record;
-use patternscope::session::{Narrator, NodeId, Subtitle};
+use lesson::run::Trace;
+use lesson::run::trace::Record;
+use session::{Narrator, Subtitle};
+use sim::NodeId;
 
 const WORDS_MAX: usize = 25;
 

@@ -3,10 +3,10 @@
 
 use super::rules::{FRAME_MS, Frame, pace_faults, standstill};
 use super::*;
+use lesson::run::trace::RecordKind;
 use patternscope::guide::text_lessons::pictures::Pictures;
 use patternscope::guide::text_lessons::{self, Part};
-use patternscope::run::trace::RecordKind;
-use patternscope::session::trade_offs::{Excerpt, Playback, PlaybackKind, Side, Staging};
+use session::trade_offs::{Excerpt, Playback, PlaybackKind, Side, Staging};
 use testing::trade_offs::Subject;
 
 /// The limits for a whole playback of Show me, for one of excerpts, and for a whole text lesson.

@@ -1,7 +1,7 @@
 //! Checks where **Step** and **Step back** stop, and where the halo goes.
 
 use super::*;
-use patternscope::session::Narrator;
+use session::Narrator;
 
 fn place(session: &Session) -> (u64, u32, usize) {
     (session.trace.digest(), session.cursor, session.page().number)

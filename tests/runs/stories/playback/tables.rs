@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::runs::fault_search::without_each_rule;
-use patternscope::run::Trace;
-use patternscope::view::narration::Table;
+use lesson::run::Trace;
 use testing::support::{Rules, nemesis, stories};
+use view::narration::Table;
 
 /// The most random runs in which a row is looked for, and the most events of each.
 const RANDOM_RUNS: u64 = 200;

@@ -3,10 +3,10 @@
 
 use super::rules::{FRAME_MS, Frame, broken_rules, labels};
 use super::*;
-use patternscope::draw::{Capsule, Progress};
-use patternscope::session::clip::Kind;
-use patternscope::session::{Narrator, Subtitle};
-use patternscope::view::narration::{Table, Weight};
+use lesson::draw::{Capsule, Progress};
+use session::clip::Kind;
+use session::{Narrator, Subtitle};
+use view::narration::{Table, Weight};
 
 const WAY_MAX_MS: f64 = 20_000.0;
 

@@ -21,7 +21,7 @@
 //! A `let` line with `for` builds such a list, whose items are joined by `~`. If `n` is 4, then
 //! `let up = {i:letter} for i in 1..{n - 1}` sets `up` to `B~C~D`.
 
-use crate::lesson::sort_by_key;
+use lesson::sort_by_key;
 
 /// The values that a template can use. A later value hides an earlier one of the same name.
 #[derive(Default)]

@@ -7,9 +7,9 @@ use crate::catalog::Catalog;
 use crate::challenge::{self, Tested};
 use crate::exercise::Altered;
 use crate::exercise::hand_in::{HandIn, Judgment, Row};
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
 use crate::worksheet::{Answer, Submission};
+use lesson::link::Link;
+use sim::sorted::SortedMap;
 
 /// The columns that the table with one row per hand-in gains for a challenge.
 pub(super) const COLUMNS: [&str; 4] = ["costs", "failure", "extra_verdict", "extra_failure"];

@@ -9,7 +9,7 @@
 //! (MinHash), so the work grows with the size of the class and not with its square.
 
 use super::Grader;
-use crate::sim::sorted::{SortedSet, sort_by_key};
+use sim::sorted::{SortedSet, sort_by_key};
 
 /// The shared hashes must outnumber the others by this many, in a class of two or three.
 const LEAD_MIN: usize = 50;

@@ -18,7 +18,7 @@
 
 use super::Grader;
 use crate::exercise::hand_in::solution::{Choice, Origin, Solution};
-use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
+use sim::sorted::{SortedMap, SortedSet, sort_by_key};
 
 /// Minimum bits of evidence for a match, however small the class is. Sharing a single intervention
 /// whose timestamp is a round number (`Origin::Typed`) is worth less than this.

@@ -2,7 +2,7 @@
 
 use super::entry::Entry;
 use super::{Grader, Status};
-use crate::sim::sorted::SortedMap;
+use sim::sorted::SortedMap;
 
 /// Minimum length of a free-text answer, in words, at which an identical answer is flagged.
 const WORDS_MIN: usize = 12;

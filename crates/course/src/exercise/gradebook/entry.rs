@@ -14,9 +14,9 @@ use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::Identity;
 use crate::exercise::hand_in::uploaded::Held;
 use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
 use crate::worksheet::{self, Answer, Item, Submission};
+use lesson::link::Link;
+use sim::sorted::SortedMap;
 
 const DAMAGED: &str = "The hand-in's link is damaged.";
 const FOREIGN: &str = "The hand-in answers another worksheet, or another version of it. Grade it \

@@ -3,9 +3,9 @@
 
 use super::{Grade, Gradebook, Grader, Status, Student, points_text};
 use crate::challenge;
-use crate::link::Link;
 use crate::worksheet::Item;
 use export::csv::{prose, table};
+use lesson::link::Link;
 
 const NO_POINTS_YET: &str = "Points: not given yet";
 

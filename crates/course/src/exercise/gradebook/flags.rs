@@ -7,8 +7,8 @@
 use super::Grader;
 use super::id_owners::Ownership;
 use crate::exercise::hand_in::identity::comparable_id;
-use crate::sim::sorted::SortedMap;
 use crate::worksheet::Kind;
+use sim::sorted::SortedMap;
 
 impl Grader {
     /// Flags hand-ins that altered their exercise, or that were made for another student's ID.

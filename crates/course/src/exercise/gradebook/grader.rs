@@ -18,10 +18,10 @@ use crate::exercise::hand_in::links::LINKS_MAX;
 use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::uploaded::Uploaded;
 use crate::exercise::hand_in::{HandIn, Judge, LINES_MAX, wrapped};
-use crate::link::Link;
-use crate::run::trace::Actor;
-use crate::sim::sorted::SortedMap;
 use crate::worksheet::{Kind, Submission};
+use lesson::link::Link;
+use lesson::run::trace::Actor;
+use sim::sorted::SortedMap;
 use std::collections::VecDeque;
 
 /// Number of CSV records that are read in one step.

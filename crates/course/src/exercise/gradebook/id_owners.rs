@@ -13,7 +13,7 @@ use super::entry::claimed_student_id;
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::comparable_id;
 use crate::exercise::hand_in::list::List;
-use crate::sim::sorted::SortedMap;
+use sim::sorted::SortedMap;
 
 /// The strength of the evidence that an ID is a student's own, from the weakest to the strongest.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -10,8 +10,8 @@ use super::{Grade, Gradebook, Grader, Student, points_text};
 use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::roster::Platform;
 use crate::exercise::hand_in::table::Table;
-use crate::sim::sorted::sort_by_key;
 use export::csv::{guard_html, prose, table};
+use sim::sorted::sort_by_key;
 
 /// Grades that excuse a student from an assignment.
 const EXCUSES: [&str; 3] = ["EX", "Excused", "Exempt"];

@@ -8,8 +8,8 @@ use super::Grader;
 use super::entry::Entry;
 use crate::catalog::Catalog;
 use crate::exercise::assignment::{student_of, variant_id, variant_index};
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
+use lesson::link::Link;
+use sim::sorted::SortedMap;
 
 const REPLAYS_MAX: usize = 20_000;
 

@@ -9,7 +9,7 @@ use super::{Grader, Ids};
 use crate::exercise::assignment::{normalize_id, student_of};
 use crate::exercise::hand_in::identity::is_same_id;
 use crate::exercise::hand_in::people::abridged;
-use crate::sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::{SortedMap, SortedSet};
 
 /// A student's numeric ID, as their hand-ins and the list spell it.
 struct Spelling {

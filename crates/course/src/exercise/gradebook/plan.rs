@@ -7,8 +7,8 @@ use crate::challenge;
 use crate::exercise::assignment::base_name;
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::exercise::hand_in::list::List;
-use crate::link::Link;
 use crate::worksheet::{Item, Kind, Submission, Worksheet};
+use lesson::link::Link;
 
 /// The tasks to grade.
 #[derive(Clone, Debug, PartialEq, Eq)]

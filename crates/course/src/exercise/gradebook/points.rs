@@ -5,9 +5,9 @@
 use super::entry::Task;
 use crate::catalog::Catalog;
 use crate::exercise::hand_in::{HandIn, Judgment};
-use crate::lesson::text::capitalize;
-use crate::link::Link;
 use crate::worksheet::{Answer, Item, Kind};
+use lesson::link::Link;
+use lesson::text::capitalize;
 
 /// One student's result for one item.
 #[derive(Clone, Debug, PartialEq)]

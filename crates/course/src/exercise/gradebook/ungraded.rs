@@ -8,8 +8,8 @@ use crate::exercise::Altered;
 use crate::exercise::hand_in::joining::{EXTENSION, UNCLEAR_DUE_DATE};
 use crate::exercise::hand_in::people::abridged;
 use crate::exercise::hand_in::{HandIn, Judgment, Row};
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
+use lesson::link::Link;
+use sim::sorted::SortedMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 impl Grade {

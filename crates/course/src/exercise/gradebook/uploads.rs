@@ -12,12 +12,12 @@ use crate::challenge;
 use crate::exercise::hand_in::links::{FoundLink, find_all};
 use crate::exercise::hand_in::roster::Sender;
 use crate::exercise::hand_in::uploaded::{Held, Uploaded};
-use crate::sim::sorted::{SortedMap, sort_by_key};
 use crate::worksheet::Submission;
 pub(super) use content::is_web_page;
 use content::{Content, FILE_MAX, has_handler, is_binary, is_html};
 pub(super) use paths::Challenges;
 use paths::{folders, in_file_name, in_folder_name, is_plain_id, without_challenges};
+use sim::sorted::{SortedMap, sort_by_key};
 
 /// Names of files and folders that systems and tools leave behind, besides those with a dot first.
 const IGNORED: [&str; 5] = ["__MACOSX", "Thumbs.db", "desktop.ini", "node_modules", "Icon\r"];

@@ -6,7 +6,7 @@ use super::dates::{Date, Order};
 use super::id_column::is_placeholder;
 use super::people::abridged;
 use super::table::Table;
-use crate::sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::{SortedMap, SortedSet};
 use std::cmp::Ordering;
 
 const SEVERAL: &str = "has several dates";

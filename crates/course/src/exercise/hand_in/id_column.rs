@@ -8,7 +8,7 @@ use super::list::{HandIn, List};
 use super::roster::Platform;
 use super::table::Table;
 use crate::exercise::assignment::normalize_id;
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 
 /// Number of entries that are examined to choose the column of IDs.

@@ -8,8 +8,8 @@ use super::list::{HandIn, List};
 use super::roster::{Match, Roster, Sender};
 use super::table::Table;
 use super::uploaded::Uploaded;
-use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::worksheet::Submission;
+use sim::sorted::{SortedMap, SortedSet};
 
 const DOUBT: &str = "A hand-in that was not matched to the class list may be this student's.";
 pub(crate) const EXTENSION: &str = "No work was found, but an extension was granted.";

@@ -9,12 +9,12 @@ use super::{HandIn, Row};
 use crate::catalog::Catalog;
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, student_of, variant_id};
 use crate::exercise::{Altered, Exercise, Vocabulary};
-use crate::lesson::AnyLesson;
-use crate::link::intervention::canonicalize;
-use crate::link::{LENGTH_MAX, Link, TOO_LONG};
-use crate::run::limits::ACTS_MAX;
-use crate::run::trace::{Actor, Trace};
-use crate::sim::sorted::{SortedMap, sort_by_key};
+use lesson::AnyLesson;
+use lesson::link::intervention::canonicalize;
+use lesson::link::{LENGTH_MAX, Link, TOO_LONG};
+use lesson::run::limits::ACTS_MAX;
+use lesson::run::trace::{Actor, Trace};
+use sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
 
 /// Number of practice variants that `Judge::cast` samples for node names. It samples as many

@@ -6,7 +6,7 @@ use super::identity::ClaimFn;
 use super::list::{HandIn, List};
 use super::names::Name;
 use super::people::COMPARED_MAX;
-use crate::sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::{SortedMap, SortedSet};
 
 impl List {
     /// Turns each label that is a listed ID without digits into its hand-in's ID. It would

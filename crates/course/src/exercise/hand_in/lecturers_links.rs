@@ -7,7 +7,7 @@
 use super::headings::{is_answer_heading, is_lecturers, qualifies};
 use super::list::{HandIn, List};
 use crate::exercise::assignment::base_name;
-use crate::link::Link;
+use lesson::link::Link;
 
 /// Number of rows that are searched for the students' own answers.
 const SAMPLE: usize = 200;

@@ -14,10 +14,10 @@
 
 use super::{redirects, wrapped};
 use crate::catalog::Catalog;
-use crate::link::intervention::split_time;
-use crate::link::{LENGTH_MAX, Link};
-use crate::run::trace::Actor;
 use export::csv::Field;
+use lesson::link::intervention::split_time;
+use lesson::link::{LENGTH_MAX, Link};
+use lesson::run::trace::Actor;
 use std::ops::Range;
 
 /// Maximum number of links that are examined in a field, and in a record.

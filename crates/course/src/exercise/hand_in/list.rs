@@ -7,8 +7,8 @@ use super::headings::{IdKind, id_kind, is_name_heading};
 use super::links::{self, FoundLink, LINKS_MAX};
 use super::roster::Sender;
 use super::uploaded::Uploaded;
-use crate::run::trace::Actor;
 use export::csv::{Field, Reader, unescape_formula};
+use lesson::run::trace::Actor;
 use std::slice::from_ref;
 
 /// Maximum length of a name, in characters.

@@ -9,8 +9,8 @@ use super::id_column::{is_placeholder, is_timestamp};
 use super::identity::{ClaimFn, comparable_id, is_time};
 use super::list::{HandIn, List};
 use super::names::Name;
-use crate::sim::sorted::SortedMap;
 use crate::worksheet::Submission;
+use sim::sorted::SortedMap;
 
 /// Maximum number of people with one ID to whom a further row is compared.
 pub(super) const COMPARED_MAX: usize = 50;

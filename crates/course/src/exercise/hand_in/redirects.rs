@@ -10,9 +10,9 @@
 //!
 //! A shortened link does not contain its target, so it cannot be recovered.
 
-use crate::link::decode;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lesson::link::decode;
 
 /// Maximum number of nested redirects.
 const LAYERS_MAX: usize = 8;

@@ -7,7 +7,7 @@ use super::identity::{ClaimFn, comparable_id};
 use super::list::{Column, List};
 use super::names::Name;
 use crate::exercise::assignment::normalize_id;
-use crate::sim::sorted::SortedMap;
+use sim::sorted::SortedMap;
 
 const DISAGREE: &str = "its number or ID and its name do not point to the same student";
 const SEVERAL: &str = "it fits several students in the class list";

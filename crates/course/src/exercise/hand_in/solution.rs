@@ -6,11 +6,11 @@
 //! Each choice has a likely [`Origin`], which says how suspicious a match is. Two students may well
 //! pick the same event time or round number, but hardly the same arbitrary number.
 
-use crate::link::Link;
-use crate::link::intervention::{message, split_time};
-use crate::run::trace::{Source, Trace};
-use crate::sim::sorted::{SortedSet, sort_by_key};
-use crate::sim::time::parse_us;
+use lesson::link::Link;
+use lesson::link::intervention::{message, split_time};
+use lesson::run::trace::{Source, Trace};
+use sim::sorted::{SortedSet, sort_by_key};
+use sim::time::parse_us;
 
 /// Maximum number of interventions that are compared.
 const ACTS_MAX: usize = 64;

@@ -6,7 +6,7 @@ use super::headings::{has, is_shared_heading, words};
 use super::id_column::{POSSIBLE_WORDS, is_placeholder, is_timestamp, platform_number};
 use super::list::{HandIn, List};
 use super::roster::Platform;
-use crate::sim::sorted::SortedSet;
+use sim::sorted::SortedSet;
 
 /// The columns by which Canvas finds a student. It does not translate their headings.
 const CANVAS_IDENTITY: [&str; 9] = [

@@ -8,7 +8,7 @@ use super::links::FoundLink;
 use super::list::{Column, HandIn, List};
 use super::roster::Sender;
 use crate::exercise::assignment::normalize_id;
-use crate::sim::sorted::SortedMap;
+use sim::sorted::SortedMap;
 
 /// A task that is left to the lecturer unless the student has another answer to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

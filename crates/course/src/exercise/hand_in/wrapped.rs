@@ -6,7 +6,7 @@
 //! `2` of `crash.N2`, is the link's [`tail`], which counts only if the exercise understands it.
 
 use super::links::{intervention, is_param};
-use crate::link::LENGTH_MAX;
+use lesson::link::LENGTH_MAX;
 
 /// Number of bytes before a break in which syntax may start that ends after it.
 const WINDOW: usize = 100;

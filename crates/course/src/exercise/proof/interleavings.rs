@@ -14,13 +14,13 @@
 //! A crash or a pause can also cause commands to be lost or reordered. And a guarantee may depend
 //! on which connections are cut.
 
-use crate::check::{Bounds, Check, DeliveryMode, Expected, Timers};
 use crate::exercise::{Allowed, Exercise, Goal};
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::intervention::{ArgKind, CommandSpec, canonicalize, split_time};
-use crate::run::trace::{Actor, Source, Trace};
-use crate::sim::sorted::sort_by_key;
+use lesson::AnyLesson;
+use lesson::check::{Bounds, Check, DeliveryMode, Expected, Timers};
+use lesson::link::Link;
+use lesson::link::intervention::{ArgKind, CommandSpec, canonicalize, split_time};
+use lesson::run::trace::{Actor, Source, Trace};
+use sim::sorted::sort_by_key;
 
 /// Maximum number of checks in a proof.
 const CHECKS_MAX: usize = 20_000;

@@ -2,11 +2,11 @@
 //! every combination of changes, in up to 5,000 runs. It works only for exercises that allow
 //! nothing but changes of settings.
 
-use crate::check::{CheckResult, Checked, Checking, Counterexample};
 use crate::exercise::{Allowed, Exercise, Vocabulary};
-use crate::lesson::AnyLesson;
-use crate::link::Link;
-use crate::link::params::{Kind, Param, Value, Values};
+use lesson::AnyLesson;
+use lesson::check::{CheckResult, Checked, Checking, Counterexample};
+use lesson::link::Link;
+use lesson::link::params::{Kind, Param, Value, Values};
 
 /// Maximum number of runs in a proof.
 const RUNS_MAX: usize = 5_000;

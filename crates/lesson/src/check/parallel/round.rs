@@ -10,7 +10,7 @@
 //! the first range, and so on, so a worker tends to get the successors of its own earlier states.
 
 use super::{AnyWorker, NO_PANIC};
-use crate::sim::search::tree::{Batch, Ending, Tree};
+use sim::search::tree::{Batch, Ending, Tree};
 use std::ops::Range;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Mutex, MutexGuard};

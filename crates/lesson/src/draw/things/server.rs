@@ -6,7 +6,7 @@ use crate::draw::item::Item;
 use crate::draw::shape::{Dash, Shape};
 use crate::draw::sign::Sign;
 use crate::draw::text::{self, MIN_SIZE};
-use crate::sim::Status;
+use sim::Status;
 
 /// The height of a server's title bar.
 pub const TITLE_HEIGHT: f64 = 32.0;

@@ -34,7 +34,7 @@ use super::{
     Algorithm, Line, NEVER_HIGHLIGHTED, Named, Part, REPLACEMENT_COMMENT, Row, Rule,
     SECOND_OCCURRENCE, parts,
 };
-use crate::sim::lines::Lines;
+use sim::lines::Lines;
 use std::marker::PhantomData;
 use std::ops::Range;
 

@@ -3,7 +3,7 @@
 use super::Named;
 use crate::check::Check;
 use crate::link::params::Values;
-use crate::sim::lines::Lines;
+use sim::lines::Lines;
 
 /// A line that can be switched off.
 #[derive(Debug)]

@@ -1,7 +1,7 @@
 //! Tests of parsing pseudocode, editing it by line id, and highlighting it.
 
 use super::{Algorithm, Line, Pseudocode, Row, Rule, SECOND_OCCURRENCE, Token};
-use crate::sim::Lines;
+use sim::Lines;
 
 super::lines! {
     enum Id {

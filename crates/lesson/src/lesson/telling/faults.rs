@@ -3,9 +3,9 @@
 use super::Run;
 use crate::lesson::Lesson;
 use crate::run::trace::{Ending, Message, StretchKind};
-use crate::sim::NodeId;
-use crate::sim::fault::MessageFault;
-use crate::sim::simulation::Loss;
+use sim::NodeId;
+use sim::fault::MessageFault;
+use sim::simulation::Loss;
 
 /// A fault or a repair of the reader, whose [meaning](super::Story::meaning) a pattern may tell.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@ use super::Run;
 use crate::lesson::Lesson;
 use crate::run::Trace;
 use crate::run::trace::{PlannedIntervention, Source};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Time};
+use sim::sorted::sort_by_key;
+use sim::{NodeId, Time};
 
 /// A command of the script or the link, whether or not its node takes it.
 pub struct Order<'t, L: Lesson> {

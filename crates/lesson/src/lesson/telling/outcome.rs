@@ -1,7 +1,7 @@
 //! The results that the people in a run get, and their rows in the **What if** card.
 
 use super::Obstacle;
-use crate::sim::Span;
+use sim::Span;
 
 /// The end of one request, or something else that the people in the scene notice. Its texts are
 /// whole sentences in the present tense, without marked words. They are shown as they are written.

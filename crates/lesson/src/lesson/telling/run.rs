@@ -2,7 +2,7 @@
 
 use crate::lesson::{Lesson, Shot};
 use crate::run::Trace;
-use crate::sim::{NodeId, Span, World};
+use sim::{NodeId, Span, World};
 
 /// A finished run, in its pattern's own types.
 #[non_exhaustive]

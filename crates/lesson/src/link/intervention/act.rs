@@ -3,8 +3,8 @@
 
 use super::{Arg, ArgKind, CommandSpec};
 use crate::link::actor::Actor;
-use crate::sim::fault::{MessageFault, MessageName};
-use crate::sim::time::{NodeId, Percent, Span, Time};
+use sim::fault::{MessageFault, MessageName};
+use sim::time::{NodeId, Percent, Span, Time};
 use std::borrow::Cow;
 
 /// The node that an [`Act`] aims at.

@@ -2,7 +2,7 @@
 
 use super::split_time;
 use crate::link::Link;
-use crate::sim::time::NodeId;
+use sim::time::NodeId;
 
 /// The type of a command's argument.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

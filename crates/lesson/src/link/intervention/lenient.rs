@@ -9,7 +9,7 @@ use super::{ArgKind, CommandSpec, Specs, VERBS};
 use crate::link::actor::Actor;
 use crate::link::spelling::amounts::{guess_durations, guess_numbers, split_number, unit};
 use crate::link::spelling::{find_equivalent, fold, normalize_text, to_halfwidth};
-use crate::sim::time::{Exact, parse_us};
+use sim::time::{Exact, parse_us};
 
 /// Synonyms for the built-in verbs.
 const SYNONYMS: &[(&str, &[&str])] = &[

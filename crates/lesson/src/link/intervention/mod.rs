@@ -43,7 +43,7 @@ pub use strict::VERBS;
 pub use strict::split_time;
 
 use crate::link::actor::Actor;
-use crate::sim::time::Time;
+use sim::time::Time;
 use strict::{parse_strict, parse_strict_live};
 
 impl Act {

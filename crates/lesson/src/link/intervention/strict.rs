@@ -4,8 +4,8 @@
 use super::{Act, Arg, ArgKind, ArgSpec, CommandSpec, Specs, Target};
 use crate::link::actor::Actor;
 use crate::link::spelling::{did_you_mean, is_invisible};
-use crate::sim::fault::{MessageFault, MessageName};
-use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
+use sim::fault::{MessageFault, MessageName};
+use sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
 
 /// The built-in verbs, which every pattern supports.
 #[doc(hidden)]

@@ -5,7 +5,7 @@
 use super::{Group, Kind, Param, Params, Value, Values, text};
 use crate::lesson::phrase::phrase_by_id;
 use crate::link::choice::{Choice, choice};
-use crate::sim::{Delay, Span};
+use sim::{Delay, Span};
 
 choice! {
     /// The distribution of message latency around its mean.

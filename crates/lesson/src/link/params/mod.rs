@@ -18,7 +18,7 @@ mod value_names;
 mod values;
 
 use super::choice::{Choice, Switch};
-use crate::sim::time::Span;
+use sim::time::Span;
 use value_names::ValueNames;
 
 pub use common::Latency;

@@ -9,7 +9,7 @@ use crate::link::spelling::amounts::{Guess, guess_durations, guess_numbers};
 use crate::link::spelling::{
     OFF_SYNONYMS, ON_SYNONYMS, did_you_mean, expand_abbreviation, find_equivalent, fold,
 };
-use crate::sim::time::{Span, parse_us};
+use sim::time::{Span, parse_us};
 
 /// Maximum number of valid options that a complaint lists.
 const OPTIONS_LISTED_MAX: usize = 16;

@@ -1,8 +1,8 @@
 //! Generates random parameter values for tests.
 
 use super::{Kind, Param, Params, Value, Values};
-use crate::sim::random::below;
 use rand_pcg::Pcg32;
+use sim::random::below;
 
 impl Param {
     /// Returns a random value for tests. It is within bounds and biased toward small values.

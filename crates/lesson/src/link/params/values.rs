@@ -2,7 +2,7 @@
 
 use crate::link::choice::{Choice, Switch};
 use crate::link::params::Value;
-use crate::sim::Span;
+use sim::Span;
 
 /// A value for every parameter of a pattern, in declaration order.
 ///

@@ -5,7 +5,7 @@
 //! meaning in standard link syntax, most likely first.
 
 use super::normalize_text;
-use crate::sim::time::parse_us;
+use sim::time::parse_us;
 
 /// One possible meaning of a loosely written value.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -28,13 +28,13 @@ use crate::run::trace::{
     Actor, Announcement, Ending, Message, PlannedIntervention, PropertyStatus, Record, RecordKind,
     Source, Stage, Stretch, Trace, Verdict,
 };
-use crate::sim::fault::Fault;
-use crate::sim::machines::Devices;
-use crate::sim::simulation::End;
-use crate::sim::sorted::SortedSet;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::vector::VectorClock;
-use crate::sim::world::Outcome;
+use sim::fault::Fault;
+use sim::machines::Devices;
+use sim::simulation::End;
+use sim::sorted::SortedSet;
+use sim::time::{NodeId, Time};
+use sim::vector::VectorClock;
+use sim::world::Outcome;
 use std::rc::Rc;
 
 #[derive(Clone)]

@@ -6,9 +6,9 @@ use super::step_summary::StepSummary;
 use crate::lesson::Lesson;
 use crate::lesson::metric::{Costs, Milestone};
 use crate::lesson::story::Moment;
-use crate::sim::protocol::{Effect, OpId};
-use crate::sim::sorted::SortedMap;
-use crate::sim::time::Time;
+use sim::protocol::{Effect, OpId};
+use sim::sorted::SortedMap;
+use sim::time::Time;
 
 /// The costs so far, and the causal history needed to count an operation's message delays.
 #[derive(Clone, Default)]

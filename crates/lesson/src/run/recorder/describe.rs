@@ -11,10 +11,10 @@ use crate::lesson::story::Moment;
 use crate::lesson::text;
 use crate::run::titles::Titles;
 use crate::run::trace::{Announcement, Ending, Message};
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::simulation::{DeliveryStatus, Envelope};
-use crate::sim::time::NodeId;
-use crate::sim::world::{Event, Outcome, World};
+use sim::fingerprint::fingerprint;
+use sim::simulation::{DeliveryStatus, Envelope};
+use sim::time::NodeId;
+use sim::world::{Event, Outcome, World};
 use std::rc::Rc;
 
 impl<L: Lesson> Recorder<'_, L> {

@@ -6,10 +6,10 @@
 //! was not the cause, and the guarantee stays promised. A switched-off rule is blamed the same way.
 
 use crate::run::trace::Verdict;
-use crate::sim::fault::{Fault, Intervention, MessageFault};
-use crate::sim::protocol::Protocol;
-use crate::sim::time::Time;
-use crate::sim::world::Outcome;
+use sim::fault::{Fault, Intervention, MessageFault};
+use sim::protocol::Protocol;
+use sim::time::Time;
+use sim::world::Outcome;
 
 /// Maximum number of faults that are tested one by one.
 const SINGLE_FAULTS_MAX: usize = 12;

@@ -4,8 +4,8 @@
 
 use crate::lesson::inspect::Lasting;
 use crate::run::trace::Bar;
-use crate::sim::sorted::SortedMap;
-use crate::sim::time::{NodeId, Time};
+use sim::sorted::SortedMap;
+use sim::time::{NodeId, Time};
 
 /// The intervals recorded so far. Those without an end are open.
 #[derive(Clone, Default)]

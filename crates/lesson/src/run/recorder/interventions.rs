@@ -12,9 +12,9 @@ use crate::link::Link;
 use crate::link::complaint::Complaint;
 use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Source;
-use crate::sim::fault::Intervention;
-use crate::sim::simulation::{Priority, Simulation, Step};
-use crate::sim::time::{Span, Time, parse_us};
+use sim::fault::Intervention;
+use sim::simulation::{Priority, Simulation, Step};
+use sim::time::{Span, Time, parse_us};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 

@@ -14,8 +14,8 @@ use crate::run::incremental::{IncrementalRun, SharedProgress, retry_until_comple
 use crate::run::limits::ACTS_MAX;
 use crate::run::past::Past;
 use crate::run::trace::{Source, Trace};
-use crate::sim::simulation::End;
-use crate::sim::time::Time;
+use sim::simulation::End;
+use sim::time::Time;
 use std::cell::{Cell, RefCell};
 use std::marker::PhantomData;
 use std::pin::Pin;

@@ -11,10 +11,10 @@ use crate::live::{
 };
 use crate::run::incremental::{retry_until_complete, yield_now};
 use crate::run::trace::{self, PropertyStatus, Record};
-use crate::sim::fault::Intervention;
-use crate::sim::simulation::{End, Priority, Simulation, Step};
-use crate::sim::time::{Span, Time};
-use crate::sim::world::{Event, Outcome, Status};
+use sim::fault::Intervention;
+use sim::simulation::{End, Priority, Simulation, Step};
+use sim::time::{Span, Time};
+use sim::world::{Event, Outcome, Status};
 
 /// The simulator's number for the first intervention in `Cursor::posted`. Lower numbers belong to
 /// the story's script.

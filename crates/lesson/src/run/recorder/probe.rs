@@ -12,9 +12,9 @@ use crate::lesson::telling::link_params;
 use crate::link::Link;
 use crate::run::limits::EVENTS_MAX;
 use crate::run::trace::RecordKind;
-use crate::sim::fault::MessageName;
-use crate::sim::simulation::Envelope;
-use crate::sim::time::{NodeId, Time};
+use sim::fault::MessageName;
+use sim::simulation::Envelope;
+use sim::time::{NodeId, Time};
 
 /// The treatment of messages that no intervention in the link targets.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

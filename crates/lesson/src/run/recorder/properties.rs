@@ -7,9 +7,9 @@ use crate::lesson::Lesson;
 use crate::lesson::phrase::find;
 use crate::lesson::story::Moment;
 use crate::run::trace::{PropertyStatus, Verdict};
-use crate::sim::protocol::{Property, Scope, When};
-use crate::sim::simulation::{End, Step};
-use crate::sim::world::{Event, World};
+use sim::protocol::{Property, Scope, When};
+use sim::simulation::{End, Step};
+use sim::world::{Event, World};
 use std::cell::Cell;
 
 /// The properties of a pattern, each with its verdict so far.

@@ -4,8 +4,8 @@
 use crate::lesson::narration::{Condition, Finished, Question};
 use crate::lesson::story::Moment;
 use crate::run::trace;
-use crate::sim::protocol::Protocol;
-use crate::sim::time::Time;
+use sim::protocol::Protocol;
+use sim::time::Time;
 
 /// A question whose part has been told.
 pub(super) struct OpenQuestion<P: Protocol> {

@@ -9,13 +9,13 @@ use crate::lesson::cuts::describe_cut;
 use crate::lesson::text;
 use crate::run::digest::EventFacts;
 use crate::run::trace::{Actor, RecordKind, StretchKind};
-use crate::sim::fault::{Fault, MessageFault, MessageName};
-use crate::sim::lines::Lines;
-use crate::sim::machines::Devices;
-use crate::sim::protocol::Protocol;
-use crate::sim::simulation::Step;
-use crate::sim::time::{NodeId, TRUE_RATE_PPM, Time};
-use crate::sim::world::{Event, Outcome};
+use sim::fault::{Fault, MessageFault, MessageName};
+use sim::lines::Lines;
+use sim::machines::Devices;
+use sim::protocol::Protocol;
+use sim::simulation::Step;
+use sim::time::{NodeId, TRUE_RATE_PPM, Time};
+use sim::world::{Event, Outcome};
 use std::fmt::Display;
 
 /// A type-erased view of a simulation step.

@@ -12,11 +12,11 @@ use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{NarratedPart, PropertyStatus, Verdict};
-use crate::sim::machines::{Devices, machine_name};
-use crate::sim::protocol::Role;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::Outcome;
+use sim::machines::{Devices, machine_name};
+use sim::protocol::Role;
+use sim::sorted::sort_by_key;
+use sim::time::{NodeId, Time};
+use sim::world::Outcome;
 
 /// The code that tells the adaptive story of `L`.
 pub(crate) struct AdaptiveStory<L: Lesson>(pub(super) fn(&L) -> Box<dyn Narrate<L>>);

@@ -3,7 +3,7 @@
 
 use crate::lesson::Lesson;
 use crate::run::trace::Message;
-use crate::sim::time::NodeId;
+use sim::time::NodeId;
 
 /// The largest cluster in which all allowed connections are drawn. Larger ones show only the
 /// connections that carry a message.

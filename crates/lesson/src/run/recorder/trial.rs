@@ -12,10 +12,10 @@ use crate::link::Link;
 use crate::link::intervention::Act;
 use crate::run::trace::{Actor, PropertyStatus, Verdict};
 use crate::run::trial::{Breach, Observation, RunSize, Sent, Trial};
-use crate::sim::protocol::Effect;
-use crate::sim::simulation::{End, Priority, Simulation, Step};
-use crate::sim::time::{NodeId, Time};
-use crate::sim::world::{Event, Outcome, World};
+use sim::protocol::Effect;
+use sim::simulation::{End, Priority, Simulation, Step};
+use sim::time::{NodeId, Time};
+use sim::world::{Event, Outcome, World};
 use std::hash::{Hash, Hasher};
 use std::mem::{Discriminant, discriminant};
 

@@ -4,13 +4,13 @@ use crate::Caching;
 use crate::engine::commands::Command;
 use crate::engine::message::{Dollars, Note, Source};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, database};
-use crate::kit::names::named;
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{
+use lesson::kit::names::named;
+use lesson::live::{
     Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
 };
-use crate::sim::{Intervention, NodeId, Span, Status, Time, World};
+use lesson::{Arg, Moment, Shot, Tone};
 use pieces::free_play::{Observer, Verdict, Wording, unless_down};
+use sim::{Intervention, NodeId, Span, Status, Time, World};
 
 const CROWD: u32 = 8;
 /// Number of Traffic's reads from one of its writes to the next.

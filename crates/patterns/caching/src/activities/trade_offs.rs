@@ -2,13 +2,13 @@
 //! each scenario before and after a change, and states only the effects that it finds.
 
 use crate::Caching;
-use crate::kit::trade_offs::{
+use crate::settings::OnWrite;
+use lesson::Values;
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs,
 };
-use crate::lesson::Values;
-use crate::settings::OnWrite;
-use crate::sim::{Lines, Span};
 use pieces::trade_offs::{Scenario, at_last};
+use sim::{Lines, Span};
 
 pub const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

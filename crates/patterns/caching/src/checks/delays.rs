@@ -1,7 +1,7 @@
 //! Remembers which messages an intervention has delayed, so that the scene can mark them.
 
-use crate::sim::Time;
-use crate::sim::fault::{Disturbance, MessageFault, MessageName};
+use sim::Time;
+use sim::fault::{Disturbance, MessageFault, MessageName};
 
 /// The delays that were not over at the latest message fault.
 #[derive(Clone, Debug, Default)]

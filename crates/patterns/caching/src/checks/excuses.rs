@@ -7,7 +7,7 @@ use crate::engine::cache::LEASE;
 use crate::engine::database::QUERY_TIME;
 use crate::engine::protocol::{DATABASE, cache};
 use crate::engine::server::READ_TIMEOUT;
-use crate::sim::{Span, Status, Time, World};
+use sim::{Span, Status, Time, World};
 
 /// The longest time from a Wait to a price, if the next Get is lost and the database is idle.
 const AFTER_WAIT: Span = Span::ms(600);

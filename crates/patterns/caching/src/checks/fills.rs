@@ -2,8 +2,8 @@
 //! cannot show that: unless it checks them, a miss can still refill it after its token is gone.
 
 use crate::engine::message::{Note, Token};
-use crate::kit::history::DisplayOnly;
-use crate::sim::SortedSet;
+use lesson::kit::history::DisplayOnly;
+use sim::SortedSet;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Fills {

@@ -6,11 +6,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::cache::LEASE;
 use crate::engine::protocol::{SERVER_A, SERVER_B, cache, server};
 use crate::engine::server::Phase;
-use crate::kit::guarantees::{Finding, guarantee, require};
 use crate::settings::OnWrite;
-use crate::sim::When::Always;
-use crate::sim::{Status, World};
+use lesson::kit::guarantees::{Finding, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::Always;
+use sim::{Status, World};
 
 pub const FRESH: &str = "fresh";
 pub const BOUNDED: &str = "bounded";

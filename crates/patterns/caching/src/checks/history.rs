@@ -6,8 +6,8 @@ use super::fills::Fills;
 use super::open_reads::OpenReads;
 use crate::engine::message::{Note, Price, Source};
 use crate::engine::protocol::CACHE;
-use crate::kit::history::DisplayOnly;
-use crate::sim::{Fault, OpId, SortedMap, SortedSet, Span, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::{Fault, OpId, SortedMap, SortedSet, Span, Time};
 
 /// A write that the database has saved.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]

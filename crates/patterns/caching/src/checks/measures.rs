@@ -1,10 +1,10 @@
 //! The metrics of a run, and the sentences with which exercises and trade-offs state them.
 
 use crate::Caching;
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run};
-use crate::sim::Span;
+use lesson::statement::Unit::{Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run};
+use sim::Span;
 
 pub const QUANTITIES: &[Quantity] = &[
     quantity("db_queries", Count("query", "queries"), "the database received {}"),

@@ -1,8 +1,8 @@
 //! The model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{NO_STALE_SET, ONE_FILL};
-use crate::kit::tables::{CRASH, Commands, breaks, holds};
-use crate::lesson::{Bounds, Timers};
+use lesson::kit::tables::{CRASH, Commands, breaks, holds};
+use lesson::{Bounds, Timers};
 use pieces::{ModelChecks, model_checks};
 
 pub const TWO_READS: Commands = &["read.A", "read.B"];

@@ -1,7 +1,7 @@
 //! Follows each open read through the cache and the database, so that a timeout can be explained.
 
 use crate::engine::message::Note;
-use crate::sim::{NodeId, OpId, SortedMap, Time};
+use sim::{NodeId, OpId, SortedMap, Time};
 
 /// The steps of a read so far.
 #[derive(Copy, Clone, Debug, Default)]

@@ -4,9 +4,9 @@
 
 use crate::checks::guarantees::{BOUNDED, NO_STALE_SET, ONE_FILL};
 use crate::checks::model_checks::{NO_FAULTS, READ_AND_WRITE, TWO_READS};
-use crate::kit::tables::shortest;
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Rule, lines};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::shortest;
+use lesson::{Rule, lines};
 use pieces::rule;
 
 lines! {

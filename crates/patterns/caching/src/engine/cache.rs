@@ -5,7 +5,7 @@ use super::algorithm::Line;
 use super::message::{Message, Note, Price, Timer, Token};
 use super::protocol::Io;
 use crate::Caching;
-use crate::sim::{Input, OpId, SortedSet, Span};
+use sim::{Input, OpId, SortedSet, Span};
 
 /// How long a token is valid.
 pub const LEASE: Span = Span::seconds(1);

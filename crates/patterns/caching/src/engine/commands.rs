@@ -1,7 +1,7 @@
 //! The commands that a server accepts.
 
 use super::message::Dollars;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use std::fmt::{self, Display};
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -4,7 +4,7 @@ use super::algorithm::Line;
 use super::message::{Dollars, Message, Note, Price, Timer};
 use super::protocol::Io;
 use crate::Caching;
-use crate::sim::{Input, OpId, SortedSet, Span};
+use sim::{Input, OpId, SortedSet, Span};
 use std::collections::VecDeque;
 
 pub const FIRST_PRICE: Price = Price { dollars: 40, version: 0 };

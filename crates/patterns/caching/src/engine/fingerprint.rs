@@ -6,7 +6,7 @@ use super::database::Database;
 use super::message::Price;
 use super::protocol::Node;
 use super::server::{Phase, Server};
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Server(server), Database(database), Cache(cache) }

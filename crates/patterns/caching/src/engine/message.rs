@@ -1,8 +1,8 @@
 //! The messages, timers and notes, each with its wording.
 
-use crate::lesson::{Phrase, Tone, phrase};
-use crate::sim::{OpId, Span};
+use lesson::{Phrase, Tone, phrase};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, question, request};
+use sim::{OpId, Span};
 use std::fmt::{self, Display};
 
 pub type Dollars = u32;

@@ -8,9 +8,9 @@ use super::server::Server;
 use crate::Caching;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use crate::sim::fault::Disturbance;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{Context, Fault, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
+use sim::fault::Disturbance;
+use sim::fingerprint::fingerprint;
+use sim::{Context, Fault, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
 
 pub const SERVER_A: NodeId = NodeId(0);
 pub const SERVER_B: NodeId = NodeId(1);

@@ -7,7 +7,7 @@ use super::message::{Dollars, Message, Note, Price, Shoppers, Source, Timer, Tok
 use super::protocol::{CACHE, DATABASE, Io};
 use crate::Caching;
 use crate::settings::OnWrite;
-use crate::sim::{Input, OpId, SortedMap, Span};
+use sim::{Input, OpId, SortedMap, Span};
 
 /// How long a read waits for the cache before it queries the database instead.
 const CACHE_TIMEOUT: Span = Span::ms(300);

@@ -1,7 +1,7 @@
 //! The pattern's entry in the catalog and the guide: its names in links, its place on the learning
 //! path, and its texts.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(crate::Caching, crate::activities::free_play::FreePlay);
 

@@ -1,7 +1,7 @@
 //! Marks each delayed message: it turns amber, says so, and travels on an amber band.
 
 use super::View;
-use crate::draw::{Color, Item, Point, Progress, Scene, Shape, Sign, Track};
+use lesson::draw::{Color, Item, Point, Progress, Scene, Shape, Sign, Track};
 
 /// Marks the delayed messages of `scene`, and adds them to its summary.
 pub fn mark(view: &View<'_>, scene: &mut Scene) {

@@ -1,9 +1,9 @@
 //! The positions of the scene's items and tracks in each room. The cache stands above the database,
 //! between the two servers, so that no tracks cross.
 
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::protocol::SERVER_A;
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 pub struct Layout {
     pub room: Room,

@@ -10,14 +10,14 @@ mod timeline;
 
 use crate::Caching;
 use crate::checks::history::Tally;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
 use crate::engine::message::{Message, Note};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
-use crate::lesson::{Shot, pluralize};
-use crate::sim::{Span, Status};
 use layout::Layout;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
+use lesson::{Shot, pluralize};
 use pieces::scene::Connection;
+use sim::{Span, Status};
 
 pub const ANA_COLOR: Color = Color::Id(3);
 pub const BEN_COLOR: Color = Color::Id(1);

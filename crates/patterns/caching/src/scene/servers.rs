@@ -2,17 +2,17 @@
 
 use super::{ANA_COLOR, BEN_COLOR, SLOW, View};
 use crate::checks::history::Outcome;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Rect, Room, Shape};
 use crate::engine::commands::Command;
 use crate::engine::message::Source;
 use crate::engine::protocol::{self, SERVER_A, database};
 use crate::engine::server::{Phase, READ_TIMEOUT};
-use crate::kit::names::letter;
-use crate::sim::{NodeId, OpId, Span, Status, Time};
 use crate::text::cards::activity;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Item, Rect, Room, Shape};
+use lesson::kit::names::letter;
 use pieces::scene::{Grid, Tile};
+use sim::{NodeId, OpId, Span, Status, Time};
 
 const READS_SHOWN: usize = 8;
 

@@ -2,14 +2,14 @@
 //! the database with its line of queries.
 
 use super::View;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Rect, Shape, Sign, things};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Price};
 use crate::engine::protocol::{self, CACHE, DATABASE};
-use crate::kit::names::letter;
-use crate::sim::Status;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Rect, Shape, Sign, things};
+use lesson::kit::names::letter;
 use pieces::scene::{Grid, Icon, Tile};
+use sim::Status;
 
 const QUEUE_SLOTS: usize = 8;
 

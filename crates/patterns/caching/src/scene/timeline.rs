@@ -2,15 +2,15 @@
 //! last two things that happened to the copy, so that a late Set is seen behind its Delete.
 
 use super::View;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, things};
 use crate::engine::database::FIRST_PRICE;
 use crate::engine::message::{Note, Price, Token};
 use crate::engine::protocol::CACHE;
-use crate::lesson::sort_by_key;
-use crate::run::trace::StretchKind;
-use crate::sim::{Span, Time};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, things};
+use lesson::run::trace::StretchKind;
+use lesson::sort_by_key;
 use pieces::scene::Tile;
+use sim::{Span, Time};
 
 /// The time that the panel covers in free play. Otherwise it covers the whole run so far.
 const LIVE_WINDOW: Span = Span::seconds(5);
@@ -56,7 +56,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let upper = frame.part(indent, top, frame.width - indent - 42.0, height);
     let lower = upper.part(0.0, height + gap, upper.width, height);
     let now = view.shot.now();
-    let is_live = view.shot.has_cue(crate::live::CUE);
+    let is_live = view.shot.has_cue(lesson::live::CUE);
     let start = if is_live { Time(now.0.saturating_sub(LIVE_WINDOW.0)) } else { Time(0) };
     let steps = steps(view);
 

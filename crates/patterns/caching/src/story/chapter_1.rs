@@ -6,9 +6,9 @@ use super::facts::requests::Read;
 use super::no_cache::idle_leases;
 use crate::Caching;
 use crate::engine::message::Source;
-use crate::lesson::telling::{Plot, Question, Telling};
-use crate::live::duration;
-use crate::sim::Span;
+use lesson::live::duration;
+use lesson::telling::{Plot, Question, Telling};
+use sim::Span;
 
 pub(super) const PROBLEM: Plot<Caching> =
     Plot::new("The problem", "cache=off&skip=all&do=100ms.rush.A.8", tell)

@@ -9,8 +9,8 @@ use crate::Caching;
 use crate::engine::algorithm::Line;
 use crate::engine::database::FIRST_PRICE;
 use crate::engine::protocol::{DATABASE, SERVER_A};
-use crate::lesson::telling::{Plot, Question, Telling};
-use crate::live::duration;
+use lesson::live::duration;
+use lesson::telling::{Plot, Question, Telling};
 
 pub(super) const STAKES: &str =
     "[[Ana]] and [[Ben]] shop online, and expect the right price without a wait.";

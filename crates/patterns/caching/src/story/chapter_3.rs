@@ -8,8 +8,8 @@ use super::further_runs::{CROWD_WITH_LEASES, FILL_WITH_LEASES, FURTHER_RUNS};
 use super::{Run, no_cache};
 use crate::Caching;
 use crate::engine::algorithm::Line;
-use crate::lesson::telling::{Plot, Question, Telling};
-use crate::live::duration;
+use lesson::live::duration;
+use lesson::telling::{Plot, Question, Telling};
 
 pub(super) const LIMIT: Plot<Caching> =
     Plot::new("Where it breaks", QUERY, tell).further(FURTHER_RUNS);

@@ -7,13 +7,13 @@ use super::chapter_3::LIMIT;
 use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Caching;
-use crate::draw::Color;
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::Story;
 use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::{ANA_COLOR, BEN_COLOR};
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::draw::Color;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Caching> =
     split_story!(Caching, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

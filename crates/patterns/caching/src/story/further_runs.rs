@@ -6,7 +6,7 @@ use super::facts::race::{Fate, LateSet, delayed_fill, overtaking_sale};
 use super::{Run, no_cache};
 use crate::Caching;
 use crate::engine::algorithm::Line;
-use crate::lesson::telling::{Further, Telling};
+use lesson::telling::{Further, Telling};
 
 pub(super) const FILL_WITH_LEASES: &str = "fill-with-leases";
 pub(super) const CROWD_WITH_LEASES: &str = "crowd-with-leases";

@@ -4,9 +4,9 @@ use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::protocol::{CACHE, DATABASE};
-use crate::lesson::telling::Disturbance;
 use crate::settings::OnWrite;
-use crate::sim::fault::MessageFault;
+use lesson::telling::Disturbance;
+use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, _: u32) -> Option<String> {
     let sentence = match fault {

@@ -12,4 +12,4 @@ mod no_cache;
 mod outcomes;
 pub(crate) mod script;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Caching>;
+type Run<'r> = lesson::telling::Run<'r, crate::Caching>;

@@ -7,8 +7,8 @@ use super::facts::crowd::Crowd;
 use super::facts::requests::{Read, writes};
 use super::facts::steps::scripted_read;
 use crate::engine::protocol::{SERVER_A, SERVER_B, shopper};
-use crate::lesson::telling::{Telling, ToldPart};
-use crate::live::duration;
+use lesson::live::duration;
+use lesson::telling::{Telling, ToldPart};
 
 type Id = &'static str;
 

@@ -3,9 +3,9 @@
 use crate::Caching;
 use crate::engine::commands::Command;
 use crate::engine::protocol::{SERVER_A, SERVER_B};
-use crate::kit::story::command_at;
-use crate::lesson::Cue;
-use crate::sim::Span;
+use lesson::Cue;
+use lesson::kit::story::command_at;
+use sim::Span;
 
 /// Returns the default run: a miss, a crowd of hits, a sale and another miss.
 pub fn script() -> Vec<Cue<Caching>> {

@@ -5,9 +5,9 @@ use crate::Caching;
 use crate::engine::commands::Command;
 use crate::engine::message::{Message, Timer};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, database, is_server, shopper};
-use crate::lesson::Moment;
-use crate::lesson::text::capitalize;
-use crate::sim::{Event, Fault, NodeId, Outcome};
+use lesson::Moment;
+use lesson::text::capitalize;
+use sim::{Event, Fault, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, Caching>;
 

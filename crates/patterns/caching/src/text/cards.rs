@@ -4,9 +4,9 @@ use crate::Caching;
 use crate::engine::message::Timer;
 use crate::engine::protocol::{CACHE, Node, cache};
 use crate::engine::server::Phase;
-use crate::lesson::{Card, Row, Tone};
-use crate::sim::{NodeId, World};
+use lesson::{Card, Row, Tone};
 use pieces::cards::{self, recent};
+use sim::{NodeId, World};
 use std::fmt::Display;
 
 pub fn card(settings: &Caching, world: &World<Caching>, node: NodeId) -> Card {

@@ -2,9 +2,9 @@
 //! saved or not confirmed.
 
 use crate::engine::protocol::{SERVER_A, SERVER_B, shopper};
-use crate::lesson::pluralize;
-use crate::sim::NodeId;
 use crate::story::facts::requests::{self, End, ReadFailure, Visit, Write, WriteFailure};
+use lesson::pluralize;
+use sim::NodeId;
 
 const SERVERS: [NodeId; 2] = [SERVER_A, SERVER_B];
 

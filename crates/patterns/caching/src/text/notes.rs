@@ -7,7 +7,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Price};
 use crate::engine::protocol::{cache, database};
 use crate::settings::OnWrite;
-use crate::sim::World;
+use sim::World;
 
 /// Returns the sentence for `note`.
 pub(crate) fn sentence(settings: &Caching, world: &World<Caching>, note: &Note) -> String {

@@ -2,10 +2,10 @@
 
 use crate::Caching;
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::settings::OnWrite;
-use crate::sim::Lines;
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// The listing with leases. `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags.
 const WITH_CACHE: &str = "

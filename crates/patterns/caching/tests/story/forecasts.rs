@@ -2,7 +2,7 @@
 
 use super::{has_text, with_note};
 use lesson::run::Trace;
-use lesson::sim::{Span, Time};
+use sim::{Span, Time};
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[Forecast { key: "shop", check: later_shoppers }];

@@ -5,8 +5,8 @@ use super::history::Evidence;
 use crate::FailureDetector;
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{GapHandling, MONITOR, Note};
-use crate::sim::sorted::SortedSet;
-use crate::sim::{Fault, NodeId, Span, Time};
+use sim::sorted::SortedSet;
+use sim::{Fault, NodeId, Span, Time};
 
 /// The distorted gaps that the monitor has recorded since it started.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

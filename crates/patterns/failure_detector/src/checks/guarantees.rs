@@ -16,11 +16,11 @@ use crate::engine::message::{GATEWAY, Level, MONITOR, Site};
 use crate::engine::monitor::{Confirmed, Monitor, TIMER_TOLERANCE};
 use crate::engine::protocol::Node;
 use crate::engine::watch::Watch;
-use crate::kit::guarantees::{final_guarantee, guarantee, require};
-use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Span, World};
 use crate::{Action, Detector, FailureDetector, Mistake, Model};
+use lesson::kit::guarantees::{final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Sometimes};
+use sim::{NodeId, Span, World};
 
 /// φ is finite and never decreases as the silence grows.
 pub const RISES: &str = "rises";

@@ -9,8 +9,8 @@ use super::distorted_gaps::DistortedGaps;
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, GATEWAY, GapHandling, Level, MONITOR, Note, STANDBY, Site};
 use crate::engine::service::Process;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Fault, NodeId, Span, Time};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Fault, NodeId, Span, Time};
 
 /// A crash of a service's process or machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

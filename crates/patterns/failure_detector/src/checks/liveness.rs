@@ -10,9 +10,9 @@ use crate::engine::message::{GATEWAY, Level, MONITOR, ORCHESTRATOR, STANDBY, Sit
 use crate::engine::monitor::{Confirmed, Incident, Recovered};
 use crate::engine::protocol::Node;
 use crate::engine::service::Process;
-use crate::kit::guarantees::{FinalFinding, Finding, Unmet, require};
-use crate::sim::{NodeId, Span, World};
 use crate::{Action, FailureDetector};
+use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, require};
+use sim::{NodeId, Span, World};
 
 type Cluster = World<FailureDetector>;
 

@@ -8,11 +8,11 @@
 use super::history::{Failure, ServiceHistory, Suspicion, Truth};
 use crate::engine::gaps::Gaps;
 use crate::engine::message::Message;
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run, Theory};
-use crate::sim::{Span, Time};
 use crate::{FailureDetector, Latency, Mistake, Workload, text};
+use lesson::statement::Unit::{Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run, Theory};
+use sim::{Span, Time};
 
 /// Client requests per second to each service. Requests are not simulated individually: the number
 /// of failed requests is derived from the downtime.

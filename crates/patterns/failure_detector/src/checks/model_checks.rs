@@ -10,8 +10,8 @@
 
 use super::guarantees::{FOUNDED, LEARNT, NEWER};
 use super::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES};
-use crate::kit::tables::{CRASH, breaks, holds};
-use crate::lesson::{Bounds, Timers};
+use lesson::kit::tables::{CRASH, breaks, holds};
+use lesson::{Bounds, Timers};
 use pieces::{ModelChecks, model_checks};
 
 /// Bounds that allow messages and timers to interleave in any order.

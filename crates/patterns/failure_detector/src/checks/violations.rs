@@ -4,7 +4,7 @@
 /// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
 pub mod unless {
     use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, name};
-    use crate::sim::{NodeId, Span};
+    use sim::{NodeId, Span};
 
     pub const NO_FAILOVER: &str = "without failover, clients wait for the restart";
     pub const ONLY_ALERTS: &str = "the on-call team is alerted, and nothing else happens";
@@ -63,8 +63,8 @@ pub mod unless {
 pub mod broken {
     use crate::checks::history::Violation;
     use crate::engine::message::{Site, name};
-    use crate::sim::{NodeId, Span};
     use crate::text::format_level;
+    use sim::{NodeId, Span};
 
     pub fn rises(service: NodeId, silence: Span, level: f64, before: f64) -> String {
         format!(

@@ -3,7 +3,7 @@
 
 use super::gaps::Gaps;
 use crate::FailureDetector;
-use crate::sim::Span;
+use sim::Span;
 
 /// The percentile of the recent gaps to which the adaptive timeout adds its margin.
 const TIMEOUT_PERCENTILE: u32 = 99;

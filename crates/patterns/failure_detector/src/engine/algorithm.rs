@@ -17,13 +17,13 @@ use crate::checks::model_checks::TIMERS;
 use crate::checks::swim::guarantees::{
     FORWARD, HASTY, LIVE, LIVES, OWNER, REFUTES, REUNITED, SOON, WAIT,
 };
-use crate::kit::tables::{CRASH, shortest};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
 use crate::settings::SIGMA_FLOOR_MIN;
-use crate::sim::Lines;
 use crate::{FailureDetector, Mistake};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::{CRASH, shortest};
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The pseudocode lines that have an id: first those of the monitor and its services, then

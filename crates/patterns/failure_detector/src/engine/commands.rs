@@ -4,9 +4,9 @@
 
 use super::message::{Command, LinkQuality};
 use super::swim;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
-use crate::sim::Span;
 use crate::{Detector, FailureDetector, text};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use sim::Span;
 
 /// Returns the commands that the selected detector offers.
 pub(crate) fn specs(detector: &FailureDetector) -> Vec<CommandSpec> {

@@ -9,8 +9,8 @@ use crate::FailureDetector;
 use crate::engine::message::Note::Swim;
 use crate::engine::protocol::Node;
 use crate::engine::swim::{Member, Note};
-use crate::lesson::Moment;
-use crate::sim::{Event, Fault, LocalTime, NodeId, Outcome, Span};
+use lesson::Moment;
+use sim::{Event, Fault, LocalTime, NodeId, Outcome, Span};
 
 type Now<'m> = Moment<'m, FailureDetector>;
 

@@ -24,8 +24,8 @@
 use super::algorithm::Line;
 use super::message::{GATEWAY, LinkQuality, Message, Note, ORCHESTRATOR, Site, Timer};
 use super::monitor::{Confirmed, Incident, Monitor, Order, Recovered};
-use crate::sim::{Context, NodeId, Span};
 use crate::{Action, FailureDetector};
+use sim::{Context, NodeId, Span};
 
 pub use super::gateway::Gateway;
 pub use super::orchestrator::Orchestrator;

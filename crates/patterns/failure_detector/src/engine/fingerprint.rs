@@ -11,7 +11,7 @@ use super::monitor::{Confirmed, Incident, Monitor, Order, Recovered};
 use super::protocol::Node;
 use super::service::{Process, Service};
 use super::watch::{Corrected, Watch};
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node {

@@ -1,7 +1,7 @@
 //! A sliding window of the times between one service's heartbeats (the *gaps*), with their mean,
 //! variance and percentiles. A new window starts with two estimated gaps.
 
-use crate::sim::Span;
+use sim::Span;
 use std::collections::VecDeque;
 
 /// The sampling window: the most recent gaps, in whole microseconds. The running sums are integers,

@@ -5,8 +5,8 @@
 use super::algorithm::Line;
 use super::message::{MONITOR, Message, Note, STANDBY, Site};
 use crate::FailureDetector;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, NodeId};
+use sim::sorted::SortedMap;
+use sim::{Context, Input, NodeId};
 
 /// The gateway's routing table for client traffic. Durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

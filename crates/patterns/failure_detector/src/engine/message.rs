@@ -4,8 +4,8 @@
 
 use super::gaps::Gaps;
 use super::swim;
-use crate::lesson::MessageRole;
-use crate::sim::{NodeId, Span};
+use lesson::MessageRole;
+use sim::{NodeId, Span};
 
 /// The condition of a service's network connection. Messages carry it only so that the simulated
 /// network can choose their delay. No node reads it.

@@ -15,9 +15,9 @@
 use super::algorithm::Line;
 use super::message::{Command, Level, Message, Note, Site, Timer};
 use super::watch::{Corrected, HeartbeatOutcome, Watch};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use crate::{FailureDetector, Model};
+use sim::sorted::SortedMap;
+use sim::{Context, Input, LocalTime, NodeId, Span};
 
 /// The progress of replacing one suspected service. The dispatcher (`dispatcher.rs`) keeps it
 /// across crashes of the monitor.

@@ -12,8 +12,8 @@ use super::message::{MONITOR, Note};
 use super::monitor::{Monitor, TIMER_TOLERANCE};
 use super::watch::{Corrected, Watch};
 use crate::FailureDetector;
-use crate::lesson::Moment;
-use crate::sim::{Context, LocalTime, NodeId, Span};
+use lesson::Moment;
+use sim::{Context, LocalTime, NodeId, Span};
 
 impl Monitor {
     /// Whether a timer should have fired before `now`.

@@ -2,8 +2,8 @@
 //! the shape of the Pareto tail. Also decides which nodes are connected.
 
 use super::message;
-use crate::sim::{Delay, NodeId, Span};
 use crate::{Detector, FailureDetector, Latency};
+use sim::{Delay, NodeId, Span};
 
 impl FailureDetector {
     /// Returns the delay distributions ("legs") of calm, slow and jittery connections.

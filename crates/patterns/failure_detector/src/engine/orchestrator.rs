@@ -5,8 +5,8 @@
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer};
 use crate::FailureDetector;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, NodeId};
+use sim::sorted::SortedMap;
+use sim::{Context, Input, NodeId};
 
 /// The orchestrator's desired and observed state. Durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

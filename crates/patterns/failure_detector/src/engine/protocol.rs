@@ -14,8 +14,8 @@ use crate::Detector;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
 use crate::checks::swim::guarantees::SOON;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
+use sim::fingerprint::fingerprint;
+use sim::{
     Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World,
 };
 

@@ -8,8 +8,8 @@
 
 use super::algorithm::Line;
 use super::message::{Command, FIRST, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, Timer};
-use crate::sim::{Context, Input, NodeId, Span};
 use crate::{FailureDetector, Workload};
+use sim::{Context, Input, NodeId, Span};
 
 /// The state of a service's process.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -17,8 +17,8 @@ use super::algorithm::Line;
 use super::gaps::Gaps;
 use super::phi;
 use crate::settings::SIGMA_FLOOR_MIN;
-use crate::sim::Span;
 use crate::{Action, FailureDetector, Model};
+use sim::Span;
 
 /// A model's parameters, estimated from the recent gaps. They determine the level of any silence.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -143,7 +143,7 @@ impl FailureDetector {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Lesson;
+    use lesson::Lesson;
 
     fn detector(query: &str) -> FailureDetector {
         let typed: Vec<(String, String)> = query

@@ -36,7 +36,7 @@ use super::algorithm::Line;
 use super::gaps::Gaps;
 use super::message::{GapHandling, Level, SilenceStart};
 use crate::FailureDetector;
-use crate::sim::{LocalTime, Span};
+use sim::{LocalTime, Span};
 
 /// The detector state for one service. It is lost when the monitor crashes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -1,7 +1,7 @@
 //! The pattern's entry in the catalog: the name and aliases that select it in a URL, its guide
 //! texts, and its position in the suggested learning order.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::FailureDetector, crate::activities::free_play::FreePlay);
 

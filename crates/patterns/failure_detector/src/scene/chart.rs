@@ -6,11 +6,11 @@ use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, MONITOR, Message, name};
 use crate::engine::phi;
 use crate::engine::watch::Watch;
-use crate::lesson::chart::{Level, Shade};
-use crate::lesson::{Chart, Distribution, Line, Tone};
-use crate::sim::{Event, NodeId, Span, Time, World};
 use crate::text::{card, chart as words};
 use crate::{FailureDetector, Model};
+use lesson::chart::{Level, Shade};
+use lesson::{Chart, Distribution, Line, Tone};
+use sim::{Event, NodeId, Span, Time, World};
 
 const PHI: &str = "phi";
 /// The limits of the φ axis's maximum. The highest possible threshold is 16.

@@ -8,13 +8,13 @@
 use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
 use super::row::MonitorView;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::gaps::Gaps;
 use crate::engine::phi;
 use crate::engine::suspicion_level::Fit;
-use crate::sim::Span;
 use crate::{FailureDetector, Model};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use sim::Span;
 
 /// The key of the item whose bounds are the frame of the inset's plot.
 pub(super) const SKETCH: &str = "sketch";

@@ -8,14 +8,14 @@ use super::row::Row;
 use super::{
     DetectorShot, close_up, cue, inset, latest_outage, machines, messages, monitor, traffic,
 };
-use crate::draw::{Room, Scene};
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{
     FIRST, GATEWAY, Level, MONITOR, Message, Note, ORCHESTRATOR, STANDBY,
 };
-use crate::run::fault_kinds::FaultKind;
-use crate::sim::{NodeId, Status};
 use crate::{FailureDetector, Model, text};
+use lesson::draw::{Room, Scene};
+use lesson::run::fault_kinds::FaultKind;
+use sim::{NodeId, Status};
 
 /// The drawing context for the services and their monitor: one moment of the run, with its layout.
 pub(super) struct Fleet<'s> {

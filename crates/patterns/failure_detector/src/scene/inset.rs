@@ -8,11 +8,11 @@ use super::layout::BRIEF_HEIGHT;
 use super::monitor::phi_equation;
 use super::row::{MonitorView, Row};
 use super::{INSET, cue, curve};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::message::{GapHandling, Level, Note, name};
-use crate::sim::Span;
 use crate::text::odds;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
+use sim::Span;
 
 /// From this φ on, the inset says "Under 1 gap in a billion" instead of writing out the odds.
 pub(super) const ODDS_PHI_MAX: f64 = 9.5;

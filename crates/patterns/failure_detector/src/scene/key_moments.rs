@@ -1,6 +1,6 @@
 //! The order in which the scene shows the causes of each chapter's key moment.
 
-use crate::lesson::telling::KeyMoment;
+use lesson::telling::KeyMoment;
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // Service 2 still serves its clients; its silence reaches the timeout. Then the orders leave.

@@ -1,9 +1,9 @@
 //! Builds the small labels and captions that are used in both the monitor's scene and the SWIM
 //! scene. Also formats the durations in those texts.
 
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Point, Shape};
-use crate::sim::Span;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Point, Shape};
+use sim::Span;
 
 /// Returns small bold text that is centered on `center`.
 pub(super) fn label(center: Point, text: impl Into<String>, color: Color) -> Shape {

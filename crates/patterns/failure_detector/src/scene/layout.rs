@@ -5,9 +5,9 @@
 //! Requests and heartbeats move from left to right, with one row for each service. In the narrow
 //! layout they move downward, with one column for each service.
 
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// The height of a brief inset, which has a title and one sentence but no plot.
 pub(super) const BRIEF_HEIGHT: f64 = 56.0;

@@ -11,11 +11,11 @@ use super::layout::Layout;
 use super::row::Row;
 use super::traffic::figure;
 use crate::Action;
-use crate::draw::things::{self, Mood};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Scene, Shape};
 use crate::engine::message::{GATEWAY, LinkQuality, MONITOR, ORCHESTRATOR, STANDBY, Site, name};
 use crate::engine::protocol::Node;
 use crate::text::card;
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Scene, Shape};
 
 pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     let Fleet { layout, shot, rows, .. } = fleet;

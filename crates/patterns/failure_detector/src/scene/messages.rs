@@ -2,9 +2,9 @@
 //! The message names are in `text/events.rs`.
 
 use super::layout::Layout;
-use crate::draw::CapsuleContent;
 use crate::engine::message::Message;
 use crate::text::{message_name, message_title};
+use lesson::draw::CapsuleContent;
 
 /// Minimum row spacing that leaves room for a heartbeat's "♥" label.
 const MIN_PITCH_FOR_HEART: f64 = 30.0;

@@ -22,10 +22,10 @@ mod threshold_lines;
 mod traffic;
 
 use super::{Detector, FailureDetector};
-use crate::draw::{Color, Room, Scene, Sign};
-use crate::lesson::Shot;
-use crate::run::trace::StretchKind;
-use crate::sim::NodeId;
+use lesson::Shot;
+use lesson::draw::{Color, Room, Scene, Sign};
+use lesson::run::trace::StretchKind;
+use sim::NodeId;
 
 pub(super) use fleet::shown_gaps;
 pub(super) use labels::seconds;
@@ -39,7 +39,7 @@ pub(super) use traffic::MIN_SHOWN_DOWNTIME;
 /// A *gap* is the time between two heartbeats, and a *silence* is the time since the last one.
 pub(super) mod cue {
     use crate::engine::message::FIRST;
-    use crate::sim::NodeId;
+    use sim::NodeId;
 
     /// The cues of all services, separated by spaces.
     const SERVICES: &str = "service-1 service-2 service-3 service-4 service-5 service-6 service-7 \
@@ -52,7 +52,7 @@ pub(super) mod cue {
     }
 
     /// Replaces the overview with the close-up, which follows only the services of the part.
-    pub(crate) const CLOSE_UP: &str = crate::lesson::Direction::CLOSE_UP;
+    pub(crate) const CLOSE_UP: &str = lesson::Direction::CLOSE_UP;
     /// Adds the clients, the gateway and the monitor's orders to the close-up. The narrow layout
     /// has no room for them there, and shows the overview.
     pub(crate) const TRAFFIC: &str = "traffic";

@@ -9,12 +9,12 @@ use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
 use super::layout::{Framing, Layout};
 use super::row::{MonitorView, Row, monitor_status};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::engine::message::{Level, MONITOR};
-use crate::sim::Span;
 use crate::text::format_level;
 use crate::{FailureDetector, Model};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use sim::Span;
 
 /// The value of φ at the end of a gauge. It is fixed rather than derived from the thresholds, so
 /// that changing a threshold visibly moves its mark.
@@ -194,7 +194,7 @@ fn mark_items(
     line: Option<(Rect, [Shape; 2])>,
     texts: Vec<Shape>,
 ) -> Vec<Item> {
-    if !fleet.shot.has_cue(crate::live::CUE) {
+    if !fleet.shot.has_cue(lesson::live::CUE) {
         let shapes = line.into_iter().flat_map(|(_, shapes)| shapes).chain(texts);
         return vec![Item::new(name, fleet.layout.monitor).shapes(shapes).backdrop()];
     }
@@ -329,7 +329,7 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
         item = item.child(column.backdrop());
     }
     // In free play, the last gauge has a handle for each threshold.
-    let last = fleet.rows.last().filter(|_| fleet.shot.has_cue(crate::live::CUE));
+    let last = fleet.rows.last().filter(|_| fleet.shot.has_cue(lesson::live::CUE));
     for (mark, y) in marks.iter().zip([46.0, 80.0]) {
         let lines =
             [label(side(y), mark.name, mark.color), label(side(y + 14.0), &mark.value, mark.color)];

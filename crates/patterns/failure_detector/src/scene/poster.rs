@@ -3,10 +3,10 @@
 
 use super::DetectorShot;
 use super::labels::{label, seconds};
-use crate::draw::things::{self, Tail};
-use crate::draw::{Color, Dash, Item, Rect, Shape};
 use crate::engine::message::Note;
-use crate::sim::Status;
+use lesson::draw::things::{self, Tail};
+use lesson::draw::{Color, Dash, Item, Rect, Shape};
+use sim::Status;
 
 pub(crate) fn poster(shot: &DetectorShot<'_>) -> Vec<Item> {
     let frame = Rect::new(20.0, 22.0, 136.0, 92.0);

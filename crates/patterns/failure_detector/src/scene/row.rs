@@ -3,11 +3,11 @@
 
 use super::{DetectorShot, Outage, cue};
 use crate::FailureDetector;
-use crate::draw::{Color, Sign, things};
 use crate::engine::message::{FIRST, GapHandling, Level, LinkQuality, MONITOR, Note, Site};
 use crate::engine::service::Process;
 use crate::engine::watch::Watch;
-use crate::sim::{NodeId, Span, Status};
+use lesson::draw::{Color, Sign, things};
+use sim::{NodeId, Span, Status};
 
 /// Maximum number of heartbeats that are shown for each service.
 const HEARTS: usize = 5;

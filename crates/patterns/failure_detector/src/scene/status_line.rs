@@ -8,8 +8,8 @@ use super::fleet::Fleet;
 use super::labels::seconds;
 use super::monitor;
 use super::row::{Row, monitor_status};
-use crate::draw::Color;
 use crate::engine::message::{MONITOR, Site, name};
+use lesson::draw::Color;
 
 impl Fleet<'_> {
     pub(super) fn verdict(&self, subject: &Row<'_>) -> (String, Color) {

@@ -2,12 +2,12 @@
 //! reflect the state and settings of a run.
 
 use super::labels::seconds;
-use crate::draw::{Item, Room, Scene};
-use crate::lesson::Direction;
-use crate::lesson::storyboard::Storyboard;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::sim::{NodeId, Span};
+use lesson::Direction;
+use lesson::draw::{Item, Room, Scene};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::storyboard::Storyboard;
+use sim::{NodeId, Span};
 use view::stage;
 
 fn storyboard() -> &'static Storyboard {

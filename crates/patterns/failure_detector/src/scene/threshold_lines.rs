@@ -2,9 +2,9 @@
 
 use super::fleet::Fleet;
 use super::{DetectorShot, INSET, close_up, curve};
-use crate::draw::{Color, Item, Room, Scene, SettingLine};
-use crate::sim::Span;
 use crate::{Detector, FailureDetector};
+use lesson::draw::{Color, Item, Room, Scene, SettingLine};
+use sim::Span;
 use std::rc::Rc;
 
 /// Returns the lines that `scene`, the scene of `shot`, has drawn.

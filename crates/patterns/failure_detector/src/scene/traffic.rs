@@ -8,10 +8,10 @@ use super::fleet::Fleet;
 use super::labels::{caption, label, seconds};
 use super::layout::Layout;
 use super::row::Row;
-use crate::draw::things::{self, Mood, Outfit};
-use crate::draw::{Anchor, Color, Geometry, Item, Point, Rect, Scene, Shape, Sign, Track};
 use crate::engine::message::{GATEWAY, Site};
-use crate::sim::{Span, Status};
+use lesson::draw::things::{self, Mood, Outfit};
+use lesson::draw::{Anchor, Color, Geometry, Item, Point, Rect, Scene, Shape, Sign, Track};
+use sim::{Span, Status};
 
 /// The distance between two requests in a pipe.
 const SPACING: f64 = 15.0;
@@ -31,7 +31,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     for row in &fleet.rows {
         scene.add(client(&fleet.layout, row));
         // In free play, the total of all past waits would contradict the feed's latest wait.
-        if row.current_downtime.is_some() || !fleet.shot.has_cue(crate::live::CUE) {
+        if row.current_downtime.is_some() || !fleet.shot.has_cue(lesson::live::CUE) {
             scene.items.extend(downtime_label(&fleet.layout, row));
         }
     }

@@ -6,10 +6,10 @@ pub(crate) mod swim;
 
 use super::text::{ACTION, DETECTOR, LATENCY, MISTAKE, MODEL, SETTINGS, WORKLOAD};
 use crate::engine::algorithm::{self, Line};
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Choice, Group, Kind, Lesson, Param, Params, Value, Values, choice};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Choice, Group, Kind, Lesson, Param, Params, Value, Values, choice};
+use sim::{Lines, Span};
 
 /// The lowest and the highest threshold, in tenths of φ.
 pub(super) const PHI_TENTHS: (i64, i64) = (5, 160);

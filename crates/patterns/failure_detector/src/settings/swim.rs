@@ -4,11 +4,11 @@
 
 use crate::Detector;
 use crate::engine::algorithm::{Line, RULES};
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::{Group, Params, Value, Values, choice};
-use crate::sim::Span;
 use crate::text::swim::{PROBE, SETTINGS};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::{Group, Params, Value, Values, choice};
+use sim::Span;
 
 settings! {
     /// The SWIM settings.

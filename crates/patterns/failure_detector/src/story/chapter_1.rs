@@ -5,11 +5,11 @@ use super::chapters::{MONITOR, SECOND};
 use super::facts::{Alarm, Delay, Facts, NEVER, Reaction, Run, S2};
 use super::false_alarms;
 use super::phrases::{every, exact, rounded};
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::telling::{Question, Telling, label};
 use crate::scene::cue::{LONG_TIMEOUT, ROLES, SPARED, TRAFFIC};
-use crate::sim::Span;
 use crate::{Detector, Model};
+use lesson::kit::words::{capitalize, spelled};
+use lesson::telling::{Question, Telling, label};
+use sim::Span;
 
 /// The extra delay that the questions name.
 pub(super) const USUAL_DELAY: Span = Span::ms(600);

@@ -7,12 +7,12 @@ use super::phrases::{NO_DETECTOR_CAN_TELL, exact, failover_settings, level};
 use super::{false_alarms, swim};
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{self, Level};
-use crate::kit::words::spelled;
-use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::cue::{PREVIEW, SERVICE_2, SPARED, TRAFFIC};
 use crate::scene::seconds;
-use crate::sim::{NodeId, Span};
 use crate::{Action, Detector, Model};
+use lesson::kit::words::spelled;
+use lesson::telling::{Question, Telling, ToldPart};
+use sim::{NodeId, Span};
 
 /// The time at which the script crashes one node and pauses another.
 pub(super) const FAULTS_AT: Span = Span::ms(3_700);

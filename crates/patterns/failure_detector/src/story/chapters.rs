@@ -5,14 +5,14 @@ use super::meaning::{NOUNS, meaning};
 use super::outcomes::outcomes;
 use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, further_runs, swim_script};
 use crate::FailureDetector;
-use crate::draw::Color;
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::{Further, Plot, Story};
 use crate::scene::cue::{CLOSE_UP, CURVE, PAIR, SERVICE_2, TIMELINE, TRAFFIC};
 use crate::scene::key_moments::KEY_MOMENTS;
-use crate::split_story;
 use crate::text::STORY_SETTINGS;
 use crate::text::rules_off::RULES_OFF;
+use lesson::draw::Color;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::{Further, Plot, Story};
 
 pub(crate) static STORY: Story<FailureDetector> =
     split_story!(FailureDetector, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

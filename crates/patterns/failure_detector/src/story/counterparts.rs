@@ -3,11 +3,11 @@
 
 use crate::Detector;
 use crate::engine::message::FIRST;
-use crate::lesson::{Arg, Values};
-use crate::live::{Act, Target};
-use crate::sim::{NodeId, Span};
+use lesson::live::{Act, Target};
+use lesson::{Arg, Values};
+use sim::{NodeId, Span};
 
-/// Implements [`Lesson::adapt_act`](crate::lesson::Lesson::adapt_act).
+/// Implements [`Lesson::adapt_act`](lesson::Lesson::adapt_act).
 pub(crate) fn adapt(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
     match values.map(|it| it.choice::<Detector>("detector")) {
         [Detector::Phi, Detector::Swim] => for_members(old, values[1].count("members")),
@@ -16,7 +16,7 @@ pub(crate) fn adapt(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Optio
     }
 }
 
-/// Implements [`Lesson::duration_of`](crate::lesson::Lesson::duration_of).
+/// Implements [`Lesson::duration_of`](lesson::Lesson::duration_of).
 pub(crate) fn duration(act: &Act) -> Option<Span> {
     let Act::Command(_, "gc", args) = act else { return None };
     let [Arg::Number(ms)] = args[..] else { return None };

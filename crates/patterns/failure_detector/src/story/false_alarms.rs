@@ -5,10 +5,10 @@ use super::chapters::MONITOR;
 use super::facts::{Alarm, Cause, Facts};
 use super::phrases::exact;
 use crate::engine::message::{Note, Site, name};
-use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::cue::{CLOSE_UP, TIMELINE, TRAFFIC};
 use crate::scene::seconds;
-use crate::sim::{NodeId, Span};
+use lesson::telling::{Question, Telling, ToldPart};
+use sim::{NodeId, Span};
 
 const ALL_HEALTHY: Question = Question {
     text: "All services are healthy, and the network is fast. What will the monitor do?",

@@ -8,10 +8,10 @@ use super::facts::{Alarm, Cause, Facts, PauseEnd, Run, S2, S3, Trouble};
 use super::phrases::{NO_DETECTOR_CAN_TELL, failover_settings};
 use super::{false_alarms, swim};
 use crate::engine::gaps::Gaps;
-use crate::lesson::telling::{Telling, ToldPart};
 use crate::scene::cue::{CLOSE_UP, OBJECTION, SPARED, TIMELINE, TRAFFIC};
 use crate::scene::seconds;
 use crate::{Detector, Model};
+use lesson::telling::{Telling, ToldPart};
 
 pub(super) const HIGHER_THRESHOLD: &str = "no-right-threshold";
 pub(super) const TIME_TO_OBJECT: &str = "plan-for-false-alarms";

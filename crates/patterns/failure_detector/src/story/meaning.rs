@@ -4,7 +4,7 @@ use super::facts::Run;
 use super::message_faults;
 use crate::Detector;
 use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
-use crate::lesson::telling::Disturbance::{self, Command, Crash, Pause, Restart, Split};
+use lesson::telling::Disturbance::{self, Command, Crash, Pause, Restart, Split};
 
 pub(super) const NOUNS: &[(&str, &str)] = &[
     ("Monitor", "the monitor"),

@@ -5,8 +5,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Level, MONITOR, Message};
 use crate::engine::swim::Message::{Ack, Ping, PingReq};
 use crate::scene::seconds;
-use crate::sim::NodeId;
-use crate::sim::fault::MessageFault;
+use sim::NodeId;
+use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, index: usize, fault: MessageFault, event: u32) -> Option<String> {
     match (run.end.payloads.get(index)?, fault) {

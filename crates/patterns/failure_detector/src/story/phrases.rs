@@ -1,9 +1,9 @@
 //! The numbers and the names of settings in the chapters' sentences.
 
 use crate::engine::gaps::Gaps;
-use crate::kit::words::listed;
-use crate::sim::Span;
 use crate::{FailureDetector, Model};
+use lesson::kit::words::listed;
+use sim::Span;
 
 pub(super) const NO_DETECTOR_CAN_TELL: &str = "No detector can tell slow from dead";
 

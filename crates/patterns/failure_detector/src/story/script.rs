@@ -3,9 +3,9 @@
 //! `swim_script.rs`.
 
 use crate::engine::message::{Command, FIRST, LinkQuality};
-use crate::lesson::Cue;
-use crate::sim::{Intervention, NodeId, Time};
 use crate::{FailureDetector, Workload};
+use lesson::Cue;
+use sim::{Intervention, NodeId, Time};
 
 /// Returns the default script. Its events are timed in heartbeat intervals, so the story is the
 /// same for any interval.

@@ -9,13 +9,13 @@ use super::further_runs::{FENCING, PLAN_TITLE};
 use super::phrases::{NO_DETECTOR_CAN_TELL, every, exact, rounded};
 use crate::engine::swim::suspicion::confirmations;
 use crate::engine::swim::{Note, Order};
-use crate::kit::words::counted;
-use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::cue::OBJECTION;
 use crate::scene::seconds;
-use crate::sim::simulation::End;
-use crate::sim::{NodeId, Span};
 use crate::text::swim::member;
+use lesson::kit::words::counted;
+use lesson::telling::{Question, Telling, ToldPart};
+use sim::simulation::End;
+use sim::{NodeId, Span};
 
 const WARN: &str = "Warn the others, and wait";
 const NO_ACK: Question = Question {

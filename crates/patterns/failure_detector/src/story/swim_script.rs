@@ -3,9 +3,9 @@
 use super::adaptive::swim::{Now, is_dead_to_all, marked_dead, notes};
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::message::Note;
-use crate::lesson::Cue;
-use crate::sim::{Fault, Intervention, NodeId, Span, Time};
 use crate::{Detector, FailureDetector, Workload};
+use lesson::Cue;
+use sim::{Fault, Intervention, NodeId, Span, Time};
 
 /// Number of SWIM protocol periods (rounds of pings) before the scripted crash.
 pub(crate) const CRASH_AFTER: u64 = 2;

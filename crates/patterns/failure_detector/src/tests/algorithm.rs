@@ -3,8 +3,8 @@
 use super::{events, run};
 use crate::FailureDetector;
 use crate::engine::algorithm::RULES;
-use crate::lesson::Lesson;
-use crate::link::Link;
+use lesson::Lesson;
+use lesson::link::Link;
 use testing::listing::{Listing, assert_listed_only};
 use testing::rules;
 

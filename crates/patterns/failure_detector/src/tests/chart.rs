@@ -1,7 +1,7 @@
 //! Tests the layout of the chart below the diagram, at both ends of the settings that it shows.
 
 use super::run;
-use crate::draw::{Rect, text};
+use lesson::draw::{Rect, text};
 use view::{Anchor, ChartOptions, Group, Shape, SpacetimeOptions, chart};
 
 /// Collects the texts with their bounds, and the bounds of the playhead and the thresholds' lines.
@@ -40,7 +40,7 @@ fn every_threshold_has_a_label_and_no_label_is_covered() {
         "model=timeout&timeout=600s&skip=all",
         "model=adaptive",
     ] {
-        let link = crate::link::Link::parse(&format!("failure-detector?{query}"));
+        let link = lesson::link::Link::parse(&format!("failure-detector?{query}"));
         let trace = super::lesson().run_within(&link, 60);
         for (width, height) in [(360.0, 110.0), (820.0, 130.0), (820.0, 300.0)] {
             let options = SpacetimeOptions { width, ..SpacetimeOptions::default() };

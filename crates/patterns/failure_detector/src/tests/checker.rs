@@ -6,9 +6,9 @@
 use crate::FailureDetector;
 use crate::checks::guarantees::{FOUNDED, LATEST, LEARNT, NEWER, RESET};
 use crate::engine::message::{Command, FIRST, Timer};
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::{Checker, Event, Move, NodeId};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::{Checker, Event, Move, NodeId};
 
 const STATES: u32 = 40_000;
 

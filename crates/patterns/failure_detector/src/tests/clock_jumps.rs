@@ -2,7 +2,7 @@
 //! the jump.
 
 use super::{count, run};
-use crate::run::digest::{DigestMatch, compare};
+use lesson::run::digest::{DigestMatch, compare};
 use testing::assert_no_violations;
 
 #[test]

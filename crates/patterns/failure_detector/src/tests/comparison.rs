@@ -1,8 +1,8 @@
 //! Tests the story's comparison of φ with a timeout against runs that really use the timeout.
 
 use super::{FailureDetector, lesson, run};
-use crate::run::Trace;
 use crate::story::adaptive::wording::comparison::OUTCOMES;
+use lesson::run::Trace;
 use testing::{experiment, metric};
 
 fn answer(trace: &Trace) -> Option<&'static str> {

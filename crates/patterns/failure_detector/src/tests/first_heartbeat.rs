@@ -8,7 +8,7 @@ use super::{
 use crate::FailureDetector;
 use crate::checks::guarantees::{COMPLETE, EXACTLY, SERVED};
 use crate::engine::message::{Note, SilenceStart};
-use crate::sim::{NodeId, Time};
+use sim::{NodeId, Time};
 use testing::{badges, notes};
 
 const MODELS: [&str; 5] = ["normal", "logistic", "exponential", "timeout", "adaptive"];

@@ -1,9 +1,9 @@
 //! Tests of free play with both detectors: its script, its controls, Chaos, and the scoreboard.
 
-use crate::draw::Room;
-use crate::live::{Click, Style, duration};
-use crate::sim::Span;
 use crate::tests::lesson;
+use lesson::draw::Room;
+use lesson::live::{Click, Style, duration};
+use sim::Span;
 use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
 
@@ -56,7 +56,7 @@ fn a_timed_pause_becomes_a_pause_and_a_resume() {
     for (seconds, last) in [(9.0, "13s.resume.M2"), (0.5, "resume.M2")] {
         let mut game = Game::open(lesson(), "");
         game.link.acts.push("11s.gc.S2.2000".to_string());
-        game.now = crate::sim::Time(11_000_000);
+        game.now = sim::Time(11_000_000);
         game.wait(seconds).set("detector", "swim");
         assert!(game.link.acts[0] == "11s.pause.M2" && game.link.acts[1].ends_with(last));
         assert!(game.live().last_action <= game.now);

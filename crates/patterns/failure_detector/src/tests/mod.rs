@@ -29,10 +29,10 @@ use crate::checks::guarantees::{
 use crate::engine::gaps::Gaps;
 use crate::engine::message::Note;
 use crate::engine::phi;
-use crate::lesson::Lesson;
-use crate::run::Trace;
-use crate::sim::random::{Random, Tag, unit};
-use crate::sim::{NodeId, Span, Time};
+use lesson::Lesson;
+use lesson::run::Trace;
+use sim::random::{Random, Tag, unit};
+use sim::{NodeId, Span, Time};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
     promised,
@@ -267,7 +267,7 @@ fn a_machine_that_crashes_comes_back() {
     assert_eq!(metric(&trace, "needless"), Some(0.0));
     assert_eq!(count(&trace, "failback"), 1);
     let progress = testing::property_status(&trace, PROGRESS);
-    assert!(matches!(progress, crate::run::trace::PropertyStatus::Reached(_)), "{progress:?}");
+    assert!(matches!(progress, lesson::run::trace::PropertyStatus::Reached(_)), "{progress:?}");
     assert_holds(&trace, SERVED);
 }
 

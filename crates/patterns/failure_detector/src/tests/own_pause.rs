@@ -6,8 +6,8 @@ use crate::FailureDetector;
 use crate::checks::guarantees::{ACCURATE, AWAKE};
 use crate::checks::violations::unless;
 use crate::engine::message::MONITOR;
-use crate::run::digest::{DigestMatch, compare};
-use crate::sim::random::below;
+use lesson::run::digest::{DigestMatch, compare};
+use sim::random::below;
 use testing::support::{pick, seeded_rng};
 use testing::{assert_holds, assert_no_violations, assert_violated, metric, moments, promised};
 

@@ -5,11 +5,11 @@ use super::{
 };
 use crate::checks::guarantees::SERVED;
 use crate::engine::message::FIRST;
-use crate::lesson::{Lesson, Picture};
-use crate::run::trace::Trace;
-use crate::sim::{End, NodeId, Time};
 use crate::story::adaptive::wording;
 use crate::{FailureDetector, text};
+use lesson::run::trace::Trace;
+use lesson::{Lesson, Picture};
+use sim::{End, NodeId, Time};
 use std::collections::BTreeSet;
 use testing::support::{
     Rules, link, pick, random_link, seeded_rng, stories, violated_guarantee,

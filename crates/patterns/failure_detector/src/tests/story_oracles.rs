@@ -1,9 +1,9 @@
 //! Checks the stories of the monitor and of SWIM against their traces.
 
-use crate::lesson::{Durability, Row, Tone};
-use crate::run::Trace;
-use crate::run::trace::{Bar, StretchKind};
-use crate::sim::{NodeId, Status};
+use lesson::run::Trace;
+use lesson::run::trace::{Bar, StretchKind};
+use lesson::{Durability, Row, Tone};
+use sim::{NodeId, Status};
 use testing::story_oracles::queries::{
     announced, announces, arrivals, downtimes, end_if_positive, first_bar, first_sent,
     first_stretch, metric_value, name_of,

@@ -1,7 +1,7 @@
 //! Sweeps for failure detector claims 4, 5, 9 to 11 and 13: thresholds, unlike connections,
 //! monitoring cost by group size, the benefit of indirect probes, and the cost of a crash.
 
-use crate::link::Link;
+use lesson::link::Link;
 use testing::metric_value;
 use testing::sweeps::{falls, measured, nonlinearity, rises, sampled};
 

@@ -14,9 +14,9 @@
 
 use crate::FailureDetector;
 use crate::checks::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES, SUICIDE};
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::{Checker, DeliveryMode, Explored};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::{Checker, DeliveryMode, Explored};
 
 /// The unconditional guarantees.
 const SAFE: [&str; 5] = [OWNER, SUICIDE, FORWARD, REFUTES, LIVES];

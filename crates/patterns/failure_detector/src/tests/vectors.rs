@@ -6,13 +6,13 @@ use crate::engine::gaps::Gaps;
 use crate::engine::message::Level;
 use crate::engine::phi::level;
 use crate::engine::watch::Watch;
-use crate::lesson::Lesson;
-use crate::sim::{LocalTime, Span};
 use crate::{FailureDetector, Model};
+use lesson::Lesson;
+use sim::{LocalTime, Span};
 use std::collections::VecDeque;
 
 fn detector(query: &str) -> FailureDetector {
-    let link = crate::link::Link::parse(&format!("failure-detector?{query}"));
+    let link = lesson::link::Link::parse(&format!("failure-detector?{query}"));
     let (values, complaints) = FailureDetector::params().resolve(&link.params);
     assert_eq!(complaints, [], "{query}");
     FailureDetector::new(&values)

@@ -9,7 +9,7 @@ use crate::checks::swim::guarantees::{
     FORWARD, HASTY, LEARN, LIVE, LIVES, REUNITED, SOON, TIME, WAIT,
 };
 use crate::engine::algorithm::RULES;
-use crate::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{PropertyStatus, Trace};
 use testing::{
     assert_holds, assert_not_judged, assert_violated, metric, promised, property_status, rules,
 };

@@ -1,8 +1,8 @@
 //! Holds the text of the pattern's overview: the idea, its trade-offs, the limits of the model, and
 //! the cited sources.
 
-use crate::kit::tables::{bad, cited, good};
-use crate::lesson::{About, TradeOff};
+use lesson::kit::tables::{bad, cited, good};
+use lesson::{About, TradeOff};
 
 const TITLE: &str = "Failure detectors";
 const SCENARIO: &str = "Cloud services";

@@ -5,10 +5,10 @@ use super::{message_name, silent, swim};
 use crate::engine::message::{
     Command, GATEWAY, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, Timer, name,
 };
-use crate::lesson::Moment;
-use crate::lesson::text::capitalize;
-use crate::sim::{Event, NodeId, Outcome};
 use crate::{Detector, FailureDetector};
+use lesson::Moment;
+use lesson::text::capitalize;
+use sim::{Event, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, FailureDetector>;
 

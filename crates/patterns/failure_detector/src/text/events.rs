@@ -6,8 +6,8 @@ use super::{card, swim};
 use crate::engine::message::{
     Command, LinkQuality, Message, Note, SilenceStart, Site, Timer, code, name,
 };
-use crate::lesson::group_digits;
-use crate::sim::{NodeId, Span};
+use lesson::group_digits;
+use sim::{NodeId, Span};
 use std::fmt;
 
 // Commands.

@@ -5,10 +5,10 @@
 use super::swim;
 use crate::engine::message::{GapHandling, Level, LinkQuality, MONITOR, Note, Site, name};
 use crate::engine::monitor::Recovered;
-use crate::kit::words::pluralize;
 use crate::scene::seconds;
-use crate::sim::World;
 use crate::{FailureDetector, Model};
+use lesson::kit::words::pluralize;
+use sim::World;
 use std::fmt;
 
 /// Returns the sentence for a note. `world` is the state after its step.

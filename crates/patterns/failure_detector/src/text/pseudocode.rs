@@ -4,10 +4,10 @@
 
 use crate::engine::algorithm::{Line, RULES, switched_off};
 use crate::engine::swim::Order;
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::{Pseudocode, Row};
-use crate::sim::Lines;
 use crate::{Action, Detector, FailureDetector, Model};
+use lesson::Algorithm;
+use lesson::algorithm::{Pseudocode, Row};
+use sim::Lines;
 
 type Code = Pseudocode<Line>;
 

@@ -2,7 +2,7 @@
 //! all here, including the options for SWIM. The settings that appear above the scene have labels
 //! of their own.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 /// The settings that appear above the scene, with their labels.
 pub(crate) const STORY_SETTINGS: &[(&str, &str)] = &[

@@ -2,7 +2,7 @@
 
 use lesson::link::Link;
 use lesson::run::trace::StretchKind;
-use lesson::sim::{NodeId, Span};
+use sim::{NodeId, Span};
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[Forecast { key: "next-crash", check: next_crash }];

@@ -3,10 +3,10 @@
 mod forecasts;
 
 use lesson::draw::{Item, Room};
-use lesson::lesson::telling::{Telling, ToldPart};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{Ending, StretchKind};
+use lesson::telling::{Telling, ToldPart};
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns a query for the first chapter's run with further interventions.

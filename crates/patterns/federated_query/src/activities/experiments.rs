@@ -1,7 +1,7 @@
 //! The experiments and their headings, the parameter sweeps, and the defaults of the **Compare
 //! settings** and **Many runs** panels.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments (prepared runs). Each demonstrates one of the pattern's numbered claims, or

@@ -1,14 +1,14 @@
 //! The trade-offs of each setting of the federated query: the sentences of the card, the runs
 //! that demonstrate them, and the pictures of **All values**.
 
-use crate::kit::trade_offs::{
+use crate::text::{PARTIAL_FLAG, STALE_FLAG};
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
     TradeOffs, Unit,
 };
-use crate::lesson::{Value, Values};
-use crate::run::Trace;
-use crate::sim::Span;
-use crate::text::{PARTIAL_FLAG, STALE_FLAG};
+use lesson::run::Trace;
+use lesson::{Value, Values};
+use sim::Span;
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

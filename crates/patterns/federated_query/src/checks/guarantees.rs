@@ -7,12 +7,12 @@ use super::violations::{broken, unless};
 use crate::engine::answer::{Answer, Consistency, Read};
 use crate::engine::cast::Node;
 use crate::engine::source::Source;
-use crate::kit::guarantees::{guarantee, require};
-use crate::lesson::Switch;
-use crate::sim::When::{Always, Sometimes};
-use crate::sim::{LocalTime, NodeId, Span, World};
 use crate::{Federation, Known, Moment};
+use lesson::Switch;
+use lesson::kit::guarantees::{guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Sometimes};
+use sim::{LocalTime, NodeId, Span, World};
 
 /// The main guarantee: a result equals that of a single database with the same data.
 pub const EQUAL: &str = "equal";

@@ -3,9 +3,9 @@
 
 use crate::engine::answer::Answer;
 use crate::engine::message::{Note, SubId, Tick, Why};
-use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{LocalTime, NodeId, Span, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{LocalTime, NodeId, Span, Time};
 use std::rc::Rc;
 
 /// The entry that stands for a feed's initial prices. It comes first in a feed's own list of

@@ -6,11 +6,11 @@ use super::guarantees::check_snapshot;
 use crate::engine::answer::{Answer, Consistency};
 use crate::engine::formats::Formats;
 use crate::engine::message::Message;
-use crate::lesson::statement::Unit::{Count, Dollars, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Latency, Metric, Run, Switch, Theory, sort_by_key};
-use crate::sim::Span;
 use crate::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
+use lesson::statement::Unit::{Count, Dollars, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Latency, Metric, Run, Switch, Theory, sort_by_key};
+use sim::Span;
 
 /// Returns the metrics of a run.
 pub(crate) fn metrics(it: &Federation, run: &Run<'_, Federation>) -> Vec<Metric> {

@@ -4,10 +4,10 @@
 //! messages arrive instantly in any order. Prices do not change, and the tables are small.
 
 use super::guarantees::{EQUAL, MISSING_REPORTED, ONCE};
-use crate::kit::tables::{breaks, holds};
-use crate::lesson::{Bounds, Pace, Timers};
-use crate::sim::Span;
+use lesson::kit::tables::{breaks, holds};
+use lesson::{Bounds, Pace, Timers};
 use pieces::{ModelChecks, model_checks};
+use sim::Span;
 
 const CALM: Pace =
     Pace { tick: Span::ms(100), ticks: 8, longest: 0, rates: &[], failing: &[], pauses: 0 };

@@ -16,8 +16,8 @@ pub mod unless {
 pub mod broken {
     use super::{money, short_duration};
     use crate::engine::relation::{Error, Value};
-    use crate::kit::words::pluralize;
-    use crate::sim::{LocalTime, Span};
+    use lesson::kit::words::pluralize;
+    use sim::{LocalTime, Span};
 
     /// A query result's row count, and its total in cents if it has a `value` column.
     pub type Sum = (u64, Option<i64>);

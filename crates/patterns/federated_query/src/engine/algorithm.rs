@@ -5,12 +5,12 @@ use crate::checks::guarantees::{
     BOUND, EQUAL, FORWARD, FRESH, MISSING_REPORTED, MOMENT, ONCE, ORDER, TRACED, TRIED,
 };
 use crate::checks::model_checks::{CRASHES, PAUSE};
-use crate::kit::tables::shortest;
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Rule, lines};
-use crate::sim::Lines;
 use crate::{Federation, Mistake, Moment};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::shortest;
+use lesson::{Rule, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The named lines of the pseudocode. Exports and links list them in this order.

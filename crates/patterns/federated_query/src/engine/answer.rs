@@ -9,8 +9,8 @@ use super::prices;
 use super::query_engine::{Reply, RunningQuery, Stage, SubQueryRun};
 use super::relation::{Name, Relation};
 use crate::Federation;
-use crate::sim::{Context, LocalTime, NodeId, Span};
 use crate::text::NO_NAME;
+use sim::{Context, LocalTime, NodeId, Span};
 use std::rc::Rc;
 
 /// The provenance of a sub-query's rows.

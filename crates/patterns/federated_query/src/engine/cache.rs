@@ -8,8 +8,8 @@ use super::message::SubId;
 use super::query_engine::{CacheEntry, Engine, Reply};
 use super::split::Request;
 use crate::Federation;
-use crate::lesson::Switch;
-use crate::sim::{Context, LocalTime, Span};
+use lesson::Switch;
+use sim::{Context, LocalTime, Span};
 use std::rc::Rc;
 
 /// Maximum number of cached sub-queries.

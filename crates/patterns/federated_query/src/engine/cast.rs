@@ -7,9 +7,9 @@ use super::manager::Manager;
 use super::query_engine::Engine;
 use super::relation::Tables;
 use super::source::Source;
-use crate::kit::names::letter;
-use crate::sim::NodeId;
 use crate::{Federation, text};
+use lesson::kit::names::letter;
+use sim::NodeId;
 
 /// The portfolio manager.
 pub const MANAGER: NodeId = NodeId(0);

@@ -10,7 +10,7 @@ use super::query_engine::{Engine, Reply, RunningQuery, Stage, SubQueryRun};
 use super::relation::Snapshot;
 use super::split::{Request, SplitQuery};
 use crate::Federation;
-use crate::sim::{Context, Span};
+use sim::{Context, Span};
 
 /// Total number of copied rows after which the engine stops refreshing the central copy. This
 /// limits memory use, because the trace retains every message with its rows.

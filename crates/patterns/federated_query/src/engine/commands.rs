@@ -3,8 +3,8 @@
 //! are in `text/events.rs`.
 
 use super::message::Command;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use crate::text;
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 
 /// Returns the commands that the pattern offers.
 pub(crate) fn specs() -> Vec<CommandSpec> {

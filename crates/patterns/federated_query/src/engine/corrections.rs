@@ -7,8 +7,8 @@ use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Message, Note, Timer};
 use crate::engine::plan::{Mistake, Options};
 use crate::engine::split::SplitQuery;
-use crate::lesson::Moment;
-use crate::sim::Event;
+use lesson::Moment;
+use sim::Event;
 
 /// Whether a bug fix makes this step behave differently than in an earlier release.
 pub(crate) fn is_corrected(now: &Moment<'_, Federation>) -> bool {

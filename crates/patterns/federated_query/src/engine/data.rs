@@ -27,9 +27,9 @@ use super::plan::{
     Table,
 };
 use super::relation::{Decimal, Name, Relation, Row, Schema, Snapshot, Tables, Type, Value};
-use crate::sim::Random;
-use crate::sim::random::{Tag, below};
 use rand_pcg::Pcg32;
+use sim::Random;
+use sim::random::{Tag, below};
 
 /// For each kind of source, its latency in microseconds and its bandwidth in bytes per millisecond.
 /// A feed has low latency and low bandwidth.

@@ -8,7 +8,7 @@
 
 use super::plan::{Cursor, Plan, Progress};
 use super::relation::{Decimal, Error, Relation, Row, Schema, Snapshot, Value};
-use crate::run::in_slices;
+use lesson::run::in_slices;
 use std::cell::RefCell;
 
 /// Maximum number of cached result and intermediate rows. The least recently used plans are evicted

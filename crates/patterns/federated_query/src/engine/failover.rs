@@ -8,8 +8,8 @@
 use super::algorithm::Line;
 use super::message::{Message, Note, SubId, Timer, Why};
 use super::query_engine::{Attempt, Engine, Stage};
-use crate::sim::{Context, NodeId};
 use crate::{Federation, Hedge};
+use sim::{Context, NodeId};
 
 impl Federation {
     /// Returns the nodes of a source in the order in which the engine tries them for query

@@ -13,7 +13,7 @@ use super::query_engine::{
 };
 use super::source::{Job, JobResult, Source};
 use super::split::Request;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Manager(manager), Engine(engine), Source(source) }

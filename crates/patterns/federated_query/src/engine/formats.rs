@@ -10,8 +10,8 @@ use super::prices::cents;
 use super::query_engine::SubQueryRun;
 use super::relation::{Name, Relation, Tables, Value};
 use crate::Federation;
-use crate::lesson::{Switch, choice};
 use crate::text::FORMATS;
+use lesson::{Switch, choice};
 
 choice! {
     /// How the sources differ.

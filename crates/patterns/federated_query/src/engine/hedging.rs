@@ -5,8 +5,8 @@
 use super::message::{SubId, Why};
 use super::query_engine::{Engine, Stage};
 use crate::Federation;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Context, Span};
+use sim::sorted::sort_by_key;
+use sim::{Context, Span};
 
 /// Number of recent latency samples kept per source.
 const LATENCY_SAMPLES: usize = 40;

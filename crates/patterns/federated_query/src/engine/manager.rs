@@ -8,9 +8,9 @@ use super::cast::ENGINE;
 use super::message::{Command, Message, Note, Timer};
 use super::prices::cents;
 use super::relation::{Row, Value};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, LocalTime, NodeId, OpId, Span};
 use crate::{Federation, Workload};
+use sim::sorted::SortedMap;
+use sim::{Context, Input, LocalTime, NodeId, OpId, Span};
 use std::rc::Rc;
 
 /// The pause between a result and the next query in the `probe` workload, in multiples of the mean

@@ -5,8 +5,8 @@
 use super::answer::Answer;
 use super::relation::Relation;
 use super::split::Request;
-use crate::lesson::MessageRole;
-use crate::sim::{LocalTime, NodeId, OpId, Span};
+use lesson::MessageRole;
+use sim::{LocalTime, NodeId, OpId, Span};
 use std::rc::Rc;
 
 /// Identifies one attempt of a sub-query.

@@ -6,8 +6,8 @@ use super::algorithm::Line;
 use super::formats::Formats;
 use super::plan::{self, Federated, JoinChoice, Options};
 use super::queries::Question;
-use crate::lesson::{Choice, Switch};
 use crate::{Asked, Execution, Federation, Join, text};
+use lesson::{Choice, Switch};
 
 impl Federation {
     /// Returns the planner options for these settings. For each planning rule that is switched off,

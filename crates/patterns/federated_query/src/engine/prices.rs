@@ -11,8 +11,8 @@ use super::plan::Plan;
 use super::relation::{Decimal, Relation, Row, Schema, Snapshot, Tables, Value};
 use super::split::Request;
 use crate::Federation;
-use crate::sim::random::{Tag, below};
-use crate::sim::{Random, SortedMap};
+use sim::random::{Tag, below};
+use sim::{Random, SortedMap};
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -10,9 +10,9 @@ use super::source::Source;
 use crate::Federation;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::{History, INITIAL_TICK};
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{self, Context, Fault, Lines, NodeId, PendingActivity, Protocol, Role, Time};
 use crate::text;
+use sim::fingerprint::fingerprint;
+use sim::{Context, Fault, Lines, NodeId, PendingActivity, Protocol, Role, Time};
 use std::rc::Rc;
 
 impl Protocol for Federation {

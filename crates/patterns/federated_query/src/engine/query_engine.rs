@@ -20,10 +20,10 @@ use super::cast::MANAGER;
 use super::message::{Bound, Message, Note, SubId, Timer, Why};
 use super::relation::{Name, Relation};
 use super::split::{Part, Request, SplitQuery};
-use crate::lesson::Switch;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use crate::{Execution, Federation, Moment};
+use lesson::Switch;
+use sim::sorted::SortedMap;
+use sim::{Context, Input, LocalTime, NodeId, Span};
 use std::rc::Rc;
 
 /// The engine's state.

@@ -7,7 +7,7 @@ use super::prices::cents;
 use super::queries::Question;
 use super::relation::{Name, Row, Tables, Value};
 use crate::Federation;
-use crate::sim::sorted::SortedMap;
+use sim::sorted::SortedMap;
 
 impl Federation {
     /// Returns whether the query reads prices.

@@ -11,9 +11,9 @@ use super::message::{Bound, Command, Message, Note, SubId, Tick, Timer};
 use super::relation::Relation;
 use super::split::Request;
 use crate::checks::history::INITIAL_TICK;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use crate::{Federation, Service};
+use sim::sorted::SortedMap;
+use sim::{Context, Input, LocalTime, NodeId, Span};
 use std::rc::Rc;
 
 /// A source's bandwidth in bytes per microsecond, which equals 10 MB/s.

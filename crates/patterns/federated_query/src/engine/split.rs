@@ -17,7 +17,7 @@ use super::plan::{Catalog, Federated, Lineage, Plan, Range, Scan, SourceId};
 use super::relation::{Name, Relation, Row, Schema, Snapshot, Value};
 use super::sql::sql;
 use crate::Federation;
-use crate::sim::fingerprint::fingerprint;
+use sim::fingerprint::fingerprint;
 use std::rc::Rc;
 
 /// A sub-query as it is sent to a source.
@@ -172,7 +172,7 @@ impl SplitQuery {
         let ranges: Vec<&Range> = ranges.filter(|range| *range.column == *column).collect();
         let is_in_range = |row: &&Row| ranges.iter().all(|range| admits(range, row));
         let mut distinct: Vec<Row> = keys.rows().iter().filter(is_in_range).cloned().collect();
-        crate::sim::sorted::sort_by_key(&mut distinct, Row::clone);
+        sim::sorted::sort_by_key(&mut distinct, Row::clone);
         distinct.dedup();
         let count = distinct.len() as u32;
         let keys = Relation::new(keys.schema().clone(), distinct.iter().map(|row| row.to_vec()));

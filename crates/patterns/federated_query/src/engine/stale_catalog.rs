@@ -30,7 +30,7 @@ fn move_symbols(data: &mut Data) {
         let rows = |at: usize| data.sources[at].table(name).map(|it| it.rows().to_vec());
         let (Some(from_rows), Some(mut to_rows)) = (rows(*from), rows(*to)) else { continue };
         let mut symbols: Vec<&Value> = from_rows.iter().map(|row| &row[0]).collect();
-        crate::sim::sorted::sort_by_key(&mut symbols, |symbol| *symbol);
+        sim::sorted::sort_by_key(&mut symbols, |symbol| *symbol);
         symbols.dedup();
         let Some(median) = symbols.get(symbols.len() / 2).map(|it| (*it).clone()) else { continue };
         let moves = |row: &&Row| row[0] < median;

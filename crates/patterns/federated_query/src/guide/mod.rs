@@ -1,7 +1,7 @@
 //! The pattern's entry in the catalog and the guide: its name and aliases in URLs, its guide texts,
 //! and its position in the suggested learning order.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::Federation, crate::activities::free_play::FreePlay);
 

@@ -5,8 +5,8 @@ use super::engine::flow_line;
 use super::shapes::{self, Line};
 use super::{INSET, SceneContext, format};
 use crate::Asked;
-use crate::draw::{Color, Dash, Item, Rect, Shape, Track, things};
 use crate::engine::formats::Formats;
+use lesson::draw::{Color, Dash, Item, Rect, Shape, Track, things};
 
 /// The way of one reply through the engine.
 pub(super) struct Passage {

@@ -7,14 +7,14 @@
 
 use super::shapes::{self, CylinderStyle, Line};
 use super::{SceneContext, format, sources};
-use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
 use crate::engine::answer::Answer;
 use crate::engine::cast::ENGINE;
 use crate::engine::query_engine::{Stage, SubQueryRun};
-use crate::kit::words::{dollars, pluralize};
-use crate::lesson::Switch;
 use crate::text::{self, short_duration};
 use crate::{Asked, Moment};
+use lesson::Switch;
+use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
+use lesson::kit::words::{dollars, pluralize};
 
 /// The state of a step of the plan.
 pub(super) enum StepState {

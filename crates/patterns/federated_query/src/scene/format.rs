@@ -1,8 +1,8 @@
 //! Formats prices, ages and row counts compactly for the scene. The formats that are used in
 //! sentences are in `text/format.rs`.
 
-use crate::kit::words::{dollars, pluralize};
-use crate::sim::Span;
+use lesson::kit::words::{dollars, pluralize};
+use sim::Span;
 
 /// Formats cents with two decimals, so that prices line up: `$180.00`.
 pub(crate) fn price(cents: i64) -> String {

@@ -6,11 +6,11 @@ use super::shapes::{fitted, plain};
 use super::timeline::{Attempt, Outcome, Timeline};
 use super::{INSET, SceneContext};
 use crate::Execution;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use crate::engine::message::Why;
-use crate::sim::Span;
 use crate::text::{PORTFOLIO, short_duration};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
+use sim::Span;
 
 /// The area of the bars, and the time span that its width represents.
 #[derive(Copy, Clone)]

@@ -7,9 +7,9 @@
 //! they are arranged in columns at the bottom.
 
 use crate::Federation;
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::cast::{ENGINE, MANAGER};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// Minimum free height above a primary for the arrows to its replicas.
 const ARROW_CLEARANCE: f64 = 14.0;

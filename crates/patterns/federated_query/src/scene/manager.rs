@@ -3,11 +3,11 @@
 use super::SceneContext;
 use super::format::price;
 use super::result::ShownResult;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Point, Shape};
 use crate::engine::cast::MANAGER;
 use crate::engine::message::Note;
 use crate::text::short_duration;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Item, Point, Shape};
 
 const COLOR: Color = Color::Id(3);
 

@@ -7,14 +7,14 @@
 use super::shapes::plain;
 use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, format};
-use crate::draw::{
-    Anchor, CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
-};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::central_copy::COPY_EVERY;
 use crate::engine::message::{Message, Note, Why};
-use crate::sim::{NodeId, Span};
 use crate::text;
+use lesson::draw::{
+    Anchor, CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
+};
+use sim::{NodeId, Span};
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);

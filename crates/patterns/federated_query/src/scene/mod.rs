@@ -32,22 +32,22 @@ pub(crate) mod tree;
 pub(super) use poster::poster;
 
 use super::Federation;
-use crate::draw::{Color, Flight, Item, Room, Scene};
 use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::manager::Manager;
 use crate::engine::message::Message;
 use crate::engine::query_engine::Engine;
 use crate::engine::source::Source;
-use crate::lesson::{SentMessage, Shot, Switch};
-use crate::sim::{LocalTime, NodeId, Status};
 use layout::Layout;
+use lesson::draw::{Color, Flight, Item, Room, Scene};
+use lesson::{SentMessage, Shot, Switch};
 use result::ShownResult;
+use sim::{LocalTime, NodeId, Status};
 use timeline::Timeline;
 
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
     /// Replaces the overview with the close-up, except in the narrow layout.
-    pub(crate) const CLOSE_UP: &str = crate::lesson::Direction::CLOSE_UP;
+    pub(crate) const CLOSE_UP: &str = lesson::Direction::CLOSE_UP;
     /// Enlarges the feed whose prices fall, and reduces the other sources to outlines.
     pub(crate) const FEED: &str = "feed";
     /// Enlarges the table of holdings, and shows how many rows it has.

@@ -4,9 +4,9 @@
 use super::format::{price, seconds};
 use super::shapes;
 use crate::Federation;
-use crate::draw::{Color, Item, Point, Rect, Shape};
 use crate::engine::message::Note;
-use crate::lesson::Shot;
+use lesson::Shot;
+use lesson::draw::{Color, Item, Point, Rect, Shape};
 
 /// Draws the last sale, or nothing if there was none.
 pub(in super::super) fn poster(shot: &Shot<'_, Federation>) -> Vec<Item> {

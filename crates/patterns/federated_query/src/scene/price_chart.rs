@@ -5,11 +5,11 @@
 use super::format::{price, seconds};
 use super::shapes::plain;
 use super::{INSET, SceneContext, cue};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::Note;
-use crate::sim::{LocalTime, Span};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, things};
+use sim::{LocalTime, Span};
 
 /// Maximum number of recent price changes to draw.
 const STEPS_MAX: usize = 16;

@@ -3,13 +3,13 @@
 
 use super::SceneContext;
 use super::format::price;
-use crate::draw::Color;
 use crate::engine::answer::{Answer, Read};
 use crate::engine::prices::cents;
 use crate::engine::relation::Value;
-use crate::kit::words::dollars;
-use crate::sim::Span;
 use crate::{Asked, Moment, Workload};
+use lesson::draw::Color;
+use lesson::kit::words::dollars;
+use sim::Span;
 
 /// The result that the manager sees.
 pub(super) struct ShownResult<'s> {

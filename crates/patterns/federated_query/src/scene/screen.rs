@@ -5,11 +5,11 @@ use super::result::{Row, ShownResult};
 use super::shapes::{self, plain};
 use super::{SceneContext, format};
 use crate::Federation;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::queries::Question;
-use crate::kit::words::dollars;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
+use lesson::kit::words::dollars;
 
 /// The width of the age column.
 const AGE_WIDTH: f64 = 74.0;
@@ -19,7 +19,7 @@ const ROWS: u8 = 3;
 /// Returns the screen. In free play, the total is an item of its own, so that it can be clicked.
 pub(super) fn items<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Vec<Item> {
     let mut screen = screen(ctx, shown);
-    let is_live = ctx.shot.has_cue(crate::live::CUE);
+    let is_live = ctx.shot.has_cue(lesson::live::CUE);
     let Some(total) = screen.children.pop_if(|it| is_live && it.key == "total") else {
         return vec![screen];
     };

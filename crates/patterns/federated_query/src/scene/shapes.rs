@@ -1,8 +1,8 @@
 //! Draws the shapes that several parts of the scene share: text that fits a given width, database
 //! cylinders, the warning sign on stale data, and the laptop.
 
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 
 /// Minimum height of a line of text.
 const LINE: f64 = 15.0;

@@ -5,13 +5,13 @@
 use super::shapes::{self, CylinderStyle, Line, plain};
 use super::{SceneContext, format};
 use crate::Federation;
-use crate::draw::{Anchor, Color, Flight, Item, Point, Shape, Sign, things};
 use crate::engine::formats::Formats;
 use crate::engine::message::Message;
 use crate::engine::relation::Tables;
-use crate::lesson::SentMessage;
-use crate::sim::NodeId;
 use crate::text::formats;
+use lesson::SentMessage;
+use lesson::draw::{Anchor, Color, Flight, Item, Point, Shape, Sign, things};
+use sim::NodeId;
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);

@@ -3,10 +3,10 @@
 
 use super::result::ShownResult;
 use super::{SceneContext, adapters, format, price_chart};
-use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::ENGINE;
 use crate::text::{short_duration, sub_queries_are};
+use lesson::draw::Color;
 
 /// Returns the status line's text and color. `shown` is the result that the portfolio manager sees.
 pub(super) fn verdict<'s>(

@@ -3,12 +3,12 @@
 
 use super::format::price;
 use crate::Federation;
-use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::message::Note;
-use crate::lesson::Direction;
-use crate::run::Trace;
-use crate::sim::NodeId;
 use crate::story::chapters::STORY;
+use lesson::Direction;
+use lesson::draw::{Color, Item, Room, Scene};
+use lesson::run::Trace;
+use sim::NodeId;
 use testing::{notes, run};
 use view::stage;
 

@@ -6,8 +6,8 @@ use crate::engine::answer::Answer;
 use crate::engine::cast::ENGINE;
 use crate::engine::message::{Note, SubId, Why};
 use crate::engine::query_engine::SubQueryRun;
-use crate::lesson::Shot;
-use crate::sim::{NodeId, Span, Status};
+use lesson::Shot;
+use sim::{NodeId, Span, Status};
 
 /// The state of an attempt.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

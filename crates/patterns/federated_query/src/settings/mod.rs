@@ -15,11 +15,11 @@ use crate::engine::plan::Catalog;
 use crate::engine::queries::Question;
 use crate::engine::relation::Name;
 use crate::engine::split::SplitQuery;
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::phrase::phrase_by_id;
+use lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
+use sim::{Lines, Span};
 use std::rc::Rc;
 
 settings! {

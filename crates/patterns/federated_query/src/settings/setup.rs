@@ -12,10 +12,10 @@ use crate::engine::queries::Question;
 use crate::engine::relation::Name;
 use crate::engine::source::BYTES_PER_US;
 use crate::engine::split::SplitQuery;
-use crate::lesson::{Choice, Values};
-use crate::run::in_slices;
-use crate::sim::Span;
 use crate::{Asked, Federation, Known, Risk, Sector, settings};
+use lesson::run::in_slices;
+use lesson::{Choice, Values};
+use sim::Span;
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -7,13 +7,13 @@ use super::facts::query::{Origin, Query};
 use super::facts::{first_note, is_central};
 use super::market::{self, marked};
 use crate::Federation;
-use crate::draw::Color;
 use crate::engine::message::Note;
-use crate::kit::words::{listed, spelled};
-use crate::lesson::telling::{Plot, Question, Telling};
 use crate::scene::cue::{CLOSE_UP, FEED, PRICE, RESULT};
 use crate::scene::format::price as dollars;
-use crate::sim::Span;
+use lesson::draw::Color;
+use lesson::kit::words::{listed, spelled};
+use lesson::telling::{Plot, Question, Telling};
+use sim::Span;
 
 pub(super) const PROBLEM: Plot<Federation> =
     Plot::new("The problem", "centralised=on&replicas=1", tell)

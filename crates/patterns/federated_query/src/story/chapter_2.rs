@@ -7,17 +7,17 @@ use super::facts::query::{Order, Origin, Query, asked, sent_by};
 use super::facts::{first_note, is_central};
 use super::{Run, first_query, market};
 use crate::Federation;
-use crate::draw::Color;
 use crate::engine::answer::Consistency;
 use crate::engine::message::Note;
-use crate::kit::words::{listed, pluralize, spelled};
-use crate::lesson::Switch;
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart, label};
 use crate::scene::cue::{CLOSE_UP, FEED, JOIN, LATENCY, PRICE, RESULT, ROWS};
 use crate::scene::format::price as dollars;
-use crate::sim::Span;
-use crate::sim::sorted::sort_by_key;
 use crate::text::{rounded_rest, short_duration};
+use lesson::Switch;
+use lesson::draw::Color;
+use lesson::kit::words::{listed, pluralize, spelled};
+use lesson::telling::{Plot, Question, Telling, ToldPart, label};
+use sim::Span;
+use sim::sorted::sort_by_key;
 
 const STAKES: &str = "A [[manager]] trades shares, so an old price costs her money.";
 

@@ -7,14 +7,14 @@ use super::facts::is_central;
 use super::facts::query::{Order, Origin, Query, asked, sent_by};
 use super::market::{self, marked};
 use super::{Run, first_query};
-use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Why;
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart, labels};
 use crate::scene::cue::{BOUND, CLOSE_UP, FEED, LATENCY, PRICE, RESULT};
-use crate::sim::{Span, Time};
 use crate::text::short_duration;
 use crate::{Federation, Moment};
+use lesson::draw::Color;
+use lesson::telling::{Plot, Question, Telling, ToldPart, labels};
+use sim::{Span, Time};
 
 pub(super) const LIMIT: Plot<Federation> =
     Plot::new("Where it breaks", "freshness=3s&do=7.5s.crash.FB1", tell).cues(&[CLOSE_UP, FEED]);

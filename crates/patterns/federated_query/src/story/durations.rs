@@ -1,8 +1,8 @@
 //! Spells out the ages of data and the freshness bound, so that a reader can compare them.
 
 use super::Run;
-use crate::sim::Span;
 use crate::text::short_duration;
+use sim::Span;
 
 const TENTH: Span = Span::ms(100);
 

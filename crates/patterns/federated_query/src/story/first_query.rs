@@ -8,10 +8,10 @@ use super::facts::query::{Order, Query};
 use super::facts::{first_note, is_central};
 use crate::Moment;
 use crate::engine::message::{Note, Why};
-use crate::kit::words::spelled;
-use crate::lesson::telling::{Telling, ToldPart};
 use crate::scene::cue::RESULT;
 use crate::text::short_duration;
+use lesson::kit::words::spelled;
+use lesson::telling::{Telling, ToldPart};
 
 /// Inserts a part about the first sub-query that goes to a second node, if there is one.
 pub(super) fn second_attempt(run: &Run, story: &mut Telling, query: &Query) {

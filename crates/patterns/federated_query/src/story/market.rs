@@ -6,13 +6,13 @@ use super::durations::{age, bound};
 use super::facts::feed::{Feed, Price};
 use super::facts::is_central;
 use super::facts::query::{Origin, Query};
-use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Why;
-use crate::kit::words::spelled;
-use crate::lesson::telling::{Telling, ToldPart, labels};
 use crate::scene::cue::{FEED, LATENCY, PRICE, RESULT};
 use crate::scene::format::price as dollars;
+use lesson::draw::Color;
+use lesson::kit::words::spelled;
+use lesson::telling::{Telling, ToldPart, labels};
 
 /// Returns an amount as a marked word, and gives it `color` in `part`.
 pub(super) fn marked(part: &mut ToldPart, cents: i64, color: Color) -> String {

@@ -5,10 +5,10 @@ use super::facts::is_central;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::Message;
-use crate::lesson::telling::Disturbance;
-use crate::sim::NodeId;
-use crate::sim::fault::MessageFault;
 use crate::text::short_duration;
+use lesson::telling::Disturbance;
+use sim::NodeId;
+use sim::fault::MessageFault;
 
 const LAPTOP: &str = "the manager's laptop";
 

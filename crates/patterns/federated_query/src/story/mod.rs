@@ -14,4 +14,4 @@ mod meaning;
 mod outcomes;
 pub(crate) mod script;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Federation>;
+type Run<'r> = lesson::telling::Run<'r, crate::Federation>;

@@ -3,9 +3,9 @@
 
 use crate::engine::cast::MANAGER;
 use crate::engine::message::Command;
-use crate::lesson::Cue;
-use crate::sim::{Fault, Intervention, NodeId, Time};
 use crate::{Federation, Workload};
+use lesson::Cue;
+use sim::{Fault, Intervention, NodeId, Time};
 
 /// The price change in percent that happens while the replica is cut off.
 pub(super) const FALL: i32 = -8;

@@ -3,8 +3,8 @@
 use super::run;
 use crate::Federation;
 use crate::engine::algorithm::RULES;
-use crate::lesson::Lesson;
-use crate::run::Trace;
+use lesson::Lesson;
+use lesson::run::Trace;
 use testing::listing::Listing;
 use testing::rules;
 

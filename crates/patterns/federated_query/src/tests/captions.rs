@@ -1,9 +1,9 @@
 //! Regression tests for captions that were wrong in particular runs.
 
 use super::{narrated, run};
-use crate::run::Trace;
-use crate::sim::Span;
 use crate::story::adaptive::wording;
+use lesson::run::Trace;
+use sim::Span;
 use testing::wording::{common_suffix, difference};
 
 fn part(query: &str, id: &str) -> String {

@@ -6,10 +6,10 @@ use crate::Federation;
 use crate::checks::guarantees::{BOUND, EQUAL, FRESH, MISSING_REPORTED, MOMENT, NEEDED};
 use crate::engine::answer::Consistency;
 use crate::engine::message::Note;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::sim::{Span, Time};
+use lesson::Lesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::{Span, Time};
 use testing::{assert_holds, assert_no_violations, mean, notes};
 
 /// Returns the rows of the last result, without the source and age columns.

@@ -4,8 +4,8 @@
 use super::{Federation, results, run};
 use crate::checks::guarantees::EQUAL;
 use crate::engine::message::Note;
-use crate::run::Trace;
-use crate::run::digest::{DigestMatch, compare, digest, for_link};
+use lesson::run::Trace;
+use lesson::run::digest::{DigestMatch, compare, digest, for_link};
 use testing::{assert_holds, notes, times_of};
 
 fn count(trace: &Trace, fact: &str) -> usize {

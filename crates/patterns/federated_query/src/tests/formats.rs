@@ -3,10 +3,10 @@
 use super::{experiment_link, metric, narrated, results, run, run_experiment};
 use crate::Federation;
 use crate::checks::guarantees::EQUAL;
-use crate::draw::{Item, Room};
-use crate::lesson::{Direction, Tone};
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
+use lesson::draw::{Item, Room};
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use lesson::{Direction, Tone};
 use testing::free_play::{Game, check_chaos};
 use testing::{narration, rules};
 

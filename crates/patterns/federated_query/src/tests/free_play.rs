@@ -1,9 +1,9 @@
 //! Tests of free play: its script, its controls, Chaos, and the agreement of the feed with the run.
 
 use super::metric;
-use crate::draw::Room;
-use crate::live::Click;
 use crate::tests::lesson;
+use lesson::draw::Room;
+use lesson::live::Click;
 
 use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 

@@ -16,8 +16,8 @@ mod verdicts;
 use super::Federation;
 use crate::engine::answer::Answer;
 use crate::engine::message::Note;
-use crate::run::Trace;
-use crate::sim::{NodeId, Time};
+use lesson::run::Trace;
+use sim::{NodeId, Time};
 use std::rc::Rc;
 use testing::{self, experiment, notes};
 

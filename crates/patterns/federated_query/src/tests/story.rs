@@ -4,13 +4,13 @@ use super::{metric, narrated, part_event, results, run, run_experiment};
 use crate::checks::guarantees::{BOUND, EQUAL, MISSING_REPORTED, MOMENT, ONCE};
 use crate::checks::violations::broken;
 use crate::engine::message::{Command, Note};
-use crate::lesson::text::command_issued;
-use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
-use crate::run::trace::{PropertyStatus, Trace};
-use crate::sim::NodeId;
 use crate::story::adaptive::wording;
 use crate::text::plan::{SubQueryStatus, status_text};
 use crate::{Federation, text};
+use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::text::command_issued;
+use lesson::{ArgKind, Lesson, Picture, Shows, Tone};
+use sim::NodeId;
 use testing::wording::common_prefix;
 use testing::{assert_no_violations, assert_violated, notes, property_status};
 

@@ -1,8 +1,8 @@
 //! Checks the federated query story against the queries, sub-queries and results in the trace.
 
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, StretchKind};
-use crate::sim::{NodeId, Time};
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, StretchKind};
+use sim::{NodeId, Time};
 use testing::story_oracles::queries::{
     announced, end_if_positive, first_sent, first_stretch, first_violation, metric_value, name_of,
 };

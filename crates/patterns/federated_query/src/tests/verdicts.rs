@@ -7,7 +7,7 @@ use crate::checks::guarantees::{
     BOUND, EQUAL, FORWARD, FRESH, MISSING_REPORTED, TRACED, TRIED, WHOLE,
 };
 use crate::engine::algorithm::RULES;
-use crate::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{PropertyStatus, Trace};
 use testing::{assert_holds, assert_violated, excuse, promised, property_status, rules};
 
 fn scripted(settings: &str, acts: &str) -> Trace {

@@ -1,8 +1,8 @@
 //! The text of the **About** section: the pattern's title, idea and trade-offs, what the model
 //! leaves out, and the cited papers.
 
-use crate::kit::tables::{bad, cited, good};
-use crate::lesson::{About, TradeOff};
+use lesson::kit::tables::{bad, cited, good};
+use lesson::{About, TradeOff};
 
 const TITLE: &str = "Federated queries";
 const SCENARIO: &str = "Financial portfolio";

@@ -8,10 +8,10 @@ use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Command, Message, Note, SubId, Timer};
 use crate::engine::query_engine::SubQueryRun;
 use crate::engine::split::Request;
-use crate::kit::words::{capitalize, pluralize};
-use crate::lesson::{Moment, Switch};
-use crate::sim::{Event, NodeId, Outcome, World};
+use lesson::kit::words::{capitalize, pluralize};
+use lesson::{Moment, Switch};
 use pieces::mishap;
+use sim::{Event, NodeId, Outcome, World};
 
 type Now<'m> = Moment<'m, Federation>;
 

@@ -8,10 +8,10 @@ use crate::engine::algorithm::Line;
 use crate::engine::answer::{Answer, Consistency};
 use crate::engine::formats::Formats;
 use crate::engine::message::{Bound, Command, Message, Note, SubId, Timer, Why};
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::Switch;
-use crate::sim::{Span, World};
 use crate::{Execution, Federation};
+use lesson::Switch;
+use lesson::kit::words::{listed, pluralize};
+use sim::{Span, World};
 use std::fmt;
 
 impl fmt::Display for SubId {

@@ -1,8 +1,8 @@
 //! Formats money, durations and sizes for use in sentences and on cards. The scene's compact
 //! formats are in `scene/format.rs`. The planner's estimates are formatted in `text/plan.rs`.
 
-use crate::kit::words::dollars;
-use crate::sim::Span;
+use lesson::kit::words::dollars;
+use sim::Span;
 
 /// Formats cents as dollars: `$1,234.50`.
 pub fn money(cents: i64) -> String {

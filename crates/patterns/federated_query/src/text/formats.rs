@@ -4,7 +4,7 @@
 use super::{are, money};
 use crate::checks::oracle::UnitError;
 use crate::engine::formats::{Conversion, FileRows, Format, Formats};
-use crate::kit::words::{listed, pluralize};
+use lesson::kit::words::{listed, pluralize};
 
 /// Returns the long and the short name of a format.
 pub(crate) fn names(format: Format) -> [&'static str; 2] {

@@ -8,7 +8,7 @@ use crate::engine::plan::Plan;
 use crate::engine::queries::Question;
 use crate::engine::relation::{Comparison, Expr, unqualified};
 use crate::engine::split::Request;
-use crate::kit::words::pluralize;
+use lesson::kit::words::pluralize;
 
 /// Returns a one-word description of a table's content.
 fn table(name: &str) -> &str {

@@ -25,7 +25,7 @@ pub use metrics::*;
 pub use plan::{alternative_label, question_text};
 pub use settings::*;
 
-use crate::lesson::Switch;
+use lesson::Switch;
 
 /// The title of the plan tree.
 pub const PLAN: &str = "Plan";

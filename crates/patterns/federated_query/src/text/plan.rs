@@ -8,8 +8,8 @@ use crate::Join;
 use crate::engine::plan::{Estimate, Plan};
 use crate::engine::queries::Question;
 use crate::engine::relation::{Expr, Name};
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::Switch;
+use lesson::Switch;
+use lesson::kit::words::{listed, pluralize};
 
 // The planner's decisions.
 

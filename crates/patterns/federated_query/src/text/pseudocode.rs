@@ -5,10 +5,10 @@ use super::short_duration;
 use crate::engine::algorithm::{Line, RULES, switched_off};
 use crate::engine::central_copy::COPY_EVERY;
 use crate::engine::formats::Formats;
-use crate::lesson::algorithm::Pseudocode;
-use crate::lesson::{Algorithm, Switch};
-use crate::sim::Lines;
 use crate::{Execution, Federation, Hedge, Moment};
+use lesson::algorithm::Pseudocode;
+use lesson::{Algorithm, Switch};
+use sim::Lines;
 
 const ENGINE: &str = "
 ## Query engine

@@ -1,6 +1,6 @@
 //! The labels and help texts of the settings and their options.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("query", "Query", "What the portfolio manager wants to know"),

@@ -1,8 +1,8 @@
 //! Tests the row about later queries, by sending one long after the run's end.
 
 use federated_query::Federation;
-use lesson::lesson::telling::Run;
-use lesson::sim::{Protocol, Span};
+use lesson::telling::Run;
+use sim::{Protocol, Span};
 use testing::stories::{Forecast, Sequel};
 
 type Note = <Federation as Protocol>::Note;

@@ -4,8 +4,8 @@ mod forecasts;
 
 use federated_query::Federation;
 use federated_query::guide::lesson;
+use lesson::Direction;
 use lesson::draw::{Color, Room};
-use lesson::lesson::Direction;
 use lesson::link::Link;
 use lesson::run::Trace;
 use testing::stories::{Asked, CatalogEntry, Subject};

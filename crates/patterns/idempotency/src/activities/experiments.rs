@@ -4,7 +4,7 @@
 //! An experiment is a prepared run that demonstrates a claim, or shows what breaks when one rule is
 //! switched off.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![

@@ -1,13 +1,13 @@
 //! The trade-offs of each setting: the sentences of the card, the runs that demonstrate them, and
 //! the pictures of **All values**.
 
-use crate::kit::trade_offs::{
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
     Statistic, TradeOffs, Unit, has_fact,
 };
-use crate::kit::words::pluralize;
-use crate::lesson::{Value, Values};
-use crate::sim::Time;
+use lesson::kit::words::pluralize;
+use lesson::{Value, Values};
+use sim::Time;
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

@@ -5,8 +5,8 @@ use crate::Idempotency;
 use crate::engine::message::ChargeId;
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{can_relay, service};
-use crate::lesson::pluralize;
-use crate::sim::World;
+use lesson::pluralize;
+use sim::World;
 
 pub fn excuse_late_request(_: &Idempotency, world: &World<Idempotency>) -> Option<String> {
     let is_late = world.history().late.contains(&world.history().charged_twice?);

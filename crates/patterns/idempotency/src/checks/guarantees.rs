@@ -6,10 +6,10 @@ use crate::Idempotency;
 use crate::engine::message::{ChargeId, Timer};
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{ANA, SERVICE, can_relay, phones, service, warehouse};
-use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
-use crate::sim::When::Always;
-use crate::sim::{OpId, World};
+use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::Always;
+use sim::{OpId, World};
 
 pub(crate) const ONCE: &str = "once";
 pub(crate) const PAID: &str = "paid";

@@ -2,7 +2,7 @@
 //! guarantees can be checked.
 
 use crate::engine::message::{Key, Note};
-use crate::sim::{OpId, SortedSet};
+use sim::{OpId, SortedSet};
 
 /// The facts about a run that the guarantees need and that no node keeps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -3,10 +3,10 @@
 use crate::Idempotency;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{phones, service, warehouse};
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run};
-use crate::sim::{DeliveryStatus, SortedSet, Span};
+use lesson::statement::Unit::{Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run};
+use sim::{DeliveryStatus, SortedSet, Span};
 
 /// The sentences with which exercises report a metric.
 pub(crate) const QUANTITIES: &[Quantity] = &[

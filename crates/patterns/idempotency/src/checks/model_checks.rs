@@ -1,8 +1,8 @@
 //! The idempotency pattern's model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{ONCE, ONE_PARCEL, SHIPPED};
-use crate::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
-use crate::lesson::{Bounds, DeliveryMode, Timers};
+use lesson::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
+use lesson::{Bounds, DeliveryMode, Timers};
 use pieces::{ModelChecks, model_checks};
 
 pub(crate) const PAY: Commands = &["pay.Ana"];

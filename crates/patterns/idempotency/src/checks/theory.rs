@@ -1,10 +1,10 @@
 //! The values that theory predicts for the metrics.
 
 use crate::engine::service::WORKERS;
-use crate::lesson::Theory;
 use crate::settings::{Backoff, Workload};
-use crate::sim::Span;
 use crate::{DELAY, Idempotency};
+use lesson::Theory;
+use sim::Span;
 
 /// Returns the closed-form predictions that apply to these settings. All assume that a reply can
 /// arrive before the timeout.

@@ -4,9 +4,9 @@
 
 use crate::checks::guarantees::{ONCE, ONE_PARCEL, PAID, SHIPPED};
 use crate::checks::model_checks::{LOSS_AND_CRASH, PAY, with_timers};
-use crate::kit::tables::{CRASH, LOSS, TWICE, shortest};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Rule, lines};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::{CRASH, LOSS, TWICE, shortest};
+use lesson::{Rule, lines};
 use pieces::rule;
 
 lines! {

@@ -1,7 +1,7 @@
 //! Lists and parses the commands, which make a phone pay once or many times.
 
 use super::message::Pay;
-use crate::lesson::CommandSpec;
+use lesson::CommandSpec;
 
 /// Returns the commands that the learner can give.
 pub(crate) fn specs() -> Vec<CommandSpec> {

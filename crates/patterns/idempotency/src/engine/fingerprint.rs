@@ -9,7 +9,7 @@ use super::phone::{Phase, Phone, Purchase};
 use super::protocol::Node;
 use super::service::{Job, Service};
 use super::warehouse::Warehouse;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Phone(phone), Service(service), Warehouse(warehouse) }

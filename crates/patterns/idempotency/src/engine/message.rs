@@ -2,7 +2,7 @@
 //! hex format, are here too. Their names, sizes and captions are in `text/events.rs`.
 
 use crate::Idempotency;
-use crate::sim::{OpId, Span};
+use sim::{OpId, Span};
 use std::fmt::{self, Display};
 
 /// The price of every purchase, in dollars. The texts and the scene also spell the amount out, so

@@ -7,7 +7,7 @@ use super::message::{Answer, Key, Message, Note, Pay, RUSH, Request, Timer};
 use super::protocol::{CROWD, Io, SERVICE};
 use crate::Idempotency;
 use crate::settings::Backoff;
-use crate::sim::{Input, OpId, Span};
+use sim::{Input, OpId, Span};
 
 /// The time at which every scripted purchase starts.
 pub const PURCHASE_DELAY: Span = Span::ms(100);

@@ -8,10 +8,8 @@ use super::warehouse::Warehouse;
 use crate::Idempotency;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World,
-};
+use sim::fingerprint::fingerprint;
+use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World};
 
 /// Ana's phone.
 pub const ANA: NodeId = NodeId(0);

@@ -6,7 +6,7 @@ use super::algorithm::Line;
 use super::message::{Answer, ChargeId, Key, Message, Note, Request, Timer};
 use super::protocol::{Io, WAREHOUSE};
 use crate::Idempotency;
-use crate::sim::{Input, LocalTime, NodeId, SortedMap, SortedSet, Span};
+use sim::{Input, LocalTime, NodeId, SortedMap, SortedSet, Span};
 
 /// Number of requests that can run at the same time.
 pub const WORKERS: u32 = 4;

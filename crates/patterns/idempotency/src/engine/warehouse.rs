@@ -5,7 +5,7 @@ use super::algorithm::Line;
 use super::message::{ChargeId, Message, Note};
 use super::protocol::Io;
 use crate::Idempotency;
-use crate::sim::{Input, SortedMap};
+use sim::{Input, SortedMap};
 
 /// The state of the warehouse, all of it on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

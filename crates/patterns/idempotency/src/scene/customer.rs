@@ -3,16 +3,16 @@
 //! and the pattern's picture on the home page.
 
 use super::{ANA_COLOR, View};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::engine::message::PRICE;
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD};
-use crate::kit::words::dollars;
-use crate::live::CUE;
-use crate::sim::Status;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use lesson::kit::words::dollars;
+use lesson::live::CUE;
 use pieces::scene::{Icon, Tile, casing};
+use sim::Status;
 
 pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let below = if view.settings.has_crowd() { crowd(view) } else { card(view, view.layout.card) };

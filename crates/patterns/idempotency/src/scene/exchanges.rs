@@ -7,7 +7,7 @@
 use super::View;
 use crate::engine::message::{Answer, Message, Request};
 use crate::engine::protocol::SERVICE;
-use crate::run::trace::{Ending, StretchKind};
+use lesson::run::trace::{Ending, StretchKind};
 
 /// One request and its replies so far.
 pub(super) struct Exchange {

@@ -1,8 +1,8 @@
 //! Draws the shapes that several parts of the scene share. Dollar bills and parcels are red if
 //! there are more than there should be, and a missing parcel is only an outline.
 
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Point, Rect, Shape};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Point, Rect, Shape};
 use pieces::scene::Icon;
 pub(super) use pieces::scene::{missing_parcel, parcel};
 

@@ -5,12 +5,12 @@
 //! A chapter can replace either with a table from `tables.rs`.
 
 use super::{ONCE, View, icons, tables};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::engine::message::Message;
 use crate::engine::phone::Phase;
-use crate::lesson::pluralize;
-use crate::sim::{Span, Time};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use lesson::pluralize;
+use sim::{Span, Time};
 
 pub(super) fn item(view: &View<'_>) -> Item {
     if let Some(comparison) = tables::item(view) {

@@ -3,7 +3,7 @@
 //! `service.rs`.
 
 use crate::Idempotency;
-use crate::draw::{Point, Rect, Room, Track};
+use lesson::draw::{Point, Rect, Room, Track};
 
 /// The track of a request and the track of its reply, each from sender to receiver.
 pub(super) type TrackPair = [Track; 2];

@@ -9,15 +9,15 @@
 use super::exchanges::Exchange;
 use super::layout::TrackPair;
 use super::{EXPIRY, ONLY_CHARGES, OUTBOX, View};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{
-    CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
-};
 use crate::engine::message::{Answer, Message, PRICE, Request};
 use crate::engine::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
-use crate::run::trace::{self, Ending};
-use crate::sim::NodeId;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{
+    CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
+};
+use lesson::run::trace::{self, Ending};
 use pieces::scene::merge;
+use sim::NodeId;
 
 impl<'s> View<'s> {
     /// Returns every message sent so far, with its index in the trace.

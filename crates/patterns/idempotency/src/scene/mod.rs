@@ -18,16 +18,16 @@ mod service;
 mod warehouse;
 
 use super::Idempotency;
-use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{ChargeId, Message, Note};
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{self, ANA, SERVICE};
 use crate::engine::service::Service;
-use crate::lesson::{Shot, pluralize};
-use crate::sim::{NodeId, Span, Status, Time};
 use exchanges::Exchange;
 use layout::Layout;
+use lesson::draw::{Color, Item, Room, Scene};
+use lesson::{Shot, pluralize};
+use sim::{NodeId, Span, Status, Time};
 
 pub(super) use warehouse::PARCELS_MAX;
 

@@ -4,13 +4,13 @@
 
 use super::icons::BILL;
 use super::{ONLY_CHARGES, STORAGE, TRANSACTION, View};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Key, Note};
 use crate::engine::protocol::SERVICE;
 use crate::engine::service::WORKERS;
-use crate::kit::words::{capitalize, pluralize};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
+use lesson::kit::words::{capitalize, pluralize};
 use pieces::scene::{Icon, Tile};
 
 /// The index of the memory in `Rows::slots`.

@@ -5,13 +5,13 @@
 use super::{
     BACKOFF, CHOICES, EXPIRY, LOOKUP, OUTBOX, SAME_KEY, STORAGE, TWO_WRITES, UNKNOWNS, View,
 };
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::engine::protocol::SERVICE;
-use crate::run::trace::StretchKind;
 use crate::settings::Backoff;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign};
+use lesson::run::trace::StretchKind;
 use pieces::scene::panel;
 
 /// A table row: its name, the detail below the name, its value, and the value's color.
@@ -131,7 +131,7 @@ fn outbox_table(view: &View<'_>) -> Option<Item> {
         Some((*event, row))
     });
     let mut steps: Vec<_> = steps.chain(crashes).filter(|it| it.0 <= shot.event).collect();
-    crate::sim::sorted::sort_by_key(&mut steps, |it| it.0);
+    sim::sorted::sort_by_key(&mut steps, |it| it.0);
     let rows: Vec<Row<'_>> = steps.into_iter().map(|it| it.1).collect();
     Some(table(view, &format!("OrderPaid, ID {id}"), &rows))
 }

@@ -2,13 +2,13 @@
 //! three shipped parcels.
 
 use super::{View, icons};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Item, Rect, Shape, things};
 use crate::engine::message::Note;
 use crate::engine::protocol::{self, WAREHOUSE};
-use crate::lesson::pluralize;
-use crate::sim::Status;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Item, Rect, Shape, things};
+use lesson::pluralize;
 use pieces::scene::casing;
+use sim::Status;
 
 /// Maximum number of parcels that are drawn.
 pub(crate) const PARCELS_MAX: u32 = 3;

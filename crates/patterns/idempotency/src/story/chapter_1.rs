@@ -3,10 +3,10 @@
 use super::facts::{LostReply, Payment, Repeat, Sequel};
 use super::{Run, no_retry, second_charge};
 use crate::Idempotency;
-use crate::lesson::telling::{Plot, Question, Telling};
-use crate::run::trace::RecordKind;
 use crate::scene::{CHOICES, ONLY_CHARGES, UNKNOWNS};
-use crate::sim::Span;
+use lesson::run::trace::RecordKind;
+use lesson::telling::{Plot, Question, Telling};
+use sim::Span;
 
 pub(super) const PROBLEM: Plot<Idempotency> = Plot::new("The problem", "keys=off", tell)
     .cues(&[ONLY_CHARGES])

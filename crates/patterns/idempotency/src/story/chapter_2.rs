@@ -4,11 +4,11 @@ use super::facts::{LostReply, Payment, Repeat, Sequel};
 use super::{Run, chapter_scripts, no_retry, second_charge};
 use crate::Idempotency;
 use crate::engine::algorithm::Line;
-use crate::kit::words::{capitalize, counted, spelled};
-use crate::lesson::telling::{Plot, Question, Telling, label};
-use crate::run::trace::Ending;
 use crate::scene::{BACKOFF, LOOKUP, ONCE, SAME_KEY, STORAGE, TRANSACTION};
 use crate::settings::Backoff;
+use lesson::kit::words::{capitalize, counted, spelled};
+use lesson::run::trace::Ending;
+use lesson::telling::{Plot, Question, Telling, label};
 
 pub(super) const PATTERN: Plot<Idempotency> =
     Plot::new("The pattern", "", tell).scripts(&[chapter_scripts::lost_request]);

@@ -6,9 +6,9 @@ use super::{Run, no_retry, second_charge};
 use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::engine::protocol::SERVICE;
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
-use crate::run::trace::{RecordKind, StretchKind};
 use crate::scene::TWO_WRITES;
+use lesson::run::trace::{RecordKind, StretchKind};
+use lesson::telling::{Plot, Question, Telling, ToldPart};
 
 pub(super) const LIMIT: Plot<Idempotency> =
     Plot::new("Where it breaks", QUERY, tell).further(FURTHER_RUNS);

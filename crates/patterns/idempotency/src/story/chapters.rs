@@ -7,13 +7,13 @@ use super::chapter_3::LIMIT;
 use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Idempotency;
-use crate::draw::Color;
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::Story;
 use crate::scene::ANA_COLOR;
 use crate::scene::key_moments::KEY_MOMENTS;
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::draw::Color;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Idempotency> =
     split_story!(Idempotency, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

@@ -4,11 +4,11 @@ use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, ChargeId, Message, Note, PRICE, Request};
 use crate::engine::protocol::{self, ANA, SERVICE};
-use crate::kit::words::dollars;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending, StretchKind};
 use crate::settings::Backoff;
-use crate::sim::{OpId, Status};
+use lesson::kit::words::dollars;
+use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::telling::Obstacle;
+use sim::{OpId, Status};
 
 /// The events of one purchase.
 pub(super) struct Payment {

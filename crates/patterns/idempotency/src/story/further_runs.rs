@@ -6,9 +6,9 @@ use super::{Run, no_retry, second_charge};
 use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
-use crate::lesson::telling::{Further, Telling, ToldPart};
-use crate::live::duration;
 use crate::scene::{EXPIRY, OUTBOX, TRANSACTION};
+use lesson::live::duration;
+use lesson::telling::{Further, Telling, ToldPart};
 
 pub(super) const SAVE_THE_MESSAGE: &str = "save-the-message";
 pub(super) const KEYS_EXPIRE: &str = "keys-expire";

@@ -5,8 +5,8 @@ use super::facts::Payment;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE};
-use crate::lesson::telling::Disturbance;
-use crate::sim::MessageFault;
+use lesson::telling::Disturbance;
+use sim::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let has_outbox = run.settings.is_on(Line::Outbox);

@@ -15,4 +15,4 @@ mod outcomes;
 pub(crate) mod script;
 mod second_charge;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Idempotency>;
+type Run<'r> = lesson::telling::Run<'r, crate::Idempotency>;

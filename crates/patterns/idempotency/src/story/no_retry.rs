@@ -3,8 +3,8 @@
 use super::Run;
 use super::facts::{Payment, first_loss};
 use crate::engine::message::Message;
-use crate::lesson::telling::Telling;
 use crate::scene::CHOICES;
+use lesson::telling::Telling;
 
 /// Returns the sentence that names the setting.
 pub(super) fn gives_up(run: &Run) -> String {

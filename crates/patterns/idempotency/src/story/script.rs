@@ -5,10 +5,10 @@ use crate::Idempotency;
 use crate::engine::message::{Answer, Message, Pay};
 use crate::engine::phone::PURCHASE_DELAY;
 use crate::engine::protocol::ANA;
-use crate::kit::story::command_at;
-use crate::lesson::Cue;
 use crate::settings::Workload;
-use crate::sim::{MessageFault, NodeId};
+use lesson::Cue;
+use lesson::kit::story::command_at;
+use sim::{MessageFault, NodeId};
 
 pub(crate) fn script(settings: &Idempotency) -> Vec<Cue<Idempotency>> {
     let mut script = vec![command_at(PURCHASE_DELAY, ANA, Pay::Once)];

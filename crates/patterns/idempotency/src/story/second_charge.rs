@@ -1,8 +1,8 @@
 //! The sentences about a purchase that is charged more than once, which all chapters share.
 
 use super::facts::{Payment, Repeat};
-use crate::draw::Color;
-use crate::lesson::telling::ToldPart;
+use lesson::draw::Color;
+use lesson::telling::ToldPart;
 
 /// Returns the cause as a sentence without marked words.
 pub(super) fn cause(repeat: Repeat) -> &'static str {

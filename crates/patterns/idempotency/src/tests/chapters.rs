@@ -1,8 +1,8 @@
 //! Tests that the picture for each part of a chapter shows what the part's text says.
 
 use super::Idempotency;
-use crate::lesson::Lesson;
 use claims::Claim;
+use lesson::Lesson;
 
 /// For each part in order, words that its picture must show, and words that it must not show yet.
 const SHOWN: &[(&[&str], &[&str])] = &[

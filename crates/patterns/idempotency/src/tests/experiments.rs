@@ -1,9 +1,9 @@
 //! Tests that each experiment shows what its text claims.
 
 use super::{Idempotency, run, tally};
-use crate::lesson::Lesson;
-use crate::run::trace::Trace;
 use claims::Claim;
+use lesson::Lesson;
+use lesson::run::trace::Trace;
 use testing::{experiment, metric};
 
 fn run_experiment(id: &str) -> Trace {

@@ -1,8 +1,8 @@
 //! Tests of free play.
 
-use crate::draw::Room;
-use crate::live::Click;
 use crate::tests::lesson;
+use lesson::draw::Room;
+use lesson::live::Click;
 use testing::free_play::*;
 use testing::metric;
 

@@ -12,8 +12,8 @@ mod verdicts;
 use super::Idempotency;
 use crate::checks::guarantees::{ONCE, PAID, SHIPPED};
 use crate::engine::algorithm::RULES;
-use crate::run::trace::Trace;
-use crate::sim::Time;
+use lesson::run::trace::Trace;
+use sim::Time;
 use testing::{assert_holds, assert_no_violations, assert_violated, promised, rules, times_of};
 
 testing::use_library!(idempotency);

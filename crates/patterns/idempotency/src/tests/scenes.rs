@@ -2,8 +2,8 @@
 //! layout for small screens.
 
 use super::{Idempotency, run};
-use crate::draw::{Color, Form, Room, Scene};
-use crate::lesson::Direction;
+use lesson::Direction;
+use lesson::draw::{Color, Form, Room, Scene};
 use testing::{experiment, scenes};
 use view::stage;
 
@@ -17,7 +17,7 @@ fn scene(query: &str, event: u32, room: Room) -> Scene {
 fn labels(scene: &Scene) -> Vec<&str> {
     let mut capsules: Vec<_> = scene.visible_capsules().collect();
     assert!(capsules.iter().all(|it| it.form != Form::Dot), "{:?}", scene.room);
-    crate::sim::sorted::sort_by_key(&mut capsules, |it| it.track.at(0.0).y as u32);
+    sim::sorted::sort_by_key(&mut capsules, |it| it.track.at(0.0).y as u32);
     capsules.iter().map(|it| it.content.label.as_str()).collect()
 }
 

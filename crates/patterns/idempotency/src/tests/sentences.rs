@@ -1,6 +1,6 @@
 //! Tests that captions, notes and story parts are true of their run.
 
-use crate::run::Trace;
+use lesson::run::Trace;
 use testing::{metric, narration, sentences_of};
 
 fn run(query: &str) -> Trace {

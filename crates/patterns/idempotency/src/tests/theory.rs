@@ -1,8 +1,8 @@
 //! Tests the formulas that predict the metrics against averages over many runs.
 
 use super::Idempotency;
-use crate::lesson::Lesson;
-use session::survey::Survey;
+use lesson::Lesson;
+use measure::survey::Survey;
 use testing::mean;
 
 #[test]

@@ -1,8 +1,8 @@
 //! Holds the pattern's title and the text of **About**: the idea, its trade-offs, what the model
 //! leaves out, and the cited sources.
 
-use crate::kit::tables::{bad, cited, good};
-use crate::lesson::About;
+use lesson::About;
+use lesson::kit::tables::{bad, cited, good};
 
 pub(crate) const ABOUT: About = About {
     name: "idempotency",

@@ -4,9 +4,9 @@ use super::network;
 use crate::Idempotency;
 use crate::engine::message::{Answer, Message, Note, Pay, Timer};
 use crate::engine::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
-use crate::lesson::Moment;
-use crate::lesson::text::capitalize;
-use crate::sim::{Event, Fault, NodeId, Outcome};
+use lesson::Moment;
+use lesson::text::capitalize;
+use sim::{Event, Fault, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, Idempotency>;
 

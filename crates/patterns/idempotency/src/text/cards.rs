@@ -6,9 +6,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::phone::{Phase, Phone};
 use crate::engine::protocol::{ANA, Node};
 use crate::engine::service::Service;
-use crate::lesson::{Card, Lasting, Row, Tone, pluralize};
-use crate::sim::{NodeId, Status, World};
+use lesson::{Card, Lasting, Row, Tone, pluralize};
 use pieces::cards::{LISTED_MAX, recent};
+use sim::{NodeId, Status, World};
 
 fn phase_label(phase: Phase) -> (&'static str, Tone) {
     match phase {

@@ -3,9 +3,9 @@
 use crate::engine::message::{Answer, Message, Note, PRICE, Pay, RUSH, Request, Timer};
 use crate::engine::protocol::CROWD;
 use crate::engine::service::WORKERS;
-use crate::lesson::{Tone, pluralize};
-use crate::sim::{OpId, Span};
+use lesson::{Tone, pluralize};
 use pieces::{MessageKind, NoteKind, answer, describe, fact, request};
+use sim::{OpId, Span};
 use std::fmt::{self, Display};
 
 // A key takes 16 bytes, and an amount or an id takes 8.

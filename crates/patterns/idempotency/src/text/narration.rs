@@ -3,8 +3,8 @@
 use crate::Idempotency;
 use crate::engine::message::Note;
 use crate::engine::protocol::CROWD;
-use crate::lesson::Shot;
 use crate::settings::Backoff;
+use lesson::Shot;
 
 /// Decides the condition `has=NAME`.
 pub(crate) fn has(lesson: &Idempotency, shot: &Shot<'_, Idempotency>, name: &str) -> bool {

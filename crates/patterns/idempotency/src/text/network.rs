@@ -2,7 +2,7 @@
 
 use super::captions::name;
 use crate::Idempotency;
-use crate::lesson::Moment;
+use lesson::Moment;
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
 pub(super) fn caption(now: &Moment<'_, Idempotency>) -> Option<String> {

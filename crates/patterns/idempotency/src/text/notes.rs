@@ -4,7 +4,7 @@ use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Key, Note};
 use crate::engine::protocol::{SERVICE, phone};
-use crate::sim::World;
+use sim::World;
 
 const RESULTS: &str = ", replies “Paid”, and sends OrderPaid to the warehouse";
 

@@ -2,10 +2,10 @@
 
 use crate::Idempotency;
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::settings::Backoff;
-use crate::sim::Lines;
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// The full listing. `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags, such as
 /// `# +id`.

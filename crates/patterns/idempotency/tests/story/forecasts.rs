@@ -1,7 +1,7 @@
 //! Tests the row about a later purchase by making one.
 
 use super::has_fact;
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[Forecast { key: "later", check: later_purchase }];

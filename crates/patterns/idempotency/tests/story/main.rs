@@ -3,10 +3,10 @@
 mod cards;
 mod forecasts;
 
-use lesson::lesson::telling::AnyStory;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
+use lesson::telling::AnyStory;
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of chapter 3, or of the further run `outbox` or `expiry`, with these settings.

@@ -4,9 +4,9 @@
 use crate::Isolation;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol;
-use crate::lesson::Moment;
-use crate::live::{EntryId, Journal, Request};
-use crate::sim::{NodeId, Time};
+use lesson::Moment;
+use lesson::live::{EntryId, Journal, Request};
+use sim::{NodeId, Time};
 
 const WAITING: &str = "Waiting for the database";
 

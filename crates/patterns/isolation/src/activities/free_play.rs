@@ -8,11 +8,11 @@ use crate::engine::message::Statement;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{BEN, DATABASE, clerk, name};
 use crate::engine::rows::Row;
-use crate::lesson::{Arg, Moment, Shot};
-use crate::live::{Act, Button, Dice, Journal, Play, Setup, Style, Task};
 use crate::scene::color_of;
-use crate::sim::{Intervention, NodeId, Span, Time, World};
+use lesson::live::{Act, Button, Dice, Journal, Play, Setup, Style, Task};
+use lesson::{Arg, Moment, Shot};
 use pieces::free_play::{MessageFaults, Outages, unless_down};
+use sim::{Intervention, NodeId, Span, Time, World};
 
 /// The times of Traffic's two sales after it has asked for the next boat.
 const SALES_MS: [u64; 2] = [200, 300];

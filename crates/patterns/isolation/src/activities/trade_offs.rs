@@ -2,11 +2,11 @@
 //! each scenario before and after a change, and states only the effects that it finds.
 
 use crate::Isolation;
-use crate::kit::trade_offs::{
+use crate::settings::Settings;
+use lesson::Values;
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs,
 };
-use crate::lesson::Values;
-use crate::settings::Settings;
 use pieces::trade_offs::{Scenario, at_last};
 
 pub const TRADE_OFFS: TradeOffs = TradeOffs {

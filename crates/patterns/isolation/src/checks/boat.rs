@@ -2,7 +2,7 @@
 //! database counts.
 
 use crate::engine::rows::{Change, Row, SEATS};
-use crate::sim::NodeId;
+use sim::NodeId;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Passenger {

@@ -4,12 +4,12 @@ use super::dependencies::{Dependency, clauses};
 use super::history::Disorder;
 use crate::Isolation;
 use crate::engine::protocol::DATABASE;
-use crate::kit::guarantees::{Finding, guarantee, require};
-use crate::kit::words::listed;
 use crate::settings::Level;
-use crate::sim::When::{Always, Finally};
-use crate::sim::World;
+use lesson::kit::guarantees::{Finding, guarantee, require};
+use lesson::kit::words::listed;
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Finally};
+use sim::World;
 
 pub const NO_DIRTY_READ: &str = "no_dirty_read";
 pub const NO_LOST_UPDATE: &str = "no_lost_update";

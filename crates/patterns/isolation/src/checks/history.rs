@@ -8,7 +8,7 @@ use crate::engine::message::TxId;
 use crate::engine::note::{Cause, End, Note, Step, Write};
 use crate::engine::rows::{Change, Party, Row};
 use crate::engine::table::{Reading, Version};
-use crate::sim::{NodeId, Span, Time};
+use sim::{NodeId, Span, Time};
 
 /// Number of transactions that are kept for the scene once they can be in no further cycle.
 const RECORDS_KEPT: usize = 6;

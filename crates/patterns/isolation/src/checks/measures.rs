@@ -3,10 +3,10 @@
 use crate::Isolation;
 use crate::engine::protocol::database;
 use crate::engine::rows::Row;
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run};
-use crate::sim::Time;
+use lesson::statement::Unit::{Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run};
+use sim::Time;
 
 pub const QUANTITIES: &[Quantity] = &[
     quantity("commits", Count("commit", "commits"), "the run had {}"),

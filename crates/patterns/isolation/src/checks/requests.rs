@@ -6,8 +6,8 @@ use crate::engine::message::TxId;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol;
 use crate::engine::rows::{Counts, Party};
-use crate::lesson::Shot;
-use crate::sim::NodeId;
+use lesson::Shot;
+use sim::NodeId;
 
 /// The state of a request, as far as its clerk knows.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

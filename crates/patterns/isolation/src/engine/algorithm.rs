@@ -2,8 +2,8 @@
 //! off. It names the guarantee that then breaks, and a run that shows it.
 
 use crate::checks::guarantees::{ENDS, NO_LOST_UPDATE, SERIALIZABLE};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Rule, lines};
+use lesson::algorithm::rule_options;
+use lesson::{Rule, lines};
 use pieces::rule;
 
 lines! {

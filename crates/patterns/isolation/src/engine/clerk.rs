@@ -9,7 +9,7 @@ use super::protocol::{DATABASE, Io};
 use super::rows::{Change, Counts, Party, SEATS};
 use crate::Isolation;
 use crate::settings::Settings;
-use crate::sim::{Input, NodeId, Span};
+use sim::{Input, NodeId, Span};
 
 const RETRIES_MAX: u8 = 3;
 /// Long enough to wait for two idle transactions, one after the other.

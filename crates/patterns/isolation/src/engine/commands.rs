@@ -2,7 +2,7 @@
 
 use super::message::Statement;
 use super::rows::{COUNT_MAX, Change, Party, Row, RowSet, SEATS, signed};
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use std::fmt::{self, Display};
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

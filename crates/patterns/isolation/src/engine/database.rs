@@ -11,7 +11,7 @@ use super::rows::{Change, Row, RowSet};
 use super::table::{Reading, Table};
 use crate::Isolation;
 use crate::settings::{Level, Settings};
-use crate::sim::{Input, NodeId, SortedMap, Span};
+use sim::{Input, NodeId, SortedMap, Span};
 
 /// How long a transaction may stay open after a reply, without a further statement.
 const IDLE_TIMEOUT: Span = Span::seconds(5);

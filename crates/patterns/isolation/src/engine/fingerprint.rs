@@ -10,7 +10,7 @@ use super::message::{Statement, StatementId, TxId};
 use super::protocol::Node;
 use super::rows::{Change, Counts, Party, Row, RowSet};
 use super::table::{Table, Version};
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Clerk(clerk), Database(database) }

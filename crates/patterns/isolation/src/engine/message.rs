@@ -2,8 +2,8 @@
 
 use super::protocol::name;
 use super::rows::{Change, Counts, Row, RowSet, signed};
-use crate::sim::{NodeId, OpId};
 use pieces::{MessageKind, answer, describe, question, request};
+use sim::{NodeId, OpId};
 use std::fmt::{self, Display};
 
 /// Identifies a transaction. A clerk's later transactions have greater ids.

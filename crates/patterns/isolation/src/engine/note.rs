@@ -3,8 +3,8 @@
 use super::message::TxId;
 use super::rows::{Change, Counts, Party, Row};
 use super::table::{Reading, Version};
-use crate::lesson::{Phrase, Tone, phrase, pluralize};
 use crate::settings::Level;
+use lesson::{Phrase, Tone, phrase, pluralize};
 use pieces::{NoteKind, describe, fact};
 use std::fmt::{self, Display};
 

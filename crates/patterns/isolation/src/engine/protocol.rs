@@ -8,8 +8,8 @@ use super::note::Note;
 use crate::Isolation;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{Context, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
+use sim::fingerprint::fingerprint;
+use sim::{Context, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
 
 pub const ANA: NodeId = NodeId(0);
 pub const BEN: NodeId = NodeId(1);

@@ -1,6 +1,6 @@
 //! The four rows, each of which counts the tickets of one kind of passenger, from 0 to 9.
 
-use crate::lesson::pluralize;
+use lesson::pluralize;
 use std::fmt::{self, Display};
 
 pub const SEATS: u8 = 6;

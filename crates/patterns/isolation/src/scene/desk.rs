@@ -4,14 +4,14 @@
 use crate::Isolation;
 use crate::checks::history::History;
 use crate::checks::requests::{self, Progress, Request, customers};
-use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Sign};
 use crate::engine::commands::Task;
 use crate::engine::note::Step;
 use crate::engine::protocol::{self, database, name};
 use crate::engine::rows::Party;
-use crate::lesson::{Shot, pluralize};
-use crate::sim::NodeId;
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Color, Sign};
+use lesson::{Shot, pluralize};
+use sim::NodeId;
 
 /// The word, the color and the sign for the state of a transaction.
 pub type State = (&'static str, Color, Option<Sign>);

@@ -8,14 +8,14 @@ use super::transcript::{Answer, Exchange, Turn};
 use crate::checks::dependencies::{Dependency, Reason};
 use crate::checks::history::{History, Record};
 use crate::checks::versions::Fate;
-use crate::draw::{Color, Sign};
 use crate::engine::message::{Statement, TxId};
 use crate::engine::note::Cause;
 use crate::engine::protocol::{DATABASE, database};
 use crate::engine::rows::{Party, Row, SEATS};
 use crate::engine::table::Version;
-use crate::lesson::pluralize;
-use crate::sim::Status;
+use lesson::draw::{Color, Sign};
+use lesson::pluralize;
+use sim::Status;
 
 /// No layout has room for more entries.
 const ENTRIES_MAX: usize = 11;

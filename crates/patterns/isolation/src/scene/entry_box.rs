@@ -3,9 +3,9 @@
 use super::entry::{Entry, Mark};
 use super::layout::Layout;
 use super::{color_of, figures};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::Mood;
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::Mood;
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 
 /// The width of a monospaced character.
 const CHARACTER: f64 = 0.602 * MIN_SIZE;

@@ -2,10 +2,10 @@
 
 use super::color_of;
 use crate::checks::boat::Passenger;
-use crate::draw::things::Mood;
-use crate::draw::{Color, Item, Point, Rect, Shape};
 use crate::engine::rows::Row;
-use crate::sim::NodeId;
+use lesson::draw::things::Mood;
+use lesson::draw::{Color, Item, Point, Rect, Shape};
+use sim::NodeId;
 
 const HAIR: &str = "M-14-1c-2-19 30-19 28 0-6-2-10-5-12-8-3 4-9 7-16 8z";
 const CAP: &str = "M-14-4c0-17 28-17 28-3h8v3z";

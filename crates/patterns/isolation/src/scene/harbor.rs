@@ -5,12 +5,12 @@ use super::desk::Desk;
 use super::layout::River;
 use super::{View, figures};
 use crate::checks::boat::Passenger;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Item, Point, Rect, Shape};
 use crate::engine::protocol::code;
 use crate::engine::rows::{Party, SEATS};
-use crate::lesson::pluralize;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Color, Item, Point, Rect, Shape};
+use lesson::pluralize;
 
 /// The height of the deck and of the pier, relative to the waterline.
 const DECK: f64 = -20.0;

@@ -4,10 +4,10 @@
 use super::order::{Order, ends};
 use super::{View, figures, reasons};
 use crate::checks::dependencies::{Dependency, Reason};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, Track};
 use crate::engine::message::TxId;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, Track};
 
 pub(super) fn item(view: &View<'_>, order: &Order) -> Item {
     let frame = view.layout.inset;

@@ -1,7 +1,7 @@
 //! The positions of the scene's items and tracks in each room. The clerks' windows stand on the
 //! pier, left of the database, the inset and the boat. A phone lists the statements in its middle.
 
-use crate::draw::{POSTER, Point, Rect, Room, Track};
+use lesson::draw::{POSTER, Point, Rect, Room, Track};
 use pieces::scene::Grid;
 
 /// The width of an entry on a phone.

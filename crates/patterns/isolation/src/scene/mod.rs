@@ -20,20 +20,20 @@ mod windows;
 use crate::Isolation;
 use crate::checks::history::{Disorder, History};
 use crate::checks::requests;
-use crate::draw::things::{self, Tail};
-use crate::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
 use crate::engine::message::{Message, Reply};
 use crate::engine::note::Step;
 use crate::engine::protocol::{ANA, BEN, DATABASE, database};
-use crate::lesson::{Shot, pluralize};
 use crate::settings::Settings;
-use crate::sim::NodeId;
 use crate::text::cards::committed;
 use desk::Desk;
 use entry::Entry;
 use layout::Layout;
+use lesson::draw::things::{self, Tail};
+use lesson::draw::{CapsuleContent, Color, Item, POSTER, Point, Room, Scene};
+use lesson::{Shot, pluralize};
 use order::Order;
 use pieces::scene::Connection;
+use sim::NodeId;
 use transcript::Transcript;
 
 pub const fn color_of(clerk: NodeId) -> Color {
@@ -89,7 +89,7 @@ pub fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Item> {
 /// A retry leaves in the step in which Aborted arrives, and would take its place on the track.
 fn show_abort_before_retry(shot: &Shot<'_, Isolation>, scene: &mut Scene) {
     let retry = shot.note_now(|_, note| (note.1 == Step::Retries).then_some(()));
-    if retry.is_none() || shot.has_cue(crate::live::CUE) {
+    if retry.is_none() || shot.has_cue(lesson::live::CUE) {
         return;
     }
     let record = shot.trace.record(shot.event);
@@ -104,7 +104,7 @@ impl<'s> View<'s> {
         let desks: Vec<Desk> = settings.clerk_ids().iter().map(|id| Desk::of(shot, *id)).collect();
         let mut layout = Layout::new(room, desks.len());
         // Free play needs the room for more statements.
-        layout.has_full_sql &= !shot.has_cue(crate::live::CUE);
+        layout.has_full_sql &= !shot.has_cue(lesson::live::CUE);
         let transcript = Transcript::of(settings, shot);
         View { settings, shot, history: shot.world.history(), desks, transcript, layout }
     }

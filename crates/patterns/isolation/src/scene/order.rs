@@ -5,14 +5,14 @@ use super::View;
 use super::deadlock::Deadlock;
 use crate::checks::dependencies::{Dependency, Reason, clauses, shortest_cycle};
 use crate::checks::history::{Disorder, History, Record};
-use crate::draw::Color;
 use crate::engine::locks::Locks;
 use crate::engine::message::TxId;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{clerk, database, name};
-use crate::live::duration;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Status, Time};
+use lesson::draw::Color;
+use lesson::live::duration;
+use sim::sorted::sort_by_key;
+use sim::{Status, Time};
 use std::fmt::{self, Display};
 
 pub struct Order {

@@ -4,9 +4,9 @@ use super::color_of;
 use super::order::{Order, ends};
 use crate::checks::dependencies::{Dependency, Reason};
 use crate::checks::history::History;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Rect, Shape};
 use crate::engine::protocol::ANA;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Rect, Shape};
 use pieces::scene::Grid;
 
 /// The width of the longest reason.

@@ -3,12 +3,12 @@
 
 use super::{View, color_of, figures};
 use crate::checks::versions::{Fate, VERSIONS_SHOWN};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, Mood, TITLE_HEIGHT};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::protocol::{DATABASE, database};
 use crate::engine::rows::Row;
 use crate::engine::table::Version;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, Mood, TITLE_HEIGHT};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use pieces::scene::{Grid, casing};
 
 pub(super) fn item(view: &View<'_>) -> Item {

@@ -7,9 +7,9 @@ use crate::engine::message::{Message, Statement, StatementId, TxId};
 use crate::engine::note::{Cause, End, Note, Step, Write};
 use crate::engine::rows::Counts;
 use crate::engine::table::Reading;
-use crate::lesson::Shot;
-use crate::run::trace::Ending;
 use crate::settings::Settings;
+use lesson::Shot;
+use lesson::run::trace::Ending;
 
 /// Number of events that are replayed, so that a long run is as quick to draw as a short one.
 const EVENTS_MAX: u32 = 300;

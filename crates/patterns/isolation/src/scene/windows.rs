@@ -3,9 +3,9 @@
 
 use super::entry::Entry;
 use super::{View, color_of, entry_box, figures};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::protocol::{self, code, name};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use pieces::scene::casing;
 
 /// The height of the line that names a wait.

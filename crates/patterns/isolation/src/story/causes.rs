@@ -7,12 +7,12 @@ use crate::engine::commands::Command;
 use crate::engine::message::{Message, Reply, Statement, TxId};
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending, StretchKind};
 use crate::settings::Level;
-use crate::sim::{NodeId, Status, Time};
+use lesson::kit::words::capitalize;
+use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::telling::Obstacle;
 use pieces::causes::{hindrance, holdups, messages};
+use sim::{NodeId, Status, Time};
 
 /// Explains the result that `request` has at `event`: the faults and their effect, in order.
 pub(super) fn cause(run: &Run, request: &Request, event: u32) -> String {

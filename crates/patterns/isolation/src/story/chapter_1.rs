@@ -8,8 +8,8 @@ use crate::Isolation;
 use crate::engine::message::{Message, Statement};
 use crate::engine::note::End;
 use crate::engine::protocol::{ANA, BEN};
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
-use crate::live::duration;
+use lesson::live::duration;
+use lesson::telling::{Plot, Question, Telling, ToldPart};
 
 pub(super) const PROBLEM: Plot<Isolation> =
     Plot::new("The problem", QUERY, tell).further(AFTER_PROBLEM);

@@ -6,8 +6,8 @@ use super::two_reads::{AFTER_PATTERN, ONE_MOMENT, SAME_QUERY, TWO_MOMENTS};
 use super::two_sales::{self, NEXT_STEP, with_level};
 use crate::Isolation;
 use crate::engine::protocol::{ANA, BEN};
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
 use crate::settings::Level;
+use lesson::telling::{Plot, Question, Telling, ToldPart};
 
 pub(super) const PATTERN: Plot<Isolation> =
     Plot::new("The pattern", "", tell).further(AFTER_PATTERN);

@@ -7,8 +7,8 @@ use super::{Run, two_sales};
 use crate::Isolation;
 use crate::engine::algorithm::Line;
 use crate::engine::protocol::{ANA, BEN};
-use crate::lesson::telling::{Plot, Question, Telling};
 use crate::settings::Level;
+use lesson::telling::{Plot, Question, Telling};
 
 pub(super) const LIMIT: Plot<Isolation> =
     Plot::new("Where it breaks", QUERY, tell).further(AFTER_LIMIT);

@@ -8,13 +8,13 @@ use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::Isolation;
 use crate::engine::protocol::{ANA, BEN};
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::Story;
 use crate::scene::color_of;
 use crate::scene::key_moments::KEY_MOMENTS;
 use crate::settings::Level;
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Isolation> =
     split_story!(Isolation, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

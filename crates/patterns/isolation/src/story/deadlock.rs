@@ -6,7 +6,7 @@ use crate::Isolation;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN};
 use crate::engine::rows::Row;
-use crate::lesson::telling::{Further, Telling};
+use lesson::telling::{Further, Telling};
 
 pub(super) const WAIT_CYCLE: &str = "wait-cycle";
 

@@ -6,7 +6,7 @@ use crate::engine::message::TxId;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN};
 use crate::engine::rows::Counts;
-use crate::sim::{NodeId, Span};
+use sim::{NodeId, Span};
 
 /// Number of tickets at the start.
 const FIRST_TOTAL: u8 = 4;

@@ -5,8 +5,8 @@ use super::facts::{Attempt, Race, RaceResult, Reaction};
 use super::{Run, deadlock, two_sales};
 use crate::Isolation;
 use crate::engine::protocol::{ANA, BEN};
-use crate::lesson::telling::{Further, Question, Telling};
 use crate::settings::Level;
+use lesson::telling::{Further, Question, Telling};
 
 pub(super) const ONE_LEVEL_UP: &str = "one-level-up";
 pub(super) const STRICTEST_LEVEL: &str = "strictest-level";

@@ -4,9 +4,9 @@ use super::Run;
 use crate::engine::message::Message;
 use crate::engine::note::Step;
 use crate::engine::protocol::DATABASE;
-use crate::lesson::telling::Disturbance;
-use crate::sim::NodeId;
-use crate::sim::fault::MessageFault;
+use lesson::telling::Disturbance;
+use sim::NodeId;
+use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let text = match *fault {

@@ -15,4 +15,4 @@ pub(crate) mod script;
 mod two_reads;
 mod two_sales;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Isolation>;
+type Run<'r> = lesson::telling::Run<'r, crate::Isolation>;

@@ -7,12 +7,12 @@ use crate::engine::commands::Command;
 use crate::engine::message::Statement;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::pluralize;
-use crate::lesson::telling::Outcome;
-use crate::run::trace::{PlannedIntervention, StretchKind};
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::{capitalize, listed};
+use lesson::pluralize;
+use lesson::run::trace::{PlannedIntervention, StretchKind};
+use lesson::telling::Outcome;
 use pieces::causes::{barrier, clause};
+use sim::{NodeId, Span};
 
 /// The change in a wait that customers notice.
 const NOTICED: Span = Span::ms(200);

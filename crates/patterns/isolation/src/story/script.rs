@@ -5,9 +5,9 @@ use crate::engine::commands::Command;
 use crate::engine::message::Statement;
 use crate::engine::protocol::{ANA, BEN};
 use crate::engine::rows::{Party, Row, RowSet};
-use crate::kit::story::command_at;
-use crate::lesson::Cue;
-use crate::sim::Span;
+use lesson::Cue;
+use lesson::kit::story::command_at;
+use sim::Span;
 
 /// Returns the default run: both clerks count, sell the last two seats to adults, and commit.
 pub fn script() -> Vec<Cue<Isolation>> {

@@ -7,7 +7,7 @@ use crate::Isolation;
 use crate::engine::note::End;
 use crate::engine::protocol::{ANA, BEN};
 use crate::engine::rows::Row;
-use crate::lesson::telling::{Further, Question, Telling};
+use lesson::telling::{Further, Question, Telling};
 
 pub(super) const ONE_MOMENT: &str = "one-moment";
 pub(super) const TWO_MOMENTS: &str = "two-moments";

@@ -3,10 +3,10 @@
 
 use super::Run;
 use super::facts::{Race, RaceResult, Reaction};
-use crate::lesson::telling::{Telling, ToldPart};
-use crate::live::duration;
 use crate::settings::Level;
-use crate::sim::Span;
+use lesson::live::duration;
+use lesson::telling::{Telling, ToldPart};
+use sim::Span;
 
 pub(super) const NEXT_STEP: &str = "Ben's next step";
 pub(super) const ROW_HAS_CHANGED: &str =

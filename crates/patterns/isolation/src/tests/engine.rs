@@ -3,8 +3,8 @@
 use super::{lesson, run};
 use crate::Isolation;
 use crate::engine::protocol::database;
-use crate::link::Link;
-use crate::run::digest::{DigestMatch, compare, for_link};
+use lesson::link::Link;
+use lesson::run::digest::{DigestMatch, compare, for_link};
 
 #[test]
 fn a_duplicated_statement_runs_once() {

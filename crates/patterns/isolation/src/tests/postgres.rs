@@ -2,8 +2,8 @@
 //! of Martin Kleppmann's Hermitage.
 
 use crate::Isolation;
-use crate::lesson::Measured;
-use crate::run::trace::PropertyStatus;
+use lesson::Measured;
+use lesson::run::trace::PropertyStatus;
 
 /// Returns a verdict or a metric as the recording writes it.
 fn cell(run: &Measured, column: &str) -> String {

@@ -4,15 +4,15 @@
 
 use crate::Isolation;
 use crate::checks::guarantees::SERIALIZABLE;
-use crate::draw::Room;
 use crate::engine::message::TxId;
 use crate::engine::note::{End, Note, Step};
 use crate::engine::rows::Row;
-use crate::lesson::{Choice, Direction};
-use crate::link::Link;
-use crate::live::Dice;
-use crate::run::trace::PropertyStatus;
 use crate::settings::Level;
+use lesson::draw::Room;
+use lesson::link::Link;
+use lesson::live::Dice;
+use lesson::run::trace::PropertyStatus;
+use lesson::{Choice, Direction};
 
 fn pick(dice: &mut Dice, all: &[&'static str]) -> &'static str {
     dice.pick(all).expect("a choice")

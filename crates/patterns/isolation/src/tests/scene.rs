@@ -2,8 +2,8 @@
 //! the cycle of a deadlock.
 
 use crate::Isolation;
-use crate::draw::{Color, Item, Room, Scene};
-use crate::lesson::Direction;
+use lesson::Direction;
+use lesson::draw::{Color, Item, Room, Scene};
 
 const LOST_UPDATE: &str = "sell.A.adults.2 sell.B.adults.2 commit.A commit.B";
 const WRITE_SKEW: &str = "read.A.all read.B.all sell.A.kids.2 sell.B.adults.2 commit.A commit.B";
@@ -14,7 +14,7 @@ fn scene(settings: &str, acts: &str, ms: u64, room: Room) -> Scene {
     let timed: Vec<_> =
         (1..).zip(acts.split(' ')).map(|(at, it)| format!("{at}00ms.{it}")).collect();
     let trace = testing::run::<Isolation>(&format!("{settings}&skip=all&do={}", timed.join("~")));
-    let event = trace.event_at(crate::sim::Time(ms * 1_000));
+    let event = trace.event_at(sim::Time(ms * 1_000));
     trace.stage().scene(&trace, event, room, &Direction::default()).expect("a scene")
 }
 

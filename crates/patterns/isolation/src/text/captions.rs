@@ -5,9 +5,9 @@ use crate::Isolation;
 use crate::engine::commands::Command;
 use crate::engine::message::{Message, Reply, Statement, Timer, TxId};
 use crate::engine::protocol::{DATABASE, name};
-use crate::lesson::Moment;
-use crate::lesson::text::capitalize;
-use crate::sim::{Event, Fault, Outcome};
+use lesson::Moment;
+use lesson::text::capitalize;
+use sim::{Event, Fault, Outcome};
 
 type Now<'m> = Moment<'m, Isolation>;
 

@@ -5,9 +5,9 @@ use crate::engine::clerk::{Clerk, Phase};
 use crate::engine::database::Database;
 use crate::engine::protocol::Node;
 use crate::engine::rows::{self, Counts};
-use crate::lesson::{Card, Row, Tone};
-use crate::sim::{NodeId, World};
+use lesson::{Card, Row, Tone};
 use pieces::cards::{self, recent};
+use sim::{NodeId, World};
 
 pub fn card(world: &World<Isolation>, node: NodeId) -> Card {
     let rows = match world.node(node) {

@@ -4,7 +4,7 @@
 use crate::Isolation;
 use crate::checks::requests::{self, Progress, Request};
 use crate::engine::protocol::{CLERKS, name};
-use crate::lesson::{Shot, pluralize};
+use lesson::{Shot, pluralize};
 
 /// Returns at most one sentence for each clerk and one for the boat, each with its event.
 pub(crate) fn sentences(end: &Shot<'_, Isolation>) -> Vec<(u32, String)> {

@@ -2,7 +2,7 @@
 
 use crate::Isolation;
 use crate::engine::note::{Note, Step};
-use crate::lesson::Shot;
+use lesson::Shot;
 
 /// Decides the condition `has=NAME`.
 pub(crate) fn has(_: &Isolation, shot: &Shot<'_, Isolation>, name: &str) -> bool {

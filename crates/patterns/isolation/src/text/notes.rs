@@ -8,7 +8,7 @@ use crate::engine::message::Statement;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, clerk, database, name};
 use crate::engine::rows::Change;
-use crate::sim::{NodeId, World};
+use sim::{NodeId, World};
 
 /// Returns the sentence for `note`.
 pub(crate) fn sentence(world: &World<Isolation>, note: &Note) -> String {

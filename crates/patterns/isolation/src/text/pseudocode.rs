@@ -1,10 +1,10 @@
 //! The pseudocode that is shown beside a run, adapted to the run's settings.
 
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::settings::{Level, Settings};
-use crate::sim::Lines;
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// The listing at serializable, with locked reads and retries.
 /// `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags.

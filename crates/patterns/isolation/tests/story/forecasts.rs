@@ -1,7 +1,7 @@
 //! Tests the number of clerks who can work, by giving each another transaction.
 
 use lesson::run::trace::Ending;
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[Forecast { key: "clerks", check }];

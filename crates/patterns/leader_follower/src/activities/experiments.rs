@@ -1,7 +1,7 @@
 //! The prepared runs: the experiments, the parameter sweeps of **Many runs**, and the defaults of
 //! **Measure**.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![

@@ -2,13 +2,13 @@
 //! waits and requests without an answer.
 
 use crate::checks::guarantees::{FRESH, MONOTONIC, OWN_WRITES};
-use crate::kit::names::letter;
-use crate::kit::trade_offs::{
+use lesson::kit::names::letter;
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Tell,
     TradeOffs, Unit, has_fact,
 };
-use crate::lesson::{Value, Values};
-use crate::run::trace::{RecordKind, Trace};
+use lesson::run::trace::{RecordKind, Trace};
+use lesson::{Value, Values};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

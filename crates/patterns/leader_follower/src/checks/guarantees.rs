@@ -5,11 +5,11 @@ use super::history::{PageLoad, Reply};
 use crate::LeaderFollower;
 use crate::engine::cast::name;
 use crate::engine::protocol::{Cluster, can_communicate, newest_leader, replicas};
-use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use crate::settings::{Reads, Replication};
-use crate::sim::NodeId;
-use crate::sim::When::Always;
+use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::NodeId;
+use sim::When::Always;
 
 pub(crate) const OWN_WRITES: &str = "own_writes";
 pub(crate) const MONOTONIC: &str = "monotonic";

@@ -7,8 +7,8 @@ use crate::engine::cast::FIRST_LEADER;
 use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::replica::Replica;
-use crate::kit::history::DisplayOnly;
-use crate::sim::{NodeId, OpId, SortedMap, Span, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::{NodeId, OpId, SortedMap, Span, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {

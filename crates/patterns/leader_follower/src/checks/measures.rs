@@ -3,12 +3,12 @@
 
 use super::history::Reply;
 use crate::engine::protocol::{Cluster, newest_leader};
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Latency, Metric, Theory};
 use crate::settings::{Reads, Replication, Workload};
 use crate::story::script::{THINK_TIME, WRITE_INTERVAL, WRITE_PERIOD};
 use crate::{HOP, LeaderFollower};
+use lesson::statement::Unit::{Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Latency, Metric, Theory};
 
 /// The sentences with which exercises report a metric.
 pub(crate) const QUANTITIES: &[Quantity] = &[

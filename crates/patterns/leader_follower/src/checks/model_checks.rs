@@ -2,8 +2,8 @@
 //! commands and their messages, within bounds on the number of faults.
 
 use super::guarantees::{CONVERGED, DURABLE, FRESH, MONOTONIC, OWN_WRITES};
-use crate::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
-use crate::lesson::Bounds;
+use lesson::Bounds;
+use lesson::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use pieces::{ModelChecks, model_checks};
 
 /// The model checks. In `holds`, the last argument is the expected number of states. In `breaks`,

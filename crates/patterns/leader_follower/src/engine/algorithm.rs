@@ -4,12 +4,12 @@
 
 use crate::LeaderFollower;
 use crate::checks::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};
-use crate::kit::tables::{Commands, shortest};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
 use crate::settings::{Reads, Replication};
-use crate::sim::Lines;
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::{Commands, shortest};
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The pseudocode lines that the engine reports. If a step runs several lines, the page

@@ -5,8 +5,8 @@
 //! then the failover manager.
 
 use crate::LeaderFollower;
-use crate::kit::names;
-use crate::sim::{NodeId, Role};
+use lesson::kit::names;
+use sim::{NodeId, Role};
 
 pub(crate) const ANA: NodeId = NodeId(0);
 pub(crate) const BEN: NodeId = NodeId(1);

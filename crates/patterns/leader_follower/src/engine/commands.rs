@@ -3,7 +3,7 @@
 
 use super::address::Address;
 use super::message::Command;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 
 impl Command {
     /// The commands in forms and links: `save.Ana.elm`, `reload.Ben.C` and `failover.M`.

@@ -11,7 +11,7 @@ use super::position::Position;
 use super::protocol::Node;
 use super::replica::{PendingRequest, Replica};
 use super::user::User;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { User(user), Replica(replica), Manager(manager) }

@@ -13,7 +13,7 @@ use super::note::Note;
 use super::position::Position;
 use super::protocol::Io;
 use crate::LeaderFollower;
-use crate::sim::{Input, NodeId};
+use sim::{Input, NodeId};
 use std::cmp::Reverse;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -3,8 +3,8 @@
 
 use super::address::Address;
 use super::position::Position;
-use crate::lesson::MessageRole;
-use crate::sim::{NodeId, SortedMap};
+use lesson::MessageRole;
+use sim::{NodeId, SortedMap};
 
 /// For each user, the request number of the last write in a log.
 pub(crate) type LatestWrites = SortedMap<NodeId, u32>;

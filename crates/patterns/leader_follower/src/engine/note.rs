@@ -6,8 +6,8 @@
 
 use super::address::Address;
 use super::position::Position;
-use crate::lesson::Milestone;
-use crate::sim::{NodeId, OpId};
+use lesson::Milestone;
+use sim::{NodeId, OpId};
 
 /// A fact that a node reports. Its `Display` text is appended to the caption of the event.
 #[derive(Clone, Debug)]

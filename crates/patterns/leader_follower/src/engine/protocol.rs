@@ -11,10 +11,8 @@ use super::user::User;
 use crate::LeaderFollower;
 use crate::checks::guarantees;
 use crate::checks::history::History;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World,
-};
+use sim::fingerprint::fingerprint;
+use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World};
 
 pub(crate) type Io<'a> = Context<'a, LeaderFollower>;
 pub(crate) type Cluster = World<LeaderFollower>;

@@ -20,7 +20,7 @@ use super::position::Position;
 use super::protocol::Io;
 use crate::LeaderFollower;
 use crate::settings::Reads;
-use crate::sim::{Input, NodeId, SortedMap};
+use sim::{Input, NodeId, SortedMap};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {

@@ -12,9 +12,9 @@ use super::note::Note;
 use super::position::Position;
 use super::protocol::Io;
 use crate::LeaderFollower;
-use crate::kit::history::DisplayOnly;
 use crate::settings::Reads;
-use crate::sim::{Input, NodeId, OpId, SortedMap, Span};
+use lesson::kit::history::DisplayOnly;
+use sim::{Input, NodeId, OpId, SortedMap, Span};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct User {

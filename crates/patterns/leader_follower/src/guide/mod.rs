@@ -4,9 +4,9 @@
 
 use crate::LeaderFollower;
 use crate::engine::protocol::{replicas, user};
-use crate::registry::{Profile, entry_point};
 use crate::settings::Reads;
-use crate::sim::{NodeId, World};
+use lesson::registry::{Profile, entry_point};
+use sim::{NodeId, World};
 
 pub use crate::engine::address::Address;
 pub use crate::engine::message::Message;

@@ -5,8 +5,6 @@ use super::icons::{self, coin_width};
 use super::{
     CAP_CHOICE, DISCARDS, EPOCH_FIRST, FENCING, NO_WAIT, POSITIONS, ROLES, SECOND_COPY, View, inset,
 };
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::cast::{ANA, BEN, FIRST_LEADER, letter, name};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
@@ -14,7 +12,9 @@ use crate::engine::position::Position;
 use crate::engine::protocol::Node;
 use crate::engine::replica::Replica;
 use crate::settings::Replication;
-use crate::sim::NodeId;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Item, Point, Rect, Shape, Sign, things};
+use sim::NodeId;
 
 const PIECE_GAP: f64 = 6.0;
 const LINE_HEIGHT: f64 = 17.0;

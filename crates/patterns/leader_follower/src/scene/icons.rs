@@ -2,9 +2,9 @@
 //! position, and a crown for the leader. Also sets each address's color, and shortens a street name
 //! that does not fit.
 
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Point, Rect, Shape};
 use crate::engine::address::Address;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Point, Rect, Shape};
 
 pub(crate) const OAK: Color = Color::Id(2);
 pub(crate) const ELM: Color = Color::Id(0);

@@ -5,8 +5,6 @@
 use super::View;
 use super::icons::{self, coin_width};
 use super::timeline::timeline;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{USERS, letter, name};
 use crate::engine::message::Message;
@@ -14,9 +12,11 @@ use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::{Node, replicas};
 use crate::engine::replica::{PendingRequest, Replica};
-use crate::kit::words::{listed, pluralize};
-use crate::live::duration;
-use crate::sim::{NodeId, Span, Status};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
+use lesson::kit::words::{listed, pluralize};
+use lesson::live::duration;
+use sim::{NodeId, Span, Status};
 
 /// A fact about the run, and a chip (a small label) that names its consequence.
 struct Finding {

@@ -1,6 +1,6 @@
 //! The order in which the scene shows the causes of each chapter's key moment.
 
-use crate::lesson::telling::KeyMoment;
+use lesson::telling::KeyMoment;
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // The leader has Elm St; Follower C has Oak St; Ana sees Oak St.

@@ -6,9 +6,9 @@
 //! small screens, arranges the same three groups in rows.
 
 use crate::LeaderFollower;
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::cast::{USERS, index, replica};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 pub(super) struct Layout {
     pub(super) room: Room,

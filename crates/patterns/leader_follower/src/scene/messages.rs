@@ -4,14 +4,14 @@
 
 use super::{CAP_CHOICE, FENCING, LOSS_AFTER_RELOAD, ROLES, SECOND_COPY, View, icons};
 use crate::LeaderFollower;
-use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};
 use crate::engine::cast::{ANA, USERS, letter};
 use crate::engine::message::Message;
 use crate::engine::position::Position;
 use crate::engine::protocol::replicas;
-use crate::lesson::SentMessage;
 use crate::settings::{Reads, Replication};
-use crate::sim::NodeId;
+use lesson::SentMessage;
+use lesson::draw::{CapsuleContent, Color, Flight, Progress, Scene};
+use sim::NodeId;
 
 /// Draws the connections to the replicas. A connection is shown if it is cut, if it joins a leader
 /// to another replica, or if it belongs to the user who acted last.

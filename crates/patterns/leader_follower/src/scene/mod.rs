@@ -17,16 +17,16 @@ mod users;
 
 use super::LeaderFollower;
 use crate::checks::history::{PageLoad, Reply};
-use crate::draw::{Room, Scene, things};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{USERS, name};
 use crate::engine::message::Message;
 use crate::engine::protocol::{Node, newest_leader, replicas};
 use crate::engine::replica::Replica;
-use crate::lesson::Shot;
-use crate::sim::{NodeId, Status};
 pub(super) use icons::{ELM, OAK};
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::{Room, Scene, things};
+use sim::{NodeId, Status};
 pub(super) use users::{color as user_color, poster};
 
 /// Cue: show no log positions, because the story has not introduced them yet.
@@ -90,7 +90,7 @@ pub(super) fn draw(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, roo
 
 impl<'s> View<'s> {
     fn is_live(&self) -> bool {
-        self.shot.has_cue(crate::live::CUE)
+        self.shot.has_cue(lesson::live::CUE)
     }
 
     /// Returns `page` as the scene judges it. Free play moves on from a loss after the next save.

@@ -4,16 +4,16 @@
 
 use super::icons::{self, BUILDING_HEIGHT};
 use super::{Obstacle, ROLES, View, explanation, users};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, TITLE_HEIGHT};
-use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign};
 use crate::engine::address::Address;
 use crate::engine::cast::letter;
 use crate::engine::manager::Manager;
 use crate::engine::position::Position;
 use crate::engine::replica::Replica;
-use crate::sim::{NodeId, Status};
 use crate::text::cards::manager_status;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, TITLE_HEIGHT};
+use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign};
+use sim::{NodeId, Status};
 
 /// The font size of a server's title.
 const TITLE_SIZE: f64 = 15.0;

@@ -2,10 +2,10 @@
 //! store a write before it counts as saved, and whether reads may have to wait.
 
 use crate::LeaderFollower;
-use crate::draw::Color;
 use crate::engine::algorithm::{Line, switched_off};
-use crate::kit::words::pluralize;
 use crate::settings::Reads;
+use lesson::draw::Color;
+use lesson::kit::words::pluralize;
 
 /// Returns the scene's one-line verdict, which says what saves and reads wait for. Its color is
 /// always neutral, because every setting is a trade-off.

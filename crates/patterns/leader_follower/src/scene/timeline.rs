@@ -3,16 +3,16 @@
 //! reload (a shopper's read). The time axis grows with the run. In free play, it scrolls instead.
 
 use super::{View, icons};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::address::Address;
 use crate::engine::cast::{index, letter};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
-use crate::live::duration;
-use crate::run::trace::StretchKind;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Span, Time};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use lesson::live::duration;
+use lesson::run::trace::StretchKind;
+use sim::sorted::sort_by_key;
+use sim::{NodeId, Span, Time};
 
 /// The initial length of the time axis. It doubles whenever the run outgrows it.
 const FIRST_HORIZON: Span = Span::ms(800);

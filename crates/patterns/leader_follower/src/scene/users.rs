@@ -8,19 +8,19 @@ use super::View;
 use super::icons::{self, coin_width};
 use crate::LeaderFollower;
 use crate::checks::history::PageLoad;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
 use crate::engine::address::Address;
 use crate::engine::cast::{ANA, BEN, name};
 use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::Node;
 use crate::engine::user::User;
-use crate::lesson::Shot;
-use crate::live::duration;
 use crate::settings::Reads;
-use crate::sim::{NodeId, Status};
+use lesson::Shot;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign};
+use lesson::live::duration;
+use sim::{NodeId, Status};
 
 /// The width that an address may take in a sentence or on a phone.
 const NAME_WIDTH: f64 = 52.0;

@@ -7,10 +7,10 @@ use super::pages::{anas_page, sees_twice, why_bens_pages};
 use super::phrases::{confirmation_rule, keys, next_part, role};
 use crate::LeaderFollower;
 use crate::engine::cast::{ANA, BEN, FIRST_LEADER};
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::telling::{Plot, Question, Telling, label};
 use crate::scene::{NO_POSITIONS, ROLES};
 use crate::settings::Reads;
+use lesson::kit::words::{capitalize, spelled};
+use lesson::telling::{Plot, Question, Telling, label};
 
 pub(super) const PROBLEM: Plot<LeaderFollower> = Plot::new("The problem", "reads=any", tell)
     .cues(&[NO_POSITIONS])

@@ -10,12 +10,12 @@ use super::pages::{anas_page, sees_twice, why_bens_pages};
 use super::phrases::{confirmation_rule, key, keys, next_part, replication, role, session_gap};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ANA, BEN, FIRST_LEADER, letter, name, replica};
-use crate::lesson::telling::{Plot, Question, Telling, label, labels};
-use crate::live::duration;
 use crate::scene::POSITIONS;
 use crate::settings::{Reads, Replication};
-use crate::sim::{NodeId, Span, Status};
 use crate::{HOP, LeaderFollower};
+use lesson::live::duration;
+use lesson::telling::{Plot, Question, Telling, label, labels};
+use sim::{NodeId, Span, Status};
 
 pub(super) const PATTERN: Plot<LeaderFollower> = Plot::new("The pattern", "", tell);
 

@@ -12,12 +12,12 @@ use super::{Run, chapter_scripts};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ANA, FIRST_LEADER, letter};
 use crate::engine::note::Note;
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart, labels};
-use crate::live::duration;
 use crate::scene::{DISCARDS, EPOCH_FIRST, FENCING, LOSS_AFTER_RELOAD, NO_WAIT};
 use crate::settings::Reads;
-use crate::sim::{NodeId, Status};
 use crate::{HOP, LeaderFollower};
+use lesson::live::duration;
+use lesson::telling::{Plot, Question, Telling, ToldPart, labels};
+use sim::{NodeId, Status};
 
 const QUERY: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
                      250ms.crash.A~350ms.failover.M~600ms.reload.Ana.C~700ms.heal~700ms.restart.A";

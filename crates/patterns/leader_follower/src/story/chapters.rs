@@ -7,14 +7,14 @@ use super::chapter_3::LIMIT;
 use super::meaning::meaning;
 use super::outcomes::outcomes;
 use crate::LeaderFollower;
-use crate::draw::Color;
 use crate::engine::cast::{ANA, BEN};
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::Story;
 use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::{ELM, LOSS_AFTER_RELOAD, NO_POSITIONS, OAK, user_color};
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::draw::Color;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::Story;
 
 pub(crate) static STORY: Story<LeaderFollower> =
     split_story!(LeaderFollower, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

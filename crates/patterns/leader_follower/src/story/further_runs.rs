@@ -10,10 +10,10 @@ use crate::LeaderFollower;
 use crate::activities::experiments::{STAY_AVAILABLE, STAY_CONSISTENT};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ANA, BEN, FIRST_LEADER, letter};
-use crate::lesson::telling::{Further, Telling, ToldPart, labels};
 use crate::scene::{CAP_CHOICE, SECOND_COPY};
 use crate::settings::{Reads, Replication};
-use crate::sim::Span;
+use lesson::telling::{Further, Telling, ToldPart, labels};
+use sim::Span;
 
 pub(super) const WAIT_FOR_COPY: &str = "second-copy";
 pub(super) const CONSISTENT_OR_AVAILABLE: &str = "consistent-or-available";

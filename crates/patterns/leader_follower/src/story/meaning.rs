@@ -6,9 +6,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::USERS;
 use crate::engine::message::Message;
 use crate::engine::protocol::newest_leader;
-use crate::lesson::telling::{Disturbance, Obstacle};
 use crate::settings::Workload;
-use crate::sim::MessageFault;
+use lesson::telling::{Disturbance, Obstacle};
+use sim::MessageFault;
 
 const NO_MANAGER: &str = "Saves and reloads do not pass through the manager. But without it, a \
                           failed leader cannot be replaced.";

@@ -15,4 +15,4 @@ mod pages;
 mod phrases;
 pub(crate) mod script;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::LeaderFollower>;
+type Run<'r> = lesson::telling::Run<'r, crate::LeaderFollower>;

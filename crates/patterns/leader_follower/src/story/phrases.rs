@@ -4,11 +4,11 @@ use super::Run;
 use super::facts::{is_on, leader_waits};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{FIRST_LEADER, letter, name, replica};
-use crate::kit::words::listed;
-use crate::lesson::Latency;
-use crate::lesson::telling::{Telling, ToldPart, labels};
 use crate::settings::{Reads, Replication};
-use crate::sim::NodeId;
+use lesson::Latency;
+use lesson::kit::words::listed;
+use lesson::telling::{Telling, ToldPart, labels};
+use sim::NodeId;
 
 /// Appends a part at `event`, or at the previous part if a fault has delayed that one.
 pub(super) fn next_part<'t>(

@@ -6,12 +6,12 @@ use crate::engine::address::Address;
 use crate::engine::cast::{ANA, BEN, FIRST_LEADER, name, replica};
 use crate::engine::message::{Command, Message};
 use crate::engine::note::Note;
-use crate::kit::story::command_at;
-use crate::lesson::Cue;
 use crate::settings::Workload;
-use crate::sim::random::{Random, Tag, below};
-use crate::sim::{Fault, Intervention, MessageFault, Span, Time};
 use crate::{HOP, LeaderFollower};
+use lesson::Cue;
+use lesson::kit::story::command_at;
+use sim::random::{Random, Tag, below};
+use sim::{Fault, Intervention, MessageFault, Span, Time};
 
 type Script = Vec<Cue<LeaderFollower>>;
 

@@ -4,10 +4,10 @@
 use super::replies;
 use crate::LeaderFollower;
 use crate::engine::protocol::replicas;
-use crate::link::Link;
-use crate::sim::End;
-use crate::sim::random::below;
+use lesson::link::Link;
 use rand_pcg::Pcg32;
+use sim::End;
+use sim::random::below;
 use testing::support::{pick, seeded_rng};
 use testing::{measure_and_check, metric_value, moments};
 

@@ -5,8 +5,8 @@ use super::{replies, run};
 use crate::LeaderFollower;
 use crate::engine::message::Message;
 use crate::engine::protocol::Node;
-use crate::run::digest::{DigestMatch, compare};
-use crate::sim::End;
+use lesson::run::digest::{DigestMatch, compare};
+use sim::End;
 use testing::{assert_no_violations, moments, times_of};
 
 const INTERRUPTED: &str = "latency=constant&skip=all&\

@@ -2,8 +2,8 @@
 //! failover is reported. The digests are those of release 0.3.0.
 
 use super::{replies, run};
-use crate::run::Trace;
-use crate::run::digest::{DigestMatch, compare};
+use lesson::run::Trace;
+use lesson::run::digest::{DigestMatch, compare};
 use testing::{assert_no_violations, badges, times_of};
 
 fn query(interventions: &str) -> String {

@@ -17,7 +17,7 @@ mod verdicts;
 use super::LeaderFollower;
 use crate::engine::cast::name;
 use crate::engine::note::Note;
-use crate::run::Trace;
+use lesson::run::Trace;
 
 testing::use_library!(leader_follower);
 

@@ -2,11 +2,11 @@
 //! other layout sizes and at other moments.
 
 use super::run;
-use crate::draw::{Color, Form, Progress, Room, Scene};
 use crate::engine::cast::{ANA, BEN};
-use crate::lesson::Direction;
 use crate::scene::{ELM, OAK};
-use crate::sim::Time;
+use lesson::Direction;
+use lesson::draw::{Color, Form, Progress, Room, Scene};
+use sim::Time;
 use view::stage;
 
 fn scene(query: &str, event: u32, room: Room) -> Scene {

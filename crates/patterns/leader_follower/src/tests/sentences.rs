@@ -1,7 +1,7 @@
 //! Tests that captions, notes and story parts are true of their run.
 
 use crate::checks::guarantees::OWN_WRITES;
-use crate::run::Trace;
+use lesson::run::Trace;
 use testing::{assert_violated, narration, sentences_of};
 
 fn run(interventions: &str) -> Trace {

@@ -7,10 +7,10 @@ use crate::engine::manager::{Manager, Phase};
 use crate::engine::message::{Command, Message, Timer};
 use crate::engine::note::Note;
 use crate::engine::protocol::Node;
-use crate::kit::words::{capitalize, pluralize};
-use crate::lesson::Moment;
-use crate::sim::{Event, NodeId, Outcome, World};
+use lesson::Moment;
+use lesson::kit::words::{capitalize, pluralize};
 use pieces::mishap;
+use sim::{Event, NodeId, Outcome, World};
 
 type Now<'m> = Moment<'m, LeaderFollower>;
 

@@ -9,9 +9,9 @@ use crate::engine::manager::{Manager, Phase};
 use crate::engine::protocol::{Cluster, Node};
 use crate::engine::replica::{PendingRequest, Replica};
 use crate::engine::user::User;
-use crate::kit::cards::with_status;
-use crate::lesson::{Card, Lasting, Row, Tone};
-use crate::sim::{NodeId, Status};
+use lesson::kit::cards::with_status;
+use lesson::{Card, Lasting, Row, Tone};
+use sim::{NodeId, Status};
 
 /// Maximum number of log entries that the inspector lists.
 const ENTRIES_LISTED: usize = 8;

@@ -5,8 +5,8 @@ use super::captions::title;
 use crate::LeaderFollower;
 use crate::engine::cast;
 use crate::engine::note::Note;
-use crate::lesson::Shot;
-use crate::sim::NodeId;
+use lesson::Shot;
+use sim::NodeId;
 
 /// Returns the name on a node's card, without its role if the event changes that.
 pub(crate) fn name(shot: &Shot<'_, LeaderFollower>, id: NodeId) -> String {

@@ -8,9 +8,9 @@ use crate::engine::cast::name;
 use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::user;
-use crate::kit::words::{listed, pluralize};
 use crate::settings::Reads;
-use crate::sim::World;
+use lesson::kit::words::{listed, pluralize};
+use sim::World;
 use std::fmt;
 
 /// Returns the sentence for a note: its `Display` text, with the scene's names of the nodes and

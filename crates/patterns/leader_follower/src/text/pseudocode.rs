@@ -2,9 +2,9 @@
 
 use crate::LeaderFollower;
 use crate::engine::algorithm::{Line, RULES, switched_off};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::settings::{Reads, Replication};
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
 
 const LISTING: &str = "
 ## App: on the phones of Ana and Ben

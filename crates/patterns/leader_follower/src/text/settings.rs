@@ -1,6 +1,6 @@
 //! The labels and help texts of the settings.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 /// The label and help of each setting.
 pub(crate) const SETTINGS: &[Phrase] = &[

@@ -1,7 +1,7 @@
 //! Tests the rows about further saves and the followers by letting each user save once more.
 
 use lesson::run::Trace;
-use lesson::sim::{NodeId, Span};
+use sim::{NodeId, Span};
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] =

@@ -2,7 +2,7 @@
 //!
 //! `story/chapters.rs` picks the experiments to suggest.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. Each demonstrates one of the pattern's numbered claims, or switches off one

@@ -1,12 +1,12 @@
 //! The trade-offs of each setting of the lease: the sentences of the card, the runs that
 //! demonstrate them, and the pictures of **All values**.
 
-use crate::kit::trade_offs::{
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
     TradeOffs, Unit, has_fact,
 };
-use crate::lesson::{Value, Values};
-use crate::sim::Span;
+use lesson::{Value, Values};
+use sim::Span;
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

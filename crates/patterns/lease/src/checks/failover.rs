@@ -3,8 +3,8 @@
 //! not count.
 
 use crate::engine::message::{Loss, Note, Tenure};
-use crate::sim::sorted::SortedSet;
-use crate::sim::{Fault, NodeId};
+use sim::sorted::SortedSet;
+use sim::{Fault, NodeId};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Failover {

@@ -8,12 +8,12 @@ use crate::engine::algorithm::Line;
 use crate::engine::client::Holding;
 use crate::engine::coordinator::{Coordinator, LeaseRecord};
 use crate::engine::safety_margin::drift_safe;
-use crate::kit::guarantees::{Finding, guarantee, require};
-use crate::sim::When::{Always, Sometimes};
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Property, Protocol, Status, World};
 use crate::{Coordination, Lease};
+use lesson::kit::guarantees::{Finding, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Sometimes};
+use sim::time::TRUE_RATE_PPM;
+use sim::{NodeId, Property, Protocol, Status, World};
 
 /// Mutual exclusion: at most one node uses the lease at a time.
 pub const ONE: &str = "one";

@@ -9,9 +9,9 @@ use super::failover::Failover;
 use super::ledger::Ledger;
 use crate::engine::message::{Loss, Note, SHARES, Tenure};
 use crate::engine::roles::FIRST_PRICE;
-use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Fault, NodeId, OpId, Span, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Fault, NodeId, OpId, Span, Time};
 
 /// The recorded history of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

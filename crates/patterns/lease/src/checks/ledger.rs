@@ -2,8 +2,8 @@
 //! order if its update began before that of a price that was stored earlier.
 
 use crate::engine::message::Note;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{NodeId, OpId, Time};
+use sim::sorted::SortedMap;
+use sim::{NodeId, OpId, Time};
 
 /// Number of stored prices that are kept for display.
 pub(crate) const RECENT_MAX: usize = 4;

@@ -5,11 +5,11 @@ use super::guarantees::worst_rates;
 use crate::engine::algorithm::Line;
 use crate::engine::roles::Node;
 use crate::engine::safety_margin::margin_us;
-use crate::lesson::statement::Unit::{Count, Dollars, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run, Theory};
-use crate::sim::{Span, World};
 use crate::{Keeping, Lease, Mistake, Workload, text};
+use lesson::statement::Unit::{Count, Dollars, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run, Theory};
+use sim::{Span, World};
 
 /// The sentences that state the value of a metric in a verdict.
 pub(crate) const QUANTITIES: &[Quantity] = &[

@@ -10,10 +10,10 @@
 //! browser.
 
 use super::guarantees::{FRESH, ONE, ORDER};
-use crate::kit::tables::{breaks, holds};
-use crate::lesson::{Bounds, Pace, Timers};
-use crate::sim::Span;
+use lesson::kit::tables::{breaks, holds};
+use lesson::{Bounds, Pace, Timers};
 use pieces::{ModelChecks, model_checks};
+use sim::Span;
 
 /// Expands to link parameters in which all durations are whole ticks, followed by `$more`.
 macro_rules! ticking {

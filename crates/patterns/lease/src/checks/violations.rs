@@ -1,13 +1,13 @@
 //! The sentences that say why a guarantee does not apply to a run, or how a run violated it.
 
 use crate::Keeping;
-use crate::sim::{NodeId, Span};
 use crate::text::{Holder, grantor, node, price};
+use sim::{NodeId, Span};
 
 /// Reasons why a guarantee does not apply under the settings.
 pub(crate) mod unless {
     use super::Span;
-    use crate::sim::time::Percent;
+    use sim::time::Percent;
 
     pub const NO_LEASES: &str = "there are no leases";
     pub const NOT_FENCED: &str = "the store does not check tokens";

@@ -9,12 +9,12 @@ use crate::checks::guarantees::{FRESH, HIGHEST, HOLDER, ONE, TOKENS};
 use crate::checks::model_checks::{
     BASE_PACE, CRASH_RESTART, CRASHING, LATE, PAUSED, SLOW, ticking, timed,
 };
-use crate::kit::tables::shortest;
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
-use crate::sim::Lines;
 use crate::{Coordination, Lease, Mistake};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::shortest;
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The pseudocode lines that the protocol reports as it executes them. Exports and links list

@@ -2,8 +2,8 @@
 //! for "Set the price". The labels are in `text/commands.rs`.
 
 use super::message::Command;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use crate::{Lease, text};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 
 impl Command {
     /// Returns the commands that a user can give under these settings.

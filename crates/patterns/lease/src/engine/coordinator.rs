@@ -15,9 +15,9 @@ use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
 use super::roles::{Boot, FIRST_TOKEN};
 use super::safety_margin::Window;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, Input, LocalTime, NodeId};
 use crate::{Keeping, Lease};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, Input, LocalTime, NodeId};
 
 /// A coordinator's record of the lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

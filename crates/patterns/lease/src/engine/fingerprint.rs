@@ -11,8 +11,8 @@ use super::roles::{Boot, Node};
 use super::safety_margin::Window;
 use super::store::Store;
 use super::trader::Trader;
-use crate::sim::fingerprint::{Fingerprint, fingerprints};
-use crate::sim::search::FastHasher;
+use sim::fingerprint::{Fingerprint, fingerprints};
+use sim::search::FastHasher;
 
 fingerprints! {
     enum Node { Client(client), Coordinator(coordinator), Store(store), Trader(trader) }

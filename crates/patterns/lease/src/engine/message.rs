@@ -3,8 +3,8 @@
 //!
 //! A node's reports about its own steps are in `note.rs`.
 
-use crate::lesson::MessageRole;
-use crate::sim::{LocalTime, NodeId};
+use lesson::MessageRole;
+use sim::{LocalTime, NodeId};
 
 pub use super::note::{Loss, Note, Tenure};
 

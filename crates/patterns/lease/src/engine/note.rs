@@ -2,8 +2,8 @@
 //! for its flag in the diagram. The wording is in `text/events.rs`.
 
 use super::message::Why;
-use crate::lesson::{Milestone, Tone};
-use crate::sim::{NodeId, OpId, Span};
+use lesson::{Milestone, Tone};
+use sim::{NodeId, OpId, Span};
 
 /// The reason why a node stopped holding the lease.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

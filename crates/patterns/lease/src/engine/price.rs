@@ -12,8 +12,8 @@
 use super::algorithm::Line;
 use super::client::{CachedPrice, Client, PendingWrite, Stage};
 use super::message::{Command, Loss, Message, Note, Timer};
-use crate::sim::{Context, LocalTime, NodeId, OpId};
 use crate::{Coordination, Lease};
+use sim::{Context, LocalTime, NodeId, OpId};
 
 impl Lease {
     /// Handles a user command.

@@ -11,14 +11,14 @@ use super::store::Store;
 use super::trader::Trader;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use crate::kit::names::letter;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{
-    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, World,
-};
 use crate::text::role;
 use crate::{Coordination, Lease};
+use lesson::kit::names::letter;
+use sim::fingerprint::fingerprint;
+use sim::sorted::SortedMap;
+use sim::{
+    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, World,
+};
 
 impl Protocol for Lease {
     type Node = Node;

@@ -8,8 +8,8 @@ use super::client::Client;
 use super::coordinator::Coordinator;
 use super::store::Store;
 use super::trader::Trader;
-use crate::sim::NodeId;
 use crate::{Coordination, Keeping, Lease};
+use sim::NodeId;
 
 /// Node A. The `skew` and `offset` settings apply to this node's clock.
 pub const A: NodeId = NodeId(0);

@@ -34,8 +34,8 @@
 //! [`LeaseRecord::renews`](super::coordinator::LeaseRecord::renews) decide a coordinator's replies,
 //! and [`admits`](super::store::admits) decides which writes the store accepts.
 
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{Clock, LocalTime, Span, Time};
+use sim::time::TRUE_RATE_PPM;
+use sim::{Clock, LocalTime, Span, Time};
 
 /// Whether the lease is safe under clock drift: lease / deadline ≥ fastest / slowest.
 ///

@@ -9,9 +9,9 @@
 use super::algorithm::Line;
 use super::message::{Message, Note};
 use crate::Lease;
-use crate::lesson::algorithm::SECOND_OCCURRENCE;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, NodeId, OpId};
+use lesson::algorithm::SECOND_OCCURRENCE;
+use sim::sorted::SortedMap;
+use sim::{Context, Input, NodeId, OpId};
 
 /// The state of the store. All of it is durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -4,8 +4,8 @@
 
 use super::message::{Command, Message, Note, Timer};
 use crate::Lease;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, Input, NodeId, OpId};
+use sim::sorted::SortedMap;
+use sim::{Context, Input, NodeId, OpId};
 
 /// The state of a trader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -4,10 +4,10 @@
 use super::SceneContext;
 use super::labels::{amount, bold};
 use super::trades::Trade;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
 use crate::engine::message::SHARES;
 use crate::text::{price, role};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
 
 /// Returns the inset that compares what the traders paid. With leases, it appears only if some
 /// trader's last trade used an outdated price.

@@ -3,7 +3,7 @@
 
 use super::labels::seconds;
 use super::{SceneContext, cue};
-use crate::draw::{Color, Item, Point, Rect, Room, Shape, Sign, things};
+use lesson::draw::{Color, Item, Point, Rect, Room, Shape, Sign, things};
 
 struct Callout {
     title: &'static str,

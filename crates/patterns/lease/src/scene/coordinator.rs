@@ -6,11 +6,11 @@ use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};
 use super::{SceneContext, color};
 use crate::Keeping;
-use crate::draw::text::{MIN_SIZE, width};
-use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::engine::coordinator::{Coordinator, LeaseRecord};
-use crate::sim::{NodeId, Span, Status};
 use crate::text::node;
+use lesson::draw::text::{MIN_SIZE, width};
+use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use sim::{NodeId, Span, Status};
 
 /// A coordinator's record of the lease, prepared for display.
 pub(super) struct RecordView {

@@ -1,7 +1,7 @@
 //! Draws the lease as a door key. The head of the key shows the lease's fencing token, and a ring
 //! around the head counts down the remaining time.
 
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 
 const LONG: &str = "M19-6H66V16H57V6H50V13H42V6H19A20 20 0 1 1 19-6z";
 const SHORT: &str = "M19-6H50V15H42V6H19A20 20 0 1 1 19-6z";

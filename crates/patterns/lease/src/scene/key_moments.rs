@@ -1,6 +1,6 @@
 //! The order in which the scene shows the causes of each chapter's key moment.
 
-use crate::lesson::telling::KeyMoment;
+use lesson::telling::KeyMoment;
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // $95 at Node A and in the store; $100 at Node B; Trader 2 overpays.

@@ -1,11 +1,11 @@
 //! Helpers for the scene's labels: rounding durations and dollar amounts, and picking the longest
 //! wording that fits. Also builds the label for an inaccurate clock, such as "Clock runs at 60%".
 
-use crate::draw::text::{MIN_SIZE, first_fitting, width};
-use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{Clock, Span};
 use crate::text::price;
+use lesson::draw::text::{MIN_SIZE, first_fitting, width};
+use lesson::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
+use sim::time::TRUE_RATE_PPM;
+use sim::{Clock, Span};
 
 /// Formats a duration, usually to a tenth of a second. Uses milliseconds below 50 ms, whole seconds
 /// from 100 s, and minutes from 1,000 s.

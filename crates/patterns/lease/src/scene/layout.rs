@@ -3,8 +3,8 @@
 //! enlarges the timeline.
 
 use crate::Lease;
-use crate::draw::{Point, Rect, Room, Track};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 pub(super) struct Layout {
     pub(super) room: Room,

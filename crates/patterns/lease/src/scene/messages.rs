@@ -5,10 +5,10 @@
 
 use super::layout::Layout;
 use super::{SceneContext, cue};
-use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
 use crate::engine::message::{Message, Note};
-use crate::sim::NodeId;
 use crate::text::{message_name, message_title, message_token, price};
+use lesson::draw::{CapsuleContent, Color, Progress, Room, Scene};
+use sim::NodeId;
 
 pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let deliveries = ctx.shot.flights();

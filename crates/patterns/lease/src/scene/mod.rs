@@ -32,16 +32,16 @@ pub(super) use poster::poster;
 
 use super::Lease;
 use crate::checks::history::LateWrite;
-use crate::draw::{Color, Room, Scene};
 use crate::engine::client::Client;
 use crate::engine::message::Note;
 use crate::engine::roles::Node;
 use crate::engine::store::Store;
-use crate::lesson::Shot;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Span, Status, Time};
 use crate::text::cards::harmful_write;
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::{Color, Room, Scene};
+use lesson::run::trace::StretchKind;
+use sim::{NodeId, Span, Status, Time};
 use trades::Trade;
 
 /// How long the label for a note stays in free play.
@@ -133,7 +133,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn is_live(&self) -> bool {
-        self.shot.has_cue(crate::live::CUE)
+        self.shot.has_cue(lesson::live::CUE)
     }
 
     /// Returns the notes of the current event, last first. In free play, the next event may follow

@@ -5,12 +5,12 @@
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};
 use super::{SceneContext, color, cue};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
 use crate::engine::client::{Client, Stage};
-use crate::kit::names::letter;
-use crate::sim::{NodeId, Status};
 use crate::text;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
+use lesson::kit::names::letter;
+use sim::{NodeId, Status};
 
 /// The content of a node's box.
 struct NodeContent {

@@ -3,11 +3,11 @@
 use super::trader::appearance;
 use super::trades::Trade;
 use crate::Lease;
-use crate::draw::text::width;
-use crate::draw::things::{self, Mood, Tail};
-use crate::draw::{Anchor, Color, Geometry, Item, Point, Rect, Shape};
-use crate::lesson::Shot;
 use crate::text::price;
+use lesson::Shot;
+use lesson::draw::text::width;
+use lesson::draw::things::{self, Mood, Tail};
+use lesson::draw::{Anchor, Color, Geometry, Item, Point, Rect, Shape};
 
 /// Draws the picture for the home page: the trader who paid an outdated price.
 pub(crate) fn poster(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Item> {

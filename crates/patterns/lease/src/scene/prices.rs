@@ -4,10 +4,10 @@
 use super::labels::{bold, fitting};
 use super::{SceneContext, color, cue};
 use crate::checks::ledger::RECENT_MAX;
-use crate::draw::text::{MIN_SIZE, width};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::engine::roles::FIRST_PRICE;
 use crate::text::price;
+use lesson::draw::text::{MIN_SIZE, width};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
 
 const CELL_HEIGHT: f64 = 22.0;
 

@@ -4,11 +4,11 @@
 
 use super::labels::{Remark, seconds};
 use super::{SceneContext, cue};
-use crate::draw::{Color, Dash, Item, Room, Shape, Sign};
 use crate::engine::client::{Leaving, Stage};
 use crate::engine::message::{Loss, Note, Why};
-use crate::sim::{NodeId, Status};
 use crate::text::{node, price};
+use lesson::draw::{Color, Dash, Item, Room, Shape, Sign};
+use sim::{NodeId, Status};
 
 pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (layout, frame) = (&ctx.layout, ctx.layout.nodes[id.index()]);

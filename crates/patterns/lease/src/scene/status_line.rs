@@ -6,12 +6,12 @@
 
 use super::SceneContext;
 use super::labels::{amount, seconds};
-use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::safety_margin::margin_us;
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Span};
 use crate::text::{node, price, role};
+use lesson::draw::Color;
+use sim::time::TRUE_RATE_PPM;
+use sim::{NodeId, Span};
 
 /// Returns the status line and its color. It names any current problem, such as an outdated trade
 /// or two holders. If there is none, it gives the safety margin at the current clock speeds.

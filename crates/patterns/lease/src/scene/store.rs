@@ -4,10 +4,10 @@
 
 use super::labels::{Remark, amount, bold, fitting};
 use super::{SceneContext, prices};
-use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::text::{comparison, role};
+use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 
 /// The store's decision about a write, if the current event is that write's arrival.
 #[derive(Copy, Clone)]

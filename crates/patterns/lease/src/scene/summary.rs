@@ -1,8 +1,8 @@
 //! Writes the scene's summary for screen readers.
 
 use super::{SceneContext, coordinator};
-use crate::sim::Status;
 use crate::text::{node, price, role};
+use sim::Status;
 
 pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
     let (lease, trace) = (ctx.lease, ctx.shot.trace);

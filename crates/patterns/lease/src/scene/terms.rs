@@ -9,9 +9,9 @@
 
 use crate::Lease;
 use crate::engine::message::{Loss, Note};
-use crate::lesson::Shot;
-use crate::run::trace::StretchKind;
-use crate::sim::{LocalTime, NodeId, Span, Status, Time};
+use lesson::Shot;
+use lesson::run::trace::StretchKind;
+use sim::{LocalTime, NodeId, Span, Status, Time};
 
 /// How far back to look for terms, in multiples of the lease duration.
 const HORIZON: u64 = 5;

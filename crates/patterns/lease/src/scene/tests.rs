@@ -2,10 +2,10 @@
 //! with the simulation.
 
 use crate::Lease;
-use crate::draw::{Color, Item, Progress, Room, Scene};
-use crate::lesson::{Direction, Tone};
-use crate::run::Trace;
 use crate::story::chapters::STORY;
+use lesson::draw::{Color, Item, Progress, Room, Scene};
+use lesson::run::Trace;
+use lesson::{Direction, Tone};
 use testing::{experiment, metric, run};
 use view::stage;
 

@@ -9,11 +9,11 @@
 use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};
 use super::{SceneContext, color, cue};
-use crate::draw::text::{MIN_SIZE, width};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
-use crate::kit::names::letter;
-use crate::sim::{NodeId, Time};
 use crate::text::node;
+use lesson::draw::text::{MIN_SIZE, width};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
+use lesson::kit::names::letter;
+use sim::{NodeId, Time};
 
 /// Maximum number of terms that are drawn. The oldest ones are left out.
 const TERMS_MAX: usize = 16;

@@ -5,13 +5,13 @@ use super::SceneContext;
 use super::labels::{Remark, amount};
 use super::layout::TraderLayout;
 use crate::Lease;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, Mood, Outfit};
-use crate::draw::{Anchor, Color, Item, Point, Shape, Sign};
 use crate::engine::message::Note;
-use crate::lesson::Shot;
-use crate::sim::NodeId;
 use crate::text::role;
+use lesson::Shot;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::things::{self, Mood, Outfit};
+use lesson::draw::{Anchor, Color, Item, Point, Shape, Sign};
+use sim::NodeId;
 
 pub(super) fn appearance(number: u16) -> (Color, Outfit) {
     (Color::Id(number + 2), Outfit::Casual)

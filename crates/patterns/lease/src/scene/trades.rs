@@ -4,8 +4,8 @@
 use crate::Lease;
 use crate::engine::message::{Note, SHARES};
 use crate::engine::roles::{FIRST_PRICE, Node};
-use crate::lesson::Shot;
-use crate::sim::NodeId;
+use lesson::Shot;
+use sim::NodeId;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) struct Trade {

@@ -6,12 +6,12 @@ pub(crate) mod working_ranges;
 
 use super::text::{COORDINATION, COORDINATOR, MISTAKE, SETTINGS, WORKLOAD};
 use crate::engine::algorithm::{self, Line};
-use crate::kit::settings::settings;
-use crate::lesson::algorithm::off;
-use crate::lesson::phrase::phrase_by_id;
-use crate::lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{Lines, Span};
+use lesson::algorithm::off;
+use lesson::kit::settings::settings;
+use lesson::phrase::phrase_by_id;
+use lesson::{Choice, Group, Latency, Param, Switch, Value, Values, choice};
+use sim::time::TRUE_RATE_PPM;
+use sim::{Lines, Span};
 
 settings! {
     /// The pattern with its settings.

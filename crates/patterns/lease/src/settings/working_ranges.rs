@@ -3,9 +3,9 @@
 //! or the clock drift.
 
 use crate::engine::safety_margin::margin_us;
-use crate::lesson::{Latency, Params, Values};
-use crate::sim::time::TRUE_RATE_PPM;
 use crate::{Keeping, Lease};
+use lesson::{Latency, Params, Values};
+use sim::time::TRUE_RATE_PPM;
 
 /// The delay that is short enough to show clock drift, in microseconds.
 const SHORT_DELAY_US: u64 = 20_000;

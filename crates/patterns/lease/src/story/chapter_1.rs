@@ -4,9 +4,9 @@ use super::Run;
 use super::facts::requests::{Fate, Trade, Update};
 use crate::Lease;
 use crate::engine::roles::{A, B};
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::telling::{Plot, Question, Telling, label};
 use crate::scene::cue;
+use lesson::kit::words::{capitalize, spelled};
+use lesson::telling::{Plot, Question, Telling, label};
 
 pub(super) const PROBLEM: Plot<Lease> =
     Plot::new("The problem", "coordination=none&latency=constant&skip=4~5~6", tell)

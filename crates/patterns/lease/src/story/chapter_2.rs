@@ -14,12 +14,12 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Loss, Note, Why};
 use crate::engine::roles::{A, B};
 use crate::engine::safety_margin::true_span;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Plot, Telling, ToldPart};
-use crate::run::trace::StretchKind;
 use crate::scene::cue;
-use crate::sim::Span;
-use crate::sim::sorted::sort_by_key;
+use lesson::kit::words::capitalize;
+use lesson::run::trace::StretchKind;
+use lesson::telling::{Plot, Telling, ToldPart};
+use sim::Span;
+use sim::sorted::sort_by_key;
 
 pub(super) const PATTERN: Plot<Lease> = Plot::new("The pattern", "", tell)
     .cues(&[cue::GRADUAL, cue::NO_HISTORY])

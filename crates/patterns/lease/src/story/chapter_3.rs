@@ -9,9 +9,9 @@ use crate::Lease;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
-use crate::run::trace::{Stretch, StretchKind};
 use crate::scene::cue;
+use lesson::run::trace::{Stretch, StretchKind};
+use lesson::telling::{Plot, Question, Telling, ToldPart};
 
 /// Expands to the link query of the third chapter, prefixed with the extra parameters `$params`.
 macro_rules! paused {

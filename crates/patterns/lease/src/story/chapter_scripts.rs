@@ -2,9 +2,9 @@
 
 use super::facts::leases::{Margin, true_term};
 use crate::engine::safety_margin::true_span;
-use crate::lesson::Latency;
-use crate::sim::Span;
 use crate::{Lease, Workload};
+use lesson::Latency;
+use sim::Span;
 
 /// The lease duration for which the script of chapter 3 is timed.
 const LEASE: Span = Span::seconds(5);

@@ -8,13 +8,13 @@ use super::meaning::meaning;
 use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::Lease;
-use crate::draw::Color;
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::Story;
 use crate::scene::cue::{BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE};
 use crate::scene::key_moments::KEY_MOMENTS;
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::draw::Color;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Lease> =
     split_story!(Lease, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

@@ -3,9 +3,9 @@
 use super::Run;
 use super::facts::leases::time_left;
 use super::message_faults::{duplicated, missing};
-use crate::lesson::telling::Disturbance;
-use crate::sim::NodeId;
-use crate::sim::fault::MessageFault;
+use lesson::telling::Disturbance;
+use sim::NodeId;
+use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let lease = run.settings;

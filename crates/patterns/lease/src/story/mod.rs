@@ -15,4 +15,4 @@ pub(crate) mod script;
 mod takeover;
 mod wording;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Lease>;
+type Run<'r> = lesson::telling::Run<'r, crate::Lease>;

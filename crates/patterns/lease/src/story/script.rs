@@ -5,9 +5,9 @@ use super::Run;
 use super::adaptive::{Now, new_holder};
 use crate::engine::message::{Command, Note};
 use crate::engine::roles::{A, B};
-use crate::lesson::Cue;
-use crate::sim::{Fault, Intervention, NodeId, Span, Time};
 use crate::{Lease, Workload};
+use lesson::Cue;
+use sim::{Fault, Intervention, NodeId, Span, Time};
 
 /// Returns the scripted interventions, whose schedule scales with the lease duration. Node A sets
 /// the price and renews its lease, and traders read the price at Nodes A and B. Node B is asked to

@@ -12,12 +12,12 @@ use super::wording::{
 };
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
-use crate::kit::words::{capitalize, counted};
-use crate::lesson::telling::{Obstacle, Question, Telling, ToldPart, label, labels};
-use crate::run::trace::StretchKind;
 use crate::scene::cue;
-use crate::sim::Span;
 use crate::text::node;
+use lesson::kit::words::{capitalize, counted};
+use lesson::run::trace::StretchKind;
+use lesson::telling::{Obstacle, Question, Telling, ToldPart, label, labels};
+use sim::Span;
 
 const WAIT: Question = Question {
     text: "Node A has crashed. When does Node B get the lease?",

@@ -3,13 +3,13 @@
 use super::Run;
 use super::facts::leases::Grant;
 use crate::Lease;
-use crate::draw::Color;
 use crate::engine::store::TokenPolicy;
-use crate::kit::names::letter;
-use crate::lesson::telling::{Telling, ToldPart, labels};
-use crate::sim::time::Percent;
-use crate::sim::{NodeId, Span};
 use crate::text;
+use lesson::draw::Color;
+use lesson::kit::names::letter;
+use lesson::telling::{Telling, ToldPart, labels};
+use sim::time::Percent;
+use sim::{NodeId, Span};
 
 pub(super) const NODE_A: &[&str] = &["node-A"];
 pub(super) const NODE_B: &[&str] = &["node-B"];

@@ -3,8 +3,8 @@
 use super::run;
 use crate::Lease;
 use crate::engine::algorithm::RULES;
-use crate::lesson::Lesson;
-use crate::run::Trace;
+use lesson::Lesson;
+use lesson::run::Trace;
 use testing::listing::{Listing, assert_listed_only};
 use testing::rules;
 

@@ -3,8 +3,8 @@
 
 use super::{observe_experiment, run};
 use crate::checks::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TOKENS};
-use crate::lesson::{Choice, Lesson};
 use crate::{Lease, Mistake};
+use lesson::{Choice, Lesson};
 use testing::{assert_no_violations, assert_violated, experiment, promised};
 
 #[test]

@@ -4,9 +4,9 @@
 use crate::Lease;
 use crate::checks::guarantees;
 use crate::engine::message::Command;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::{Explored, Fault, NodeId, Span, TimedChecker};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::{Explored, Fault, NodeId, Span, TimedChecker};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

@@ -7,11 +7,11 @@ use crate::checks::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
 use crate::checks::violations::broken;
 use crate::engine::message::{Note, Tenure};
 use crate::engine::roles::{A, B};
-use crate::lesson::Picture;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
-use crate::sim::{End, Span, Status, Time};
 use crate::text::cards::wording;
+use lesson::Picture;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use sim::{End, Span, Status, Time};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, metric, moments, promised, property_status,
 };

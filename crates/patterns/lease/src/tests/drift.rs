@@ -7,8 +7,8 @@ use crate::checks::guarantees::{COVERED, FRESH, ONE};
 use crate::checks::violations::{broken, unless};
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
-use crate::run::trace::PropertyStatus;
-use crate::sim::Span;
+use lesson::run::trace::PropertyStatus;
+use sim::Span;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, metric, promised, property_status,
 };

@@ -5,8 +5,8 @@
 use super::{observe, observe_experiment};
 use crate::engine::message::{Note, Tenure};
 use crate::engine::roles::{A, B};
-use crate::run::digest::{DigestMatch, compare};
-use crate::sim::Span;
+use lesson::run::digest::{DigestMatch, compare};
+use sim::Span;
 use testing::{assert_no_violations, metric};
 
 #[test]

@@ -3,8 +3,8 @@
 
 use super::{observe_experiment, run};
 use crate::Lease;
-use crate::lesson::Lesson;
-use crate::link::Link;
+use lesson::Lesson;
+use lesson::link::Link;
 use testing::{mean, metric};
 
 const SEEDS: u64 = 60;

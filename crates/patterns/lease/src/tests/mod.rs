@@ -40,8 +40,8 @@ mod writers;
 
 use super::Lease;
 use crate::engine::message::Note;
-use crate::run::Trace;
-use crate::sim::{NodeId, Time};
+use lesson::run::Trace;
+use sim::{NodeId, Time};
 use std::ops::Deref;
 use testing::{experiment, notes};
 

@@ -6,7 +6,7 @@ use crate::engine::coordinator::{LeaseRecord, Reservation};
 use crate::engine::message::{Note, Why};
 use crate::engine::roles::{A, B};
 use crate::engine::safety_margin::Window;
-use crate::sim::{LocalTime, NodeId, Span};
+use sim::{LocalTime, NodeId, Span};
 use testing::assert_no_violations;
 
 const LEASE: Span = Span::seconds(10);

@@ -6,7 +6,7 @@ use crate::Lease;
 use crate::checks::guarantees::ORDER;
 use crate::engine::message::{Loss, Message, Note, Tenure};
 use crate::engine::roles::B;
-use crate::sim::NodeId;
+use sim::NodeId;
 use testing::{assert_holds, assert_no_violations, metric, moments};
 
 /// Asserts that no node sends a write with a token that it has stopped using.

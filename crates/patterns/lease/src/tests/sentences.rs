@@ -1,6 +1,6 @@
 //! Tests the conditions on which the truth of an event's sentence depends.
 
-use crate::link::Link;
+use lesson::link::Link;
 
 /// Whether a caption or a note of the run contains `passage`.
 fn says(query: &str, passage: &str) -> bool {

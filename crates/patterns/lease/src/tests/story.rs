@@ -6,9 +6,9 @@
 
 use super::{observe, run};
 use crate::engine::message::{Note, Tenure};
-use crate::lesson::Lesson;
 use crate::text::about;
 use crate::{Lease, text};
+use lesson::Lesson;
 use std::collections::BTreeSet;
 use testing::support::{link, stories};
 

@@ -1,8 +1,8 @@
 //! Checks the story of leases against the announcements, messages and intervals of the trace.
 
-use crate::run::Trace;
-use crate::run::trace::{Message, StretchKind};
-use crate::sim::NodeId;
+use lesson::run::Trace;
+use lesson::run::trace::{Message, StretchKind};
+use sim::NodeId;
 use testing::story_oracles::queries::{announced, arrivals, end_if_positive, first_sent, name_of};
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 

@@ -5,8 +5,8 @@ use super::{observe_experiment, run};
 use crate::Lease;
 use crate::checks::guarantees::{COVERED, FRESH, HIGHEST, HOLDER, ONE, ORDER, TAKEOVER, TOKENS};
 use crate::engine::algorithm::RULES;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
 use testing::{
     assert_holds, assert_not_judged, assert_violated, excuse, metric, property_status, rules,
     times_of,

@@ -3,12 +3,12 @@
 
 use super::{Observed, observe, observe_experiment, run};
 use crate::Lease;
-use crate::draw::{Color, Room};
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
-use crate::lesson::{Direction, Lesson};
-use crate::run::Trace;
 use crate::text::price;
+use lesson::draw::{Color, Room};
+use lesson::run::Trace;
+use lesson::{Direction, Lesson};
 use testing::{assert_no_violations, metric, narration};
 use view::stage;
 

@@ -5,7 +5,7 @@
 use super::cards::wording;
 use super::names::{comparison, node, price};
 use crate::engine::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
-use crate::sim::LocalTime;
+use sim::LocalTime;
 use std::fmt;
 
 /// Returns a short flag (a token, a price or a few words) for the few notes that have one.

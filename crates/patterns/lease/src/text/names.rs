@@ -4,9 +4,9 @@
 
 use crate::Keeping;
 use crate::engine::message::Message;
-use crate::kit::names::named;
-use crate::kit::words::dollars;
-use crate::sim::NodeId;
+use lesson::kit::names::named;
+use lesson::kit::words::dollars;
+use sim::NodeId;
 
 /// Returns a node's name: "Node A".
 pub(crate) fn node(id: NodeId) -> String {

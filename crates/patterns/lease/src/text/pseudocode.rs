@@ -2,9 +2,9 @@
 //! changes with the settings.
 
 use crate::engine::algorithm::{Line, RULES, switched_off};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::{Keeping, Lease};
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
 
 /// Returns the pseudocode for these settings.
 pub(crate) fn listing(lease: &Lease) -> Algorithm {

@@ -1,6 +1,6 @@
 //! Tests the rows about later trades and changes by making those requests at every node.
 
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[

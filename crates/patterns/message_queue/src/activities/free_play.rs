@@ -6,15 +6,13 @@ use crate::engine::commands::Command;
 use crate::engine::message::{Customer, Message, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::{Cluster, Node, SHOP};
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{
+use lesson::live::{
     Act, Button, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
 };
-use crate::run::Trace;
-use crate::sim::{
-    DeliveryStatus, Intervention, MessageFault, NodeId, OpId, Span, Status, Time, World,
-};
+use lesson::run::Trace;
+use lesson::{Arg, Moment, Shot, Tone};
 use pieces::free_play::{Finished, Observer, Verdict, Wording, unless_down};
+use sim::{DeliveryStatus, Intervention, MessageFault, NodeId, OpId, Span, Status, Time, World};
 
 const RUSH: u32 = 6;
 

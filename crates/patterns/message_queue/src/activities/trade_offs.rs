@@ -3,11 +3,11 @@
 
 use super::free_play::loses_order;
 use crate::MessageQueue;
-use crate::kit::trade_offs::{
+use lesson::kit::trade_offs::{
     Change, Effect, Effects, Happening, Picture, Setting, TradeOffs, has_fact,
 };
-use crate::lesson::{Value, Values};
-use crate::sim::Time;
+use lesson::{Value, Values};
+use sim::Time;
 
 type Scenario = pieces::trade_offs::Scenario<MessageQueue>;
 

@@ -7,7 +7,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Order;
 use crate::engine::progress::{can_talk, has_flapping_member, is_heard};
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use crate::sim::{NodeId, World};
+use sim::{NodeId, World};
 
 type Reason = Option<&'static str>;
 

@@ -4,10 +4,10 @@ use super::excuses;
 use crate::MessageQueue;
 use crate::engine::message::Order;
 use crate::engine::protocol::{Cluster, Node};
-use crate::kit::guarantees::{Finding, guarantee, require};
-use crate::sim::When::{Always, Finally};
-use crate::sim::{Status, World};
+use lesson::kit::guarantees::{Finding, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Finally};
+use sim::{Status, World};
 
 pub const HANDLED: &str = "handled";
 pub const ONCE: &str = "once";

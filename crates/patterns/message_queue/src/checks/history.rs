@@ -3,8 +3,8 @@
 
 use crate::engine::message::Order;
 use crate::engine::note::Note;
-use crate::kit::history::DisplayOnly;
-use crate::sim::{SortedSet, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::{SortedSet, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {

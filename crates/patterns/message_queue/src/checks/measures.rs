@@ -5,10 +5,10 @@ use crate::MessageQueue;
 use crate::engine::broker::Broker;
 use crate::engine::message::Order;
 use crate::engine::protocol::Cluster;
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, Unit, quantity};
-use crate::lesson::{Metric, Run};
-use crate::sim::Time;
+use lesson::statement::Unit::{self, Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run};
+use sim::Time;
 
 const ORDERS: Unit = Count("order", "orders");
 

@@ -1,8 +1,8 @@
 //! The model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{FORWARD, IN_ORDER, ONCE};
-use crate::kit::tables::{Commands, breaks, holds};
-use crate::lesson::{Bounds, Check, Timers};
+use lesson::kit::tables::{Commands, breaks, holds};
+use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
 pub const TWO_ORDERS: Commands = &["order.S.Ana", "order.S.Ana"];

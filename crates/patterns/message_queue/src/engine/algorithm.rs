@@ -3,9 +3,9 @@
 
 use crate::checks::guarantees::{FORWARD, HANDLED, IN_ORDER, ONCE};
 use crate::checks::model_checks::{COMMITTED, PACKED, TWO_ORDERS};
-use crate::kit::tables::shortest;
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Rule, lines};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::shortest;
+use lesson::{Rule, lines};
 use pieces::rule;
 
 lines! {

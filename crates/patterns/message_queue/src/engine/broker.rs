@@ -7,7 +7,7 @@ use super::message::{Message, Order, PackerId, Position, Timer};
 use super::note::{Cause, Note};
 use super::protocol::{Io, SHOP};
 use crate::MessageQueue;
-use crate::sim::{Input, SortedMap, SortedSet};
+use sim::{Input, SortedMap, SortedSet};
 use std::cmp::Reverse;
 
 /// The broker's state. Only `polls` is lost in a crash.

@@ -1,7 +1,7 @@
 //! The commands that the shop accepts.
 
 use super::message::Customer;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use std::fmt;
 
 /// A command for the shop.

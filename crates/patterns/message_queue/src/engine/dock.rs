@@ -5,7 +5,7 @@ use super::message::{Message, Order};
 use super::note::Note;
 use super::protocol::Io;
 use crate::MessageQueue;
-use crate::sim::{Input, NodeId, SortedMap};
+use sim::{Input, NodeId, SortedMap};
 
 /// The dock's state, which is all on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -7,7 +7,7 @@ use super::message::{Customer, Order, PackerId, Position};
 use super::packer::{Job, Packer, Stage};
 use super::protocol::Node;
 use super::shop::Shop;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Shop(shop), Broker(broker), Packer(packer), Dock(dock) }

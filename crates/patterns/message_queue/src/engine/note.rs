@@ -2,9 +2,9 @@
 
 use super::message::{Order, PackerId};
 use super::protocol::SHOP;
-use crate::lesson::{Phrase, Tone, phrase};
-use crate::sim::OpId;
+use lesson::{Phrase, Tone, phrase};
 use pieces::{NoteKind, describe, fact};
+use sim::OpId;
 
 /// An event that a node reports. The sentences below explain the fields.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

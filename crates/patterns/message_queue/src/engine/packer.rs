@@ -7,7 +7,7 @@ use super::message::{Message, Order, Position, Timer};
 use super::note::Note;
 use super::protocol::{BROKER, HEARTBEAT, Io, RESEND};
 use crate::MessageQueue;
-use crate::sim::Input;
+use sim::Input;
 use std::collections::VecDeque;
 
 /// Number of failed tries after which an order becomes a dead letter.

@@ -7,7 +7,7 @@ use super::message::PackerId;
 use super::packer::Stage;
 use super::protocol::{BROKER, Cluster, HEARTBEAT, SHOP};
 use crate::MessageQueue;
-use crate::sim::{NodeId, Span, World};
+use sim::{NodeId, Span, World};
 
 /// How long a blocked run continues after the last intervention, so that its retries can be seen.
 const BLOCKED: Span = Span::seconds(3);

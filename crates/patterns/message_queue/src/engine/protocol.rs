@@ -13,9 +13,9 @@ use super::shop::Shop;
 use crate::MessageQueue;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use crate::lesson::Lesson;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
+use lesson::Lesson;
+use sim::fingerprint::fingerprint;
+use sim::{
     Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Status, Time, World,
 };
 

@@ -7,7 +7,7 @@ use super::message::{Customer, Message, Order, PackerId, Timer};
 use super::note::Note;
 use super::protocol::{BROKER, Io, RESEND};
 use crate::MessageQueue;
-use crate::sim::Input;
+use sim::Input;
 
 /// Maximum number of orders that are resent at once, so that a long outage causes no flood.
 const WINDOW: usize = 12;

@@ -1,7 +1,7 @@
 //! This pattern's entry in the catalog and the learner's guide: the name and aliases that select it
 //! in a URL, its position in the suggested learning order, and its guide texts.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::MessageQueue, crate::activities::free_play::FreePlay);
 

@@ -4,10 +4,10 @@
 use super::icons::{self, Stamp};
 use super::layout::{BRACKET, FLAG, Row};
 use super::{View, packer_color};
-use crate::draw::text::{self, MIN_SIZE, first_fitting};
-use crate::draw::{Color, Item, Point, Rect, Shape};
 use crate::engine::broker::Partition;
 use crate::engine::protocol::Cluster;
+use lesson::draw::text::{self, MIN_SIZE, first_fitting};
+use lesson::draw::{Color, Item, Point, Rect, Shape};
 
 /// The width of a belt's title, which the flag keeps clear of.
 const TITLE_WIDTH: f64 = 76.0;

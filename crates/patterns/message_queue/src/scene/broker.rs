@@ -1,13 +1,13 @@
 //! Draws the broker: its generation, a belt for each partition, and the dead letters.
 
 use super::{View, belt, icons};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Room, Shape, Sign, things};
 use crate::engine::broker::Broker;
 use crate::engine::protocol::BROKER;
-use crate::lesson::pluralize;
-use crate::sim::Status;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Room, Shape, Sign, things};
+use lesson::pluralize;
 use pieces::scene::{Icon, Tile};
+use sim::Status;
 
 const SKULL: Icon =
     Icon::Custom(20.0, |left, color| vec![icons::skull(left.offset(8.0, 0.0), color, 0.85)]);

@@ -2,17 +2,17 @@
 //! partition's records and commits. A former owner keeps a dashed track.
 
 use super::{View, customer_color, packer_color};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{
-    CapsuleContent, Color, Dash, Item, Point, Progress, Rect, Scene, Shape, Sign, Track,
-};
 use crate::engine::algorithm::Line;
 use crate::engine::broker::Broker;
 use crate::engine::message::{Message, PackerId};
 use crate::engine::note::Note;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use crate::sim::NodeId;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{
+    CapsuleContent, Color, Dash, Item, Point, Progress, Rect, Scene, Shape, Sign, Track,
+};
 use pieces::scene::Connection;
+use sim::NodeId;
 
 const RIBS: u32 = 14;
 

@@ -2,13 +2,13 @@
 
 use super::{View, customer_color};
 use crate::checks::guarantees::missing;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Point, Rect};
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::progress::can_talk;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use crate::lesson::pluralize;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Item, Point, Rect};
+use lesson::pluralize;
 
 pub fn items(view: &View<'_>, feet: Point, slot: Rect) -> Vec<Item> {
     let (who, speech) = news(view);

@@ -3,14 +3,14 @@
 
 use super::{View, customer_color, icons};
 use crate::checks::guarantees::missing;
-use crate::draw::text::{self, MIN_SIZE, first_fitting};
-use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
 use crate::engine::message::Order;
 use crate::engine::protocol::Cluster;
-use crate::lesson::pluralize;
-use crate::sim::SortedSet;
-use crate::sim::sorted::sort_by_key;
+use lesson::draw::text::{self, MIN_SIZE, first_fitting};
+use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
+use lesson::pluralize;
 use pieces::scene::{Grid, casing, parcel};
+use sim::SortedSet;
+use sim::sorted::sort_by_key;
 
 /// The content of a place on a shelf.
 #[derive(Copy, Clone, PartialEq, Eq)]

@@ -3,15 +3,15 @@
 
 use super::repeat::Repeat;
 use super::{KEY, View};
-use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::broker::Broker;
 use crate::engine::message::Order;
 use crate::engine::note::{Cause, Note};
 use crate::engine::packer::TRIES;
 use crate::engine::protocol::{BROKER, Cluster};
-use crate::kit::words::listed;
-use crate::lesson::pluralize;
+use lesson::draw::Color;
+use lesson::kit::words::listed;
+use lesson::pluralize;
 
 /// The content of the inset. Each text has a full and a short wording.
 pub struct Explanation<'v> {

@@ -2,10 +2,10 @@
 //! message, and figures of any size.
 
 use super::{customer_color, packer_color};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::things::{self, Mood, Outfit};
-use crate::draw::{Color, Geometry, Item, Point, Rect, Shape, Sign};
 use crate::engine::message::{Order, PackerId};
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::things::{self, Mood, Outfit};
+use lesson::draw::{Color, Geometry, Item, Point, Rect, Shape, Sign};
 
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
 const SKULL: &str = "M-5 9V5a9 8 0 1 1 10 0v4h-2.4V6H1.2v3h-2.4V6h-1.4v3z\

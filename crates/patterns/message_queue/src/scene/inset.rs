@@ -5,13 +5,13 @@ use super::View;
 use super::explanation::{Explanation, Picture};
 use super::icons::{self, Stamp};
 use super::repeat::Repeat;
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
 use crate::engine::broker::Broker;
 use crate::engine::message::Order;
 use crate::engine::packer::TRIES;
 use crate::engine::protocol::Cluster;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Color, Item, Point, Rect, Shape, Sign};
 use pieces::scene::{missing_parcel, parcel};
 
 /// The lag has a picture for up to this many orders.

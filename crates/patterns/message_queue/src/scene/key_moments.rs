@@ -1,6 +1,6 @@
 //! The order in which the scene shows the causes of each chapter's key moment.
 
-use crate::lesson::telling::KeyMoment;
+use lesson::telling::KeyMoment;
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // Packer 1 has been silent for 2 s; the partition changes owner; its chute leads to Packer 2.

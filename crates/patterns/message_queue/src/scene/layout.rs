@@ -2,10 +2,10 @@
 //! layouts. The narrow one folds the four columns into two. Records shrink to fit their belts.
 
 use crate::MessageQueue;
-use crate::draw::things::TITLE_HEIGHT;
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::broker::Broker;
 use crate::engine::message::PackerId;
+use lesson::draw::things::TITLE_HEIGHT;
+use lesson::draw::{Point, Rect, Room, Track};
 
 /// The height that a flag needs above the records.
 pub const FLAG: f64 = 22.0;

@@ -17,14 +17,14 @@ mod shop;
 mod summary;
 
 use crate::MessageQueue;
-use crate::draw::{Color, Item, Point, Rect, Room, Scene};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Customer, Order, PackerId};
 use crate::engine::protocol::Cluster;
-use crate::lesson::Shot;
 use crate::story::outcomes::lost;
 use dock::Place;
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::{Color, Item, Point, Rect, Room, Scene};
 use repeat::Repeat;
 
 /// Cue: work out the partition of the latest order, in place of the lag.

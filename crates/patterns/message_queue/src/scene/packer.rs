@@ -2,13 +2,13 @@
 
 use super::icons::{self, Stamp};
 use super::{View, packer_color};
-use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Item, Rect, Shape, Sign};
 use crate::engine::message::{Order, PackerId};
 use crate::engine::packer::{Job, Stage};
 use crate::engine::protocol::Cluster;
-use crate::sim::Status;
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Color, Item, Rect, Shape, Sign};
 use pieces::scene::{Icon, Tile, casing};
+use sim::Status;
 
 const OPEN_BOX: &str = "M-27 0v-12l-5-7 5 7h54l5-7-5 7v12z";
 

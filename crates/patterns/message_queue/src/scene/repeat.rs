@@ -4,9 +4,9 @@ use crate::MessageQueue;
 use crate::engine::message::{Order, PackerId};
 use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
-use crate::lesson::Shot;
-use crate::run::trace::{Message, StretchKind};
-use crate::sim::sorted::sort_by_key;
+use lesson::Shot;
+use lesson::run::trace::{Message, StretchKind};
+use sim::sorted::sort_by_key;
 
 type Now<'s> = Shot<'s, MessageQueue>;
 

@@ -2,11 +2,11 @@
 //! While the shop is not running, its status replaces the awning.
 
 use super::{View, customer_color, icons};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Item, Rect, Shape};
 use crate::engine::message::{Customer, Order};
 use crate::engine::protocol::{Cluster, SHOP};
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Color, Item, Rect, Shape};
 use pieces::scene::{Tile, casing};
 
 /// The height of the name and the awning.

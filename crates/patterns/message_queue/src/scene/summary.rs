@@ -6,8 +6,8 @@ use super::{View, packer};
 use crate::engine::broker::Partition;
 use crate::engine::message::Order;
 use crate::engine::protocol::Cluster;
-use crate::kit::words::listed;
-use crate::lesson::pluralize;
+use lesson::kit::words::listed;
+use lesson::pluralize;
 
 /// Maximum number of orders that one list names.
 const NAMED: usize = 3;

@@ -11,9 +11,9 @@ use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::Note;
 use crate::engine::progress::{can_talk, is_heard};
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use crate::kit::words::listed;
-use crate::sim::{NodeId, Status};
+use lesson::kit::words::listed;
 use pieces::causes::{barrier, because, clause, hindrance, messages};
+use sim::{NodeId, Status};
 
 /// Returns the event at which `order` is lost, and the cause.
 pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {

@@ -5,8 +5,8 @@ use super::facts::{ANA_1, PACKER_1, appended, event_of, is_down, lost_call, pack
 use super::outcomes::lost;
 use crate::MessageQueue;
 use crate::engine::note::Note;
-use crate::lesson::telling::{Plot, Question, Telling};
-use crate::sim::simulation::Loss;
+use lesson::telling::{Plot, Question, Telling};
+use sim::simulation::Loss;
 
 const QUERY: &str = "queue=off&skip=all&do=100ms.crash.P1~200ms.order.S.Ana~1s.restart.P1";
 

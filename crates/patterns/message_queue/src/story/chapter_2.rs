@@ -11,10 +11,10 @@ use crate::engine::broker::Broker;
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::{BROKER, Cluster};
-use crate::lesson::telling::{Plot, Question, Telling};
-use crate::run::trace::StretchKind;
 use crate::scene::KEY;
-use crate::sim::Span;
+use lesson::run::trace::StretchKind;
+use lesson::telling::{Plot, Question, Telling};
+use sim::Span;
 
 pub(super) const PATTERN: Plot<MessageQueue> = Plot::new("The pattern", "", tell);
 

@@ -10,7 +10,7 @@ use crate::engine::message::Order;
 use crate::engine::note::Note;
 use crate::engine::packer::Stage;
 use crate::engine::protocol::Cluster;
-use crate::lesson::telling::{Plot, Question, Telling, label};
+use lesson::telling::{Plot, Question, Telling, label};
 
 const QUERY: &str = "off=dedup&skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~\
                      5s.resume.P1~6s.poison.S.Ben~6.2s.order.S.Ben~6.4s.order.S.Ben";

@@ -7,12 +7,12 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
 use crate::engine::protocol::{BROKER, Cluster, DELAY, RESEND, SHOP};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Obstacle;
-use crate::live::duration;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Time};
+use lesson::kit::words::capitalize;
+use lesson::live::duration;
+use lesson::run::trace::StretchKind;
+use lesson::telling::Obstacle;
 use pieces::causes::{barrier, because, clause, hindrance, holdups, messages, noun, setbacks};
+use sim::{NodeId, Time};
 
 /// The way of one customer's orders. Numbers are events.
 struct Journey {

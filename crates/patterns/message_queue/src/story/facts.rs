@@ -6,9 +6,9 @@ use crate::engine::message::{Customer, Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
 use crate::engine::packer::Job;
 use crate::engine::protocol::Cluster;
-use crate::run::trace::{Ending, Stretch, StretchKind};
-use crate::sim::Status;
-use crate::sim::simulation::Loss;
+use lesson::run::trace::{Ending, Stretch, StretchKind};
+use sim::Status;
+use sim::simulation::Loss;
 
 /// The packer that crashes or pauses in every script.
 pub(super) const PACKER_1: PackerId = PackerId(1);

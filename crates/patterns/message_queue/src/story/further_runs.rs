@@ -9,7 +9,7 @@ use crate::MessageQueue;
 use crate::engine::algorithm::Line;
 use crate::engine::packer::Stage;
 use crate::engine::protocol::Cluster;
-use crate::lesson::telling::{Further, Telling};
+use lesson::telling::{Further, Telling};
 
 pub(super) const IDEMPOTENT: &str = "idempotent";
 pub(super) const AT_LEAST_ONCE: &str = "at-least-once";

@@ -5,8 +5,8 @@ use super::facts::PACKER_1;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::protocol::{BROKER, Node, SHOP};
-use crate::lesson::telling::{Disturbance, Obstacle};
-use crate::sim::fault::MessageFault;
+use lesson::telling::{Disturbance, Obstacle};
+use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let is_down = |node| run.stoppage(node, event) == Some(Obstacle::Down(node));

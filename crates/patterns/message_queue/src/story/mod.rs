@@ -16,4 +16,4 @@ mod poison;
 pub(crate) mod script;
 mod wording;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::MessageQueue>;
+type Run<'r> = lesson::telling::Run<'r, crate::MessageQueue>;

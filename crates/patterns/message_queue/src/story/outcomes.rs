@@ -10,12 +10,12 @@ use crate::engine::commands::Command;
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
-use crate::kit::words::{capitalize, listed, pluralize};
-use crate::lesson::Shot;
-use crate::lesson::telling::Outcome;
-use crate::sim::Span;
+use lesson::Shot;
+use lesson::kit::words::{capitalize, listed, pluralize};
+use lesson::telling::Outcome;
+use sim::Span;
 
-type Request<'r> = crate::lesson::telling::Order<'r, MessageQueue>;
+type Request<'r> = lesson::telling::Order<'r, MessageQueue>;
 
 /// The largest change of a wait that a customer does not notice.
 const TOLERANCE: Span = Span::ms(250);

@@ -7,7 +7,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::packer::TRIES;
-use crate::lesson::telling::Telling;
+use lesson::telling::Telling;
 
 const POISON: Order = Order { number: 3, customer: Customer::Ben, nth: 1, is_poison: true };
 const BEN_2: Order = Order { number: 4, nth: 2, is_poison: false, ..POISON };

@@ -4,9 +4,9 @@ use crate::MessageQueue;
 use crate::engine::commands::Command;
 use crate::engine::message::{Customer, PackerId};
 use crate::engine::protocol::SHOP;
-use crate::kit::story::command_at;
-use crate::lesson::Cue;
-use crate::sim::{Fault, Intervention, Span, Time};
+use lesson::Cue;
+use lesson::kit::story::command_at;
+use sim::{Fault, Intervention, Span, Time};
 
 /// Returns the default run, in which three orders are placed while Packer 1 is down.
 pub fn script(settings: &MessageQueue) -> Vec<Cue<MessageQueue>> {

@@ -4,8 +4,8 @@ use super::Run;
 use super::causes::{outage, packers_obstacle, partitions_obstacle};
 use super::facts::PACKER_1;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::Outcome;
+use lesson::kit::words::{capitalize, listed};
+use lesson::telling::Outcome;
 use pieces::causes::{clause, one_way_barrier};
 
 pub(super) fn new_orders(run: &Run) -> Outcome {

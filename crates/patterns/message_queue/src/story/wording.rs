@@ -5,8 +5,8 @@ use super::facts::{Pause, Repeat};
 use crate::MessageQueue;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Order, PackerId};
-use crate::lesson::telling::{Tell, Telling, labels};
-use crate::sim::sorted::sort_by_key;
+use lesson::telling::{Tell, Telling, labels};
+use sim::sorted::sort_by_key;
 
 pub(super) const COMMIT_FIRST: &str = "With “Commit” set to before work";
 pub(super) const ONE_PACKER: &str = "With “Packers” set to 1";

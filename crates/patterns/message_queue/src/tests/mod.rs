@@ -211,7 +211,8 @@ fn every_line_of_the_pseudocode_runs() {
 
 #[test]
 fn an_unknown_customer_gets_a_complaint() {
-    let trace = lesson().run(&crate::link::Link::parse("message-queue?skip=all&do=1s.order.S.Zoe"));
+    let trace =
+        lesson().run(&lesson::link::Link::parse("message-queue?skip=all&do=1s.order.S.Zoe"));
     assert_eq!((trace.complaints.len(), testing::metric(&trace, "orders")), (1, Some(0.0)));
 }
 

@@ -2,7 +2,7 @@
 
 use super::{acts, part};
 use crate::MessageQueue;
-use crate::draw::{Item, Scene};
+use lesson::draw::{Item, Scene};
 use testing::scenes::part_scenes;
 
 fn scene_of(id: &str) -> Scene {

@@ -8,9 +8,9 @@ use crate::engine::commands::Command;
 use crate::engine::message::{Message, Order, PackerId, Timer};
 use crate::engine::packer::Stage;
 use crate::engine::protocol::{Cluster, Node, SHOP};
-use crate::lesson::text::capitalize;
-use crate::lesson::{Moment, pluralize};
-use crate::sim::{Event, Fault, NodeId, Outcome};
+use lesson::text::capitalize;
+use lesson::{Moment, pluralize};
+use sim::{Event, Fault, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, MessageQueue>;
 

@@ -6,9 +6,9 @@ use crate::engine::message::Customer;
 use crate::engine::packer::{Packer, Stage};
 use crate::engine::protocol::{Cluster, Node};
 use crate::engine::shop::Shop;
-use crate::lesson::{Card, Lasting, Row, Tone, pluralize};
-use crate::sim::{NodeId, World};
+use lesson::{Card, Lasting, Row, Tone, pluralize};
 use pieces::cards::{self, recent};
+use sim::{NodeId, World};
 
 fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
     recent(all.into_iter().map(|it| it.to_string()))

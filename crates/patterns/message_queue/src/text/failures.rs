@@ -6,9 +6,9 @@ use crate::checks::guarantees::missing;
 use crate::engine::message::Order;
 use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
-use crate::kit::words::listed;
-use crate::lesson::Shot;
 use crate::story::outcomes::lost;
+use lesson::Shot;
+use lesson::kit::words::listed;
 
 /// Maximum number of orders that a sentence names. More are only counted.
 const NAMED_MAX: usize = 3;

@@ -3,7 +3,7 @@
 use super::captions::name;
 use crate::MessageQueue;
 use crate::engine::message::Message;
-use crate::lesson::Moment;
+use lesson::Moment;
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
 pub(super) fn caption(now: &Moment<'_, MessageQueue>) -> Option<String> {

@@ -4,8 +4,8 @@ use crate::MessageQueue;
 use crate::engine::message::PackerId;
 use crate::engine::note::{Cause, Note};
 use crate::engine::protocol::Cluster;
-use crate::lesson::pluralize;
-use crate::sim::World;
+use lesson::pluralize;
+use sim::World;
 
 /// Returns the sentence for `note`.
 pub(crate) fn sentence(

@@ -2,9 +2,9 @@
 
 use crate::MessageQueue;
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
-use crate::sim::Lines;
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags, such as `# +id`.
 const SHOP_AND_BROKER: &str = "

@@ -1,7 +1,7 @@
 //! Tests the row about new orders by placing two for each customer.
 
 use super::count;
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[Forecast { key: "new-orders", check: new_orders }];

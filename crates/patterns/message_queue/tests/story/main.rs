@@ -3,10 +3,10 @@
 mod forecasts;
 mod rows;
 
-use lesson::lesson::telling::Disturbance;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
+use lesson::telling::Disturbance;
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of a chapter, or of the further run `pause` or `crash`, with these settings
@@ -189,7 +189,7 @@ fn run(query: &str) -> Trace {
     message_queue::guide::lesson().run(&link(query))
 }
 
-fn story() -> &'static dyn lesson::lesson::telling::AnyStory {
+fn story() -> &'static dyn lesson::telling::AnyStory {
     message_queue::guide::lesson().story().expect("a story")
 }
 

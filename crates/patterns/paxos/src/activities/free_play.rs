@@ -7,13 +7,13 @@ use crate::engine::cast::{MIA, ROBOTS, TOM, acceptors, is_robot, person};
 use crate::engine::message::{Message, Note};
 use crate::engine::proposer::TRIES_MAX;
 use crate::engine::protocol::attempt;
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{
+use crate::text::captions::message_title;
+use lesson::live::{
     Act, Button, Click, Dice, EntryId, Journal, Play, ScoreName, Setup, Style, Task, duration,
 };
-use crate::sim::{Intervention, MessageFault, NodeId, Span, Status, Time, World};
-use crate::text::captions::message_title;
+use lesson::{Arg, Moment, Shot, Tone};
 use pieces::free_play::{Observer, Verdict, Wording, unless_down};
+use sim::{Intervention, MessageFault, NodeId, Span, Status, Time, World};
 
 /// Maximum time between Traffic's two proposals for a car.
 const GAP_MAX_MS: u64 = 80;

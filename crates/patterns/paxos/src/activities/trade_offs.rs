@@ -5,12 +5,12 @@ use crate::Paxos;
 use crate::checks::guarantees::{AGREEMENT, PROGRESS};
 use crate::engine::algorithm::both;
 use crate::engine::cast::{acceptors, code};
-use crate::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs, Unit,
-};
-use crate::lesson::{Values, pluralize};
 use crate::settings::Settings;
 use crate::story::script::{DUEL, split_vote};
+use lesson::kit::trade_offs::{
+    Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs, Unit,
+};
+use lesson::{Values, pluralize};
 use pieces::trade_offs::{Scenario, at_last};
 
 pub const TRADE_OFFS: TradeOffs = TradeOffs {

@@ -5,11 +5,11 @@ use crate::Paxos;
 use crate::engine::ballot::{Paint, for_car};
 use crate::engine::cast::person;
 use crate::engine::proposer::TRIES_MAX;
-use crate::kit::guarantees::{Finding, guarantee, require};
 use crate::settings::Variant;
-use crate::sim::When::Always;
-use crate::sim::World;
+use lesson::kit::guarantees::{Finding, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::Always;
+use sim::World;
 
 pub const AGREEMENT: &str = "agreement";
 pub const VALIDITY: &str = "validity";

@@ -3,9 +3,9 @@
 
 use crate::engine::ballot::{Car, FIRST_CAR, Paint, Vote};
 use crate::engine::message::Note;
-use crate::kit::history::DisplayOnly;
-use crate::sim::fault::Disturbance;
-use crate::sim::{MessageFault, MessageName, NodeId, Renaming, SortedMap, SortedSet, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::fault::Disturbance;
+use sim::{MessageFault, MessageName, NodeId, Renaming, SortedMap, SortedSet, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CarHistory {

@@ -3,11 +3,11 @@
 use crate::Paxos;
 use crate::engine::ballot::Paint;
 use crate::engine::message::Message;
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run};
 use crate::settings::Settings;
-use crate::sim::Time;
+use lesson::statement::Unit::{Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run};
+use sim::Time;
 
 pub const QUANTITIES: &[Quantity] = &[
     quantity("ballots", Count("ballot", "ballots"), "the robots started {}"),

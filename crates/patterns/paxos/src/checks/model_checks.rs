@@ -2,8 +2,8 @@
 //! each retry wait for a timer. The limit on timers then bounds the number of ballots.
 
 use super::guarantees::AGREEMENT;
-use crate::kit::tables::{CRASH, Commands, breaks, holds};
-use crate::lesson::{Bounds, Check, Timers};
+use lesson::kit::tables::{CRASH, Commands, breaks, holds};
+use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
 pub const PROPOSALS: Commands = &["propose.M.gold", "propose.T.purple"];

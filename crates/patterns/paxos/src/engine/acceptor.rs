@@ -7,7 +7,7 @@ use super::message::{Message, Note};
 use super::protocol::Io;
 use crate::Paxos;
 use crate::settings::{Settings, Variant};
-use crate::sim::{Input, SortedMap};
+use sim::{Input, SortedMap};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {

@@ -3,9 +3,9 @@
 
 use crate::checks::guarantees::AGREEMENT;
 use crate::checks::model_checks::{PROPOSALS, SECOND_THOUGHTS};
-use crate::kit::tables::{CRASH, TWICE, shortest};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::{CRASH, TWICE, shortest};
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 
 lines! {

@@ -1,7 +1,7 @@
 //! The values that the protocol works with: cars, colors, ballots and votes.
 
 use super::cast::{MIA, TOM};
-use crate::sim::{NodeId, OpId};
+use sim::{NodeId, OpId};
 use std::fmt::{self, Display};
 
 /// The number of a car, which is an instance of Paxos.

@@ -1,8 +1,8 @@
 //! The nodes and their names. The robots come first, so that no id depends on N.
 
-use crate::kit::names::letter;
-use crate::kit::words::listed;
-use crate::sim::{NodeId, Role, SortedSet};
+use lesson::kit::names::letter;
+use lesson::kit::words::listed;
+use sim::{NodeId, Role, SortedSet};
 
 pub const MIA: NodeId = NodeId(0);
 pub const TOM: NodeId = NodeId(1);

@@ -1,7 +1,7 @@
 //! The command that a robot accepts, in its two spellings.
 
 use super::ballot::{Car, FIRST_CAR, LAST_CAR, Paint, for_car};
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use std::fmt::{self, Display};
 
 /// A request to propose a color for a car.

@@ -6,7 +6,7 @@ use super::ballot::{Ballot, Paint, Vote};
 use super::message::Reply;
 use super::proposer::{Attempt, Phase, Proposer};
 use super::protocol::Node;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Proposer(proposer), Acceptor(acceptor) }

@@ -1,9 +1,9 @@
 //! The messages, timers and notes, each with its wording.
 
 use super::ballot::{Ballot, Car, Paint, Vote, for_car};
-use crate::lesson::Tone;
-use crate::sim::{NodeId, OpId};
+use lesson::Tone;
 use pieces::{MessageKind, NoteKind, answer, describe, fact, request};
+use sim::{NodeId, OpId};
 use std::fmt::{self, Display};
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

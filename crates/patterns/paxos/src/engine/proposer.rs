@@ -8,7 +8,7 @@ use super::message::{Message, Note, Reply, Timer};
 use super::protocol::Io;
 use crate::Paxos;
 use crate::settings::Settings;
-use crate::sim::{Input, NodeId, OpId, SortedMap, Span};
+use sim::{Input, NodeId, OpId, SortedMap, Span};
 
 /// Maximum number of ballots for one command. A real proposer would go on forever.
 pub const TRIES_MAX: u32 = 6;

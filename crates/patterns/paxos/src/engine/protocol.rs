@@ -9,9 +9,9 @@ use super::{cast, symmetry};
 use crate::Paxos;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use crate::sim::fault::Disturbance;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
+use sim::fault::Disturbance;
+use sim::fingerprint::fingerprint;
+use sim::{
     Context, Delay, Input, Lines, Network, NodeId, Protocol, Role, Span, Status, Symmetry, Time,
     World,
 };

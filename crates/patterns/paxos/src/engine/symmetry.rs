@@ -5,7 +5,7 @@ use super::message::Reply;
 use super::protocol::Node;
 use crate::Paxos;
 use crate::checks::history::History;
-use crate::sim::{Renaming, Symmetry};
+use sim::{Renaming, Symmetry};
 
 pub fn of_acceptors(n: u16) -> Symmetry<Paxos> {
     Symmetry {

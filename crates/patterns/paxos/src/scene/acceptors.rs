@@ -3,15 +3,15 @@
 
 use super::View;
 use super::paint::{self, crew_color};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
 use crate::engine::acceptor::Slot;
 use crate::engine::ballot::{Ballot, Vote};
 use crate::engine::cast::{code, person};
 use crate::engine::protocol::slot;
-use crate::sim::NodeId;
 use crate::story::facts::round::Round;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign, things};
 use pieces::scene::casing;
+use sim::NodeId;
 
 /// A row of this height has room for a second line of text.
 const TALL: f64 = 42.0;

@@ -2,11 +2,11 @@
 
 use super::View;
 use super::paint::{DARK, coat};
-use crate::draw::{Color, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::ballot::{FIRST_CAR, Paint};
 use crate::engine::cast::{MIA, ROBOTS, person};
-use crate::sim::{NodeId, Span};
 use crate::story::facts::round::Round;
+use lesson::draw::{Color, Item, Point, Rect, Shape, Sign, things};
+use sim::{NodeId, Span};
 
 const REAR: &str = "M0-108H-58q-14 0-23 11l-26 32-28 5q-15 3-15 17v17q0 8 8 8H0z";
 const FRONT: &str = "M0-108H26q14 0 24 10l33 33 47 8q20 4 20 20v11q0 8-8 8H0z";

@@ -1,10 +1,10 @@
 //! States what no node can see: which color is chosen, and whether the quorums overlap.
 
 use super::{OVERLAP_CUE, View};
-use crate::draw::{Color, Item, Sign, things};
 use crate::engine::cast::{TOM, codes};
-use crate::lesson::Choice;
 use crate::settings::Settings;
+use lesson::Choice;
+use lesson::draw::{Color, Item, Sign, things};
 
 const GAP: f64 = 14.0;
 

@@ -1,10 +1,10 @@
 //! The positions of the scene's items in each room. They are given for Mia's side, and Tom's is its
 //! mirror image. All tracks are horizontal, so none cross.
 
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::cast::{MIA, position};
 use crate::settings::Settings;
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// Maximum distance from one row to the next.
 const PITCH_MAX: f64 = 62.0;

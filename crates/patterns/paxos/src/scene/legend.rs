@@ -1,10 +1,10 @@
 //! Explains the marks in the acceptors' rows, in the corners above the tracks.
 
 use super::{View, paint};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Item, Rect, Scene, Shape, Sign};
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Dash, Item, Rect, Scene, Shape, Sign};
 
 const ENTRY_WIDTH: f64 = 90.0;
 const ENTRY_HEIGHT: f64 = 21.0;

@@ -3,16 +3,16 @@
 
 use super::View;
 use super::paint::ink;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{
-    Capsule, CapsuleContent, Color, Form, Item, Progress, Scene, Shape, Sign, Track,
-};
 use crate::engine::cast::ROBOTS;
 use crate::engine::message::{Message, Note};
 use crate::engine::protocol::attempt;
-use crate::run::trace::Ending;
-use crate::sim::MessageName;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{
+    Capsule, CapsuleContent, Color, Form, Item, Progress, Scene, Shape, Sign, Track,
+};
+use lesson::run::trace::Ending;
 use pieces::scene::Connection;
+use sim::MessageName;
 
 /// The position at which a capsule and its arrowhead just fit a track of the narrow room.
 const NARROW_POSITION: f64 = 0.42;

@@ -15,16 +15,16 @@ mod summary;
 
 use crate::Paxos;
 use crate::checks::history::CarHistory;
-use crate::draw::things::{self, Mood};
-use crate::draw::{Color, Item, Point, Room, Scene, Sign};
 use crate::engine::ballot::{Ballot, Car, FIRST_CAR, Paint, Vote};
 use crate::engine::cast::{MIA, ROBOTS, TOM};
 use crate::engine::protocol::{attempt, slot};
-use crate::lesson::Shot;
 use crate::settings::Settings;
-use crate::sim::{NodeId, Span};
 use crate::story::facts::round::Round;
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::things::{self, Mood};
+use lesson::draw::{Color, Item, Point, Room, Scene, Sign};
+use sim::{NodeId, Span};
 
 /// The time after its Accept for which a robot still shows its promises, if no Accept arrives.
 const PROMISES_SHOWN: Span = Span::ms(100);

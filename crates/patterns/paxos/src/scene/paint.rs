@@ -1,10 +1,10 @@
 //! The scene's colors, and the small shapes that show paint: swatches and drops.
 
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::ballot::Paint;
 use crate::engine::cast::MIA;
-use crate::sim::NodeId;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
+use sim::NodeId;
 
 const PURPLE: Color = Color::Id(0);
 /// A color that is dark in both themes.

@@ -2,14 +2,14 @@
 
 use super::View;
 use super::paint::crew_color;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Point};
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, codes, person};
 use crate::engine::protocol::attempt;
-use crate::kit::words::capitalize;
-use crate::sim::{NodeId, Status};
 use crate::story::facts::round::Round;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Item, Point};
+use lesson::kit::words::capitalize;
+use sim::{NodeId, Status};
 
 type Speech = (String, Color);
 

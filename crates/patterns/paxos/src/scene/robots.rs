@@ -3,14 +3,14 @@
 
 use super::View;
 use super::paint::{self, coat, crew_color};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{code, person};
 use crate::engine::message::Reply;
-use crate::sim::NodeId;
 use crate::story::facts::round::Round;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use pieces::scene::casing;
+use sim::NodeId;
 
 const SWATCH_WIDTH: f64 = 52.0;
 

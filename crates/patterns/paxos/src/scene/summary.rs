@@ -4,8 +4,8 @@ use super::{View, headline};
 use crate::engine::ballot::for_car;
 use crate::engine::cast::{ROBOTS, codes};
 use crate::engine::protocol::{attempt, slot};
-use crate::sim::NodeId;
 use crate::text::cards::activity;
+use sim::NodeId;
 
 pub(super) fn text(view: &View<'_>) -> String {
     let mut text = format!("So far{}, {}.", for_car(view.car), headline::choice(view).words);

@@ -9,9 +9,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, codes, person};
 use crate::engine::message::Note;
-use crate::lesson::telling::Order;
-use crate::sim::OpId;
+use lesson::telling::Order;
 use pieces::causes::{clause, outage};
+use sim::OpId;
 
 const DUEL: &str = "The robots duel: each new Prepare closes the other's ballot.";
 

@@ -7,8 +7,8 @@ use crate::Paxos;
 use crate::engine::algorithm::both;
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM};
-use crate::lesson::telling::{Plot, Question, Telling};
 use crate::settings::{Settings, Variant};
+use lesson::telling::{Plot, Question, Telling};
 
 pub(super) const PROBLEM: Plot<Paxos> =
     Plot::new("The problem", concat!("protocol=latest&", both!()), tell)

@@ -7,10 +7,10 @@ use crate::Paxos;
 use crate::engine::algorithm::Line;
 use crate::engine::ballot::FIRST_CAR;
 use crate::engine::cast::{TOM, acceptors, codes};
-use crate::lesson::telling::{Plot, Question, Telling, label};
 use crate::scene::OVERLAP_CUE;
 use crate::settings::Settings;
-use crate::sim::{NodeId, SortedSet};
+use lesson::telling::{Plot, Question, Telling, label};
+use sim::{NodeId, SortedSet};
 
 pub(super) const STAKES: &str =
     "[[Mia]]'s and [[Tom]]'s robots paint one car, and must agree on its color.";

@@ -10,8 +10,8 @@ use crate::Paxos;
 use crate::engine::algorithm::Line;
 use crate::engine::ballot::{FIRST_CAR, Paint};
 use crate::engine::cast::{MIA, TOM};
-use crate::lesson::telling::{Plot, Question, Telling};
 use crate::settings::Settings;
+use lesson::telling::{Plot, Question, Telling};
 
 pub(super) const LIMIT: Plot<Paxos> =
     Plot::new("Where it breaks", DUEL, tell).further(&[BACKOFF, TWO_REPORTS]);

@@ -9,12 +9,12 @@ use super::outcomes::outcomes;
 use crate::Paxos;
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM};
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::Story;
 use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::paint::{crew_color, ink};
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Paxos> =
     split_story!(Paxos, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

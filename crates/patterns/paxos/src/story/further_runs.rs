@@ -9,9 +9,9 @@ use crate::Paxos;
 use crate::engine::algorithm::both;
 use crate::engine::ballot::{FIRST_CAR, Paint, Vote};
 use crate::engine::cast::{MIA, TOM, acceptors, codes};
-use crate::lesson::telling::{Further, Telling};
 use crate::settings::Variant;
-use crate::sim::{NodeId, SortedSet, Status};
+use lesson::telling::{Further, Telling};
+use sim::{NodeId, SortedSet, Status};
 
 pub(super) const KEEP_FIRST: &str = "keep-first";
 pub(super) const WITH_BACKOFF: &str = "with-backoff";

@@ -7,8 +7,8 @@ use crate::Paxos;
 use crate::engine::algorithm::{Line, both};
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, acceptors, code, codes};
-use crate::lesson::telling::{Further, Question, Telling, label, labels};
-use crate::sim::{NodeId, SortedSet};
+use lesson::telling::{Further, Question, Telling, label, labels};
+use sim::{NodeId, SortedSet};
 
 pub(super) const MIA_PAINTS: &str = "mia-paints";
 

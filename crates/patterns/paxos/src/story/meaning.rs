@@ -6,10 +6,10 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::is_robot;
 use crate::engine::message::Message;
 use crate::engine::proposer::TIMEOUT;
-use crate::lesson::telling::Disturbance;
-use crate::live::duration;
 use crate::settings::Settings;
-use crate::sim::MessageFault;
+use lesson::live::duration;
+use lesson::telling::Disturbance;
+use sim::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let settings = &run.settings.0;

@@ -3,9 +3,9 @@
 use super::Run;
 use super::facts::round::Round;
 use crate::Paxos;
-use crate::lesson::pluralize;
-use crate::lesson::telling::{Question, Telling, labels};
 use crate::settings::Settings;
+use lesson::pluralize;
+use lesson::telling::{Question, Telling, labels};
 
 /// Tells Mia's first ballot, as far as it gets before an acceptor hears from Tom.
 pub(super) fn tell(run: &Run, story: &mut Telling, mia: &Round) -> Option<()> {

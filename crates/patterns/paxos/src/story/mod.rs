@@ -16,4 +16,4 @@ mod one_phase;
 mod outcomes;
 pub(crate) mod script;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Paxos>;
+type Run<'r> = lesson::telling::Run<'r, crate::Paxos>;

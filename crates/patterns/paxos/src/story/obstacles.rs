@@ -4,11 +4,11 @@ use super::Run;
 use super::facts::round::Round;
 use crate::engine::cast::{acceptors, codes, is_robot};
 use crate::engine::message::Message;
-use crate::kit::words::listed;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace;
-use crate::sim::{NodeId, OpId, SortedSet};
+use lesson::kit::words::listed;
+use lesson::run::trace;
+use lesson::telling::Obstacle;
 use pieces::causes::{barrier, hindrance, is_one_way, messages};
+use sim::{NodeId, OpId, SortedSet};
 
 /// Acceptors, each with its latest obstacle.
 pub(super) struct Obstacles(Vec<(NodeId, Obstacle)>);

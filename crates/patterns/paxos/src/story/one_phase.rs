@@ -4,8 +4,8 @@ use super::Run;
 use super::chapter_2::STAKES;
 use super::facts::requests::Request;
 use crate::engine::cast::{MIA, TOM};
-use crate::lesson::Choice;
-use crate::lesson::telling::Telling;
+use lesson::Choice;
+use lesson::telling::Telling;
 
 /// Writes a chapter's first and last part, with these ids.
 pub(super) fn tell(run: &Run, story: &mut Telling, [first, last]: [&'static str; 2]) -> Option<()> {

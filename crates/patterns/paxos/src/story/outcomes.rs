@@ -9,13 +9,13 @@ use crate::engine::algorithm::Line;
 use crate::engine::ballot::{Car, FIRST_CAR, for_car};
 use crate::engine::cast::{ROBOTS, person};
 use crate::engine::message::Note;
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::algorithm::Named;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::lesson::{Choice, pluralize};
-use crate::sim::{NodeId, Span};
 use crate::text::rules_off::RULES_OFF;
+use lesson::algorithm::Named;
+use lesson::kit::words::{capitalize, listed};
+use lesson::telling::{Obstacle, Outcome};
+use lesson::{Choice, pluralize};
 use pieces::causes::{clauses, timed};
+use sim::{NodeId, Span};
 
 /// The change in a wait that Mia or Tom notices.
 const NOTICED: Span = Span::ms(100);

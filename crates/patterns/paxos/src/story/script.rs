@@ -5,10 +5,10 @@ use crate::engine::algorithm::both;
 use crate::engine::ballot::{FIRST_CAR, Paint};
 use crate::engine::cast::{MIA, TOM, acceptors};
 use crate::engine::commands::Command;
-use crate::kit::story::command_at;
-use crate::lesson::Cue;
 use crate::settings::Settings;
-use crate::sim::{Intervention, MessageFault, MessageName, Span, Time};
+use lesson::Cue;
+use lesson::kit::story::command_at;
+use sim::{Intervention, MessageFault, MessageName, Span, Time};
 
 /// Tom's Prepare arrives between Mia's two phases.
 pub const DUEL: &str = "skip=all&do=100ms.propose.M.gold~130ms.propose.T.purple";

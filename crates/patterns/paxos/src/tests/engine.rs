@@ -2,8 +2,8 @@
 
 use super::{GOLD_CAR, PURPLE_CAR, RUINED_CAR, lesson, quorums, run};
 use crate::engine::algorithm::both;
-use crate::link::Link;
 use crate::story::script::DUEL;
+use lesson::link::Link;
 use testing::{promised, times_of};
 
 /// The three cases of Ousterhout's lecture on Paxos, in which only C hears from both proposers.

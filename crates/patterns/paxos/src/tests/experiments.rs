@@ -2,8 +2,8 @@
 
 use super::{BARE_CAR, RUINED_CAR};
 use crate::Paxos;
-use crate::sim::Time;
 use claims::Claim;
+use sim::Time;
 
 fn experiment(id: &str) -> Claim {
     Claim::experiment::<Paxos>(id)

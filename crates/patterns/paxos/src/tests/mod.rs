@@ -12,12 +12,12 @@ use crate::engine::algorithm::{Line, RULES, both};
 use crate::engine::ballot::{FIRST_CAR, Paint};
 use crate::engine::cast::{MIA, TOM};
 use crate::engine::commands::Command;
-use crate::lesson::{Check, CheckResult, Expected, Lesson};
-use crate::link::Link;
-use crate::sim::Checker;
-use crate::sim::search::assert_symmetric;
 use crate::story::script::DUEL;
 use claims::Claim;
+use lesson::link::Link;
+use lesson::{Check, CheckResult, Expected, Lesson};
+use sim::Checker;
+use sim::search::assert_symmetric;
 use testing::free_play::{self, Game};
 use testing::rules;
 use testing::support::{self, Rules};
@@ -58,7 +58,7 @@ fn every_model_check_ends_within_the_limit_of_a_browser() {
             other => panic!("{}: {other:?}", check.params),
         };
         assert_eq!(result, check.expected, "{}", check.params);
-        assert!(checked.states < crate::check::STATES_MAX, "{}", check.params);
+        assert!(checked.states < lesson::check::STATES_MAX, "{}", check.params);
     }
 }
 

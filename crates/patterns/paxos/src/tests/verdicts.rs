@@ -6,9 +6,9 @@ use crate::checks::guarantees::VALIDITY;
 use crate::engine::ballot::{Ballot, FIRST_CAR, Paint, Vote};
 use crate::engine::cast::{MIA, acceptors};
 use crate::engine::message::Message;
-use crate::lesson::Lesson;
-use crate::sim::random::Tag;
-use crate::sim::{Event, Protocol, Random, Time, World};
+use lesson::Lesson;
+use sim::random::Tag;
+use sim::{Event, Protocol, Random, Time, World};
 
 #[test]
 fn a_chosen_color_without_a_proposal_is_rejected() {

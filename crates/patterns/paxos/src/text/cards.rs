@@ -6,10 +6,10 @@ use crate::engine::ballot::{Car, FIRST_CAR};
 use crate::engine::cast::code;
 use crate::engine::proposer::{Phase, Proposer};
 use crate::engine::protocol::{Node, slot};
-use crate::lesson::{Card, Row, Tone};
 use crate::settings::Settings;
-use crate::sim::{NodeId, World};
+use lesson::{Card, Row, Tone};
 use pieces::cards::{self, recent};
+use sim::{NodeId, World};
 use std::fmt::Display;
 
 pub fn card(settings: &Settings, world: &World<Paxos>, node: NodeId) -> Card {

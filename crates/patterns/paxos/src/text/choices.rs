@@ -3,9 +3,9 @@
 use crate::Paxos;
 use crate::engine::ballot::{Paint, Vote};
 use crate::engine::message::Note;
-use crate::lesson::{Phrase, Shot, phrase};
 use crate::settings::Settings;
-use crate::sim::{NodeId, SortedMap, SortedSet};
+use lesson::{Phrase, Shot, phrase};
+use sim::{NodeId, SortedMap, SortedSet};
 
 /// Returns the event at which each color is first chosen.
 pub fn deciding_accepts(settings: &Settings, end: &Shot<'_, Paxos>) -> Vec<(u32, Phrase)> {

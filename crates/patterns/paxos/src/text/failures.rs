@@ -4,10 +4,10 @@
 use crate::Paxos;
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{ROBOTS, person};
-use crate::kit::words::capitalize;
-use crate::lesson::Shot;
 use crate::settings::Settings;
 use crate::story::facts::requests::{Fate, Request, requests};
+use lesson::Shot;
+use lesson::kit::words::capitalize;
 
 /// Each fate, with its words for a proposal that is not chosen, and for the robot of one that is.
 const UNPAINTED: [(Fate, &str, &str); 3] = [

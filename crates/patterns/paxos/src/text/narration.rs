@@ -3,7 +3,7 @@
 use crate::Paxos;
 use crate::engine::message::Message;
 use crate::engine::protocol::Node;
-use crate::lesson::Shot;
+use lesson::Shot;
 
 /// Decides the condition `has=NAME`.
 pub(crate) fn has(_: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {

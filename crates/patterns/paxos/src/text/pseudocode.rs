@@ -1,10 +1,10 @@
 //! The pseudocode that is shown beside a run, adapted to the run's settings.
 
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::settings::{Settings, Variant};
-use crate::sim::Lines;
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags.
 const PAXOS: &str = "

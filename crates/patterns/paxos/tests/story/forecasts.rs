@@ -1,6 +1,6 @@
 //! Tests the row about the next car by ordering that car.
 
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 use testing::times_of;
 

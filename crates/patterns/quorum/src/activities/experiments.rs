@@ -2,7 +2,7 @@
 //! one behavior. A sweep varies one setting, and plots the results over many seeds. The defaults
 //! for **Compare settings** and **Many runs** are here too.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. Most demonstrate a claim, which is a numbered statement about the pattern, and

@@ -5,8 +5,8 @@ use super::history::{Entry, History, Outcome, Read};
 use crate::engine::chart::{self, ChartEntry};
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, Version};
-use crate::sim::{NodeId, World};
 use crate::{Conflict, Quorum};
+use sim::{NodeId, World};
 
 /// An add that has been sent to the replicas.
 #[derive(Copy, Clone)]

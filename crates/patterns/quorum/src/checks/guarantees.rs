@@ -9,11 +9,11 @@ use super::violations::{broken, unless};
 use crate::engine::algorithm::Line;
 use crate::engine::chart::is_add;
 use crate::engine::record::Version;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
-use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Status, Time, World};
 use crate::{Conflict, Handoff, Quorum};
+use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Sometimes};
+use sim::{NodeId, Status, Time, World};
 
 /// A read returns the latest confirmed write. This is the purpose of R + W > N.
 pub const FRESH: &str = "fresh";

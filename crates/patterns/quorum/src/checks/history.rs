@@ -6,9 +6,9 @@ use crate::Conflict;
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Note, OpKind};
 use crate::engine::record::{Copy, Version};
-use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
-use crate::sim::{NodeId, OpId, Span, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::sorted::{SortedMap, SortedSet, sort_by_key};
+use sim::{NodeId, OpId, Span, Time};
 use std::rc::Rc;
 
 /// The outcome of an operation.

@@ -10,11 +10,11 @@ use super::history::{Entry, History, Outcome};
 use super::violations::broken;
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, INITIAL_VALUE, INITIAL_VERSION, Version};
-use crate::kit::history::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
-use crate::lesson::text::{not_linearizable, too_long};
-use crate::sim::Time;
-use crate::sim::linearizable::{Model, Operation, Register, RegisterCall};
-use crate::sim::sorted::{SortedSet, sort_by_key};
+use lesson::kit::history::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
+use lesson::text::{not_linearizable, too_long};
+use sim::Time;
+use sim::linearizable::{Model, Operation, Register, RegisterCall};
+use sim::sorted::{SortedSet, sort_by_key};
 
 /// An operation in the form that the linearizability checker takes, with versions mapped to
 /// integers.

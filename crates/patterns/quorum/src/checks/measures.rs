@@ -3,11 +3,11 @@
 
 use super::history::{Outcome, Read};
 use crate::engine::message::OpKind;
-use crate::lesson::statement::Unit::Count;
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run};
-use crate::sim::sorted::sort_by_key;
 use crate::{Quorum, text};
+use lesson::statement::Unit::Count;
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run};
+use sim::sorted::sort_by_key;
 
 pub use super::theory::{Means, Wars, miss_probability, wars, wars_means};
 

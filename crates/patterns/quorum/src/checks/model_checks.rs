@@ -2,8 +2,8 @@
 //! result: the number of states for `holds`, or the length of the counterexample for `breaks`.
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};
-use crate::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
-use crate::lesson::Bounds;
+use lesson::Bounds;
+use lesson::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use pieces::{ModelChecks, model_checks};
 
 /// The model checks. Each either shows that a guarantee holds in every order of events within its

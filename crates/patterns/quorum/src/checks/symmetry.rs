@@ -8,8 +8,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::coordinator::Op;
 use crate::engine::message::Message;
 use crate::engine::replica::Clinic;
-use crate::sim::{Renaming, Symmetry};
 use crate::{Handoff, Quorum};
+use sim::{Renaming, Symmetry};
 
 /// Returns the symmetry among the replicas, unless the settings make their order matter.
 pub(crate) fn of(quorum: &Quorum) -> Option<Symmetry<Quorum>> {

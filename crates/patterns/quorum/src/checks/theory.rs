@@ -18,11 +18,11 @@
 //! write's latency until its confirmation, and t the delay before the read. Then the reply of
 //! replica i is fresh if w_t + t + R_i ≥ W_i.
 
-use crate::lesson::{Lesson, Theory};
-use crate::sim::Span;
-use crate::sim::random::{Random, Tag, below};
-use crate::sim::sorted::sort_numbers;
 use crate::{Contact, Handoff, Latency, Mistake, Quorum, Workload, text};
+use lesson::{Lesson, Theory};
+use sim::Span;
+use sim::random::{Random, Tag, below};
+use sim::sorted::sort_numbers;
 
 /// Returns the probability that a random set of R clinics and a random set of W clinics, both out
 /// of N, have no clinic in common. It is C(N−W, R) / C(N, R), where C is the binomial coefficient.

@@ -4,8 +4,8 @@ use crate::Quorum;
 use crate::checks::completeness::Add;
 use crate::checks::history::Read;
 use crate::engine::record::{Copy, Version, clinic};
-use crate::sim::{NodeId, Time};
 use crate::text::names::{origin, origins};
+use sim::{NodeId, Time};
 
 /// Reasons why a guarantee does not apply under the current settings.
 pub(crate) mod unless {

@@ -3,12 +3,12 @@
 //! protects, and an example run. The pseudocode itself is in `text/pseudocode.rs`.
 
 use crate::checks::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
-use crate::kit::tables::{CRASH, shortest};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
-use crate::sim::Lines;
 use crate::{Handoff, Mistake, Quorum};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::{CRASH, shortest};
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.

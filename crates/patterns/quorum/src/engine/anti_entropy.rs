@@ -5,7 +5,7 @@ use super::algorithm::Line;
 use super::message::{Message, Timer};
 use super::replica::Clinic;
 use crate::Quorum;
-use crate::sim::{Context, NodeId, Span};
+use sim::{Context, NodeId, Span};
 
 impl Quorum {
     pub(crate) fn arm_anti_entropy(&self, io: &mut Context<'_, Self>) {

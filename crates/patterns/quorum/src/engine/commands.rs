@@ -3,8 +3,8 @@
 
 use super::chart::{self, ChartEntry, KINDS, Value};
 use super::message::Command;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use crate::text;
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 
 impl Command {
     /// Returns the commands that a user can give.

@@ -11,10 +11,10 @@ use super::chart;
 use super::message::{Message, Note, OpKind, Timer};
 use super::record::{Copy, Item, Version};
 use super::replica::Clinic;
-use crate::lesson::Moment;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, NodeId, OpId};
 use crate::{Conflict, Contact, Handoff, Latency, Quorum};
+use lesson::Moment;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, NodeId, OpId};
 
 /// Number of completed operations that a coordinator remembers, so that it can still handle their
 /// late replies.

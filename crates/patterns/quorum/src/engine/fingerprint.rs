@@ -8,7 +8,7 @@ use super::coordinator::{Op, Phase};
 use super::message::OpKind;
 use super::record::{Copy, Item, Version};
 use super::replica::Clinic;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     struct Clinic { copy, issued, stamped, numbered, ops, hints }

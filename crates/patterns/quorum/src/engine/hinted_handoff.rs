@@ -10,10 +10,10 @@ use super::algorithm::Line;
 use super::message::{Message, Note, Timer};
 use super::record::Copy;
 use super::replica::{Clinic, FALLBACK_NODES};
-use crate::lesson::Moment;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{Context, NodeId, OpId, Span};
 use crate::{Handoff, Quorum};
+use lesson::Moment;
+use sim::fingerprint::fingerprint;
+use sim::{Context, NodeId, OpId, Span};
 
 impl Quorum {
     /// The delay before hints are created, and the interval between attempts to deliver them.

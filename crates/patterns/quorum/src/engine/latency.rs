@@ -2,9 +2,9 @@
 //! given mean, while LinkedIn, Yammer and WAN are fitted to published measurements. A clinic's disk
 //! write counts as part of the write message's delay.
 
-use crate::lesson::choice;
-use crate::sim::{Delay, Span};
 use crate::text::LATENCY;
+use lesson::choice;
+use sim::{Delay, Span};
 
 choice! {
     /// The one-way delays of the network.

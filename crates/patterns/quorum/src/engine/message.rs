@@ -4,8 +4,8 @@
 //! The notes, which are what a node reports during a step, are defined in `note.rs`.
 
 use super::record::{Copy, Version};
-use crate::lesson::MessageRole;
-use crate::sim::{NodeId, OpId};
+use lesson::MessageRole;
+use sim::{NodeId, OpId};
 
 pub use super::note::Note;
 

@@ -4,8 +4,8 @@
 use super::chart::is_chart;
 use super::message::OpKind;
 use super::record::{Copy, Version};
-use crate::lesson::Milestone;
-use crate::sim::{NodeId, OpId};
+use lesson::Milestone;
+use sim::{NodeId, OpId};
 
 /// An event that a clinic reports. `needs` is the number of replies that the operation requires.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

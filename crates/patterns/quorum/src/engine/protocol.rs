@@ -11,9 +11,9 @@ use super::record::{Copy, clinic, letter};
 use super::replica::{Clinic, FALLBACK_NODES};
 use crate::checks::history::History;
 use crate::checks::{guarantees, symmetry};
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Symmetry, Time};
 use crate::{Handoff, Quorum};
+use sim::fingerprint::fingerprint;
+use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Symmetry, Time};
 
 impl Protocol for Quorum {
     type Node = Clinic;

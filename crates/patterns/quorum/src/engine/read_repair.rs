@@ -6,7 +6,7 @@ use super::coordinator::Op;
 use super::message::{Message, Note};
 use super::record::Copy;
 use crate::Quorum;
-use crate::sim::{Context, NodeId};
+use sim::{Context, NodeId};
 
 impl Quorum {
     /// Read repair: sends the newest copy to every replica that replied with an older one.

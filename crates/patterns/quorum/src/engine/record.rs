@@ -3,11 +3,11 @@
 //! such as "Clinic A".
 
 use crate::Conflict;
-pub use crate::kit::names::letter;
-use crate::kit::names::named;
-use crate::sim::sorted::SortedSet;
-use crate::sim::{LocalTime, NodeId};
 use crate::text::names::value_text;
+pub use lesson::kit::names::letter;
+use lesson::kit::names::named;
+use sim::sorted::SortedSet;
+use sim::{LocalTime, NodeId};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;

@@ -14,8 +14,8 @@ use super::hinted_handoff::hint_ack;
 use super::message::Message;
 use super::record::Copy;
 use crate::Quorum;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, LocalTime, NodeId};
+use sim::sorted::SortedMap;
+use sim::{Context, LocalTime, NodeId};
 
 /// Number of fallback nodes that are added when the quorum is sloppy.
 pub const FALLBACK_NODES: u16 = 2;

@@ -3,7 +3,7 @@
 
 use crate::engine::chart;
 use crate::engine::record::Copy;
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 pub use crate::engine::chart::is_add;
 

@@ -5,13 +5,13 @@ use super::crack::named_side;
 use super::cue::{NO_QUORUMS, RESTARTS};
 use super::labels::{self, capitalized, first_fitting};
 use super::{READ, SceneContext, WRITE};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::engine::chart;
 use crate::engine::record::{Copy, clinic as name, letter};
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Status};
 use crate::text::names::entry_count;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
+use lesson::run::trace::StretchKind;
+use sim::{NodeId, Status};
 
 /// Minimum width at which a clinic has a window and a door.
 const FULL_WIDTH: f64 = 140.0;

@@ -6,12 +6,12 @@ use super::labels::version;
 use super::orders::stopped_clinic;
 use super::requests::{Request, State};
 use super::{SceneContext, color};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, things};
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::{clinic, letter};
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Dash, Item, Point, Rect, Room, Shape, things};
+use sim::{NodeId, Status};
 
 const LOST: &str = "A crash lost the request";
 

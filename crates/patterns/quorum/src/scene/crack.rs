@@ -6,9 +6,9 @@
 
 use super::SceneContext;
 use crate::Quorum;
-use crate::draw::{Color, Item, Point, Rect, Room, Shape, things};
-use crate::lesson::Shot;
-use crate::sim::NodeId;
+use lesson::Shot;
+use lesson::draw::{Color, Item, Point, Rect, Room, Shape, things};
+use sim::NodeId;
 
 /// Returns the side of each clinic, counted from 0. Clinics that can talk share a side.
 pub(super) fn sides(shot: &Shot<'_, Quorum>) -> Vec<u16> {
@@ -40,7 +40,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
             continue;
         }
         let frame = ctx.layout.clinic(left);
-        let is_live = ctx.shot.has_cue(crate::live::CUE);
+        let is_live = ctx.shot.has_cue(lesson::live::CUE);
         let x = (frame.right() + ctx.layout.clinic(right).x) / 2.0;
         if is_live && items.is_empty() && ctx.layout.room != Room::Presenting {
             let center = Point::new(x, frame.y - 16.0);

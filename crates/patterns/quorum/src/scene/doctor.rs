@@ -7,13 +7,13 @@ use super::entries::Listing;
 use super::labels::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
 use super::{SceneContext, color};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Point, Rect, Room, Shape};
 use crate::engine::chart::{self, ChartEntry};
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, clinic};
 use crate::text::names::entry_count;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Item, Point, Rect, Room, Shape};
 
 /// A doctor's speech bubble, with alternative wordings from long to short. The last one is the
 /// fallback, so it contains no user-entered text, which could be too long.

@@ -3,11 +3,11 @@
 
 use super::SceneContext;
 use super::labels::shortened;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, Tail};
-use crate::draw::{Color, Item, Rect, Shape};
 use crate::engine::chart::{self, ChartEntry};
 use crate::text::names::entry_count;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, Tail};
+use lesson::draw::{Color, Item, Rect, Shape};
 
 /// The entries that a read shows, the latest first, and those that it lacks.
 pub(super) struct Listing<'s> {

@@ -11,12 +11,12 @@ use super::requests::{Request, State};
 use super::results::results;
 use super::{READ, SceneContext, WRITE, repair};
 use crate::Handoff;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::{Copy, letter};
-use crate::kit::words::pluralize;
-use crate::sim::{NodeId, SortedSet, Status};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
+use lesson::kit::words::pluralize;
+use sim::{NodeId, SortedSet, Status};
 
 /// The title of the row of an add that is still reading the chart.
 pub(super) const READS_FIRST: &str = "Reads first";

@@ -1,11 +1,11 @@
 //! Text labels for a copy of the patient's medical chart: its allergies and its version.
 
-use crate::draw::text::{self, MIN_SIZE};
 use crate::engine::chart;
 use crate::engine::record::{Copy, INITIAL_VERSION, letter};
-use crate::kit::words::listed;
-use crate::sim::NodeId;
 use crate::text::names::entry_count;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::kit::words::listed;
+use sim::NodeId;
 
 pub(super) fn is_blank(copy: &Copy) -> bool {
     copy.newest() == INITIAL_VERSION

@@ -5,9 +5,9 @@
 //! clinics in the write quorum, and another marks those in the read quorum. A clinic that is in
 //! both quorums therefore stands out, with two marks in its column.
 
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::message::OpKind;
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// Maximum number of clinics in the presenting and narrow layouts.
 const SMALL_ROOM_MAX: u16 = 9;

@@ -9,12 +9,12 @@ use super::labels::{allergies, capitalized, contents, first_fitting, short_versi
 use super::layout::Toward;
 use super::{SceneContext, WRITE, color};
 use crate::Quorum;
-use crate::draw::{CapsuleContent, Color, Flight, Point, Progress, Scene, Track};
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::{Copy, letter};
-use crate::lesson::SentMessage;
-use crate::sim::{NodeId, OpId};
+use lesson::SentMessage;
+use lesson::draw::{CapsuleContent, Color, Flight, Point, Progress, Scene, Track};
+use sim::{NodeId, OpId};
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let side = ctx.requests.active();

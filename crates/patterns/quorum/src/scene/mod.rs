@@ -30,15 +30,15 @@ mod summary;
 mod tests;
 
 use super::Quorum;
-use crate::draw::{Color, Room, Scene};
 use crate::engine::message::OpKind;
 use crate::engine::record::Copy;
-use crate::lesson::Shot;
-use crate::sim::NodeId;
 use cue::{NO_QUORUMS, REPAIR, SETUP, TRADE_OFF};
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::{Color, Room, Scene};
 pub(super) use poster::poster;
 use requests::Requests;
+use sim::NodeId;
 
 const WRITE: Color = Color::Id(0);
 const READ: Color = Color::Id(1);

@@ -2,13 +2,13 @@
 //! No node reports those, so they come from the script and the link.
 
 use super::requests::Request;
+use crate::Quorum;
 use crate::engine::message::{Command, OpKind};
-use crate::lesson::Shot;
-use crate::sim::NodeId;
-use crate::{Quorum, live};
+use lesson::{Shot, live};
 use pieces::causes::outage;
+use sim::NodeId;
 
-type Order<'t> = crate::lesson::telling::Order<'t, Quorum>;
+type Order<'t> = lesson::telling::Order<'t, Quorum>;
 
 /// A request that has found its clinic down or paused.
 #[derive(Copy, Clone)]

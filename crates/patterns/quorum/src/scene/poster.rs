@@ -4,10 +4,10 @@ use super::READ;
 use super::labels::{allergies, capitalized};
 use super::requests::Requests;
 use crate::Quorum;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Geometry, Item, Point, Rect, Shape, Sign};
-use crate::lesson::Shot;
+use lesson::Shot;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Geometry, Item, Point, Rect, Shape, Sign};
 
 pub(crate) fn poster(lesson: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<Item> {
     let requests = Requests::of(lesson, shot);

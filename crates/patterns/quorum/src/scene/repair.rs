@@ -7,10 +7,10 @@
 use super::cue::REPAIR;
 use super::requests::Request;
 use super::{READ, SceneContext};
-use crate::draw::{Scene, Shape, things};
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
-use crate::sim::NodeId;
+use lesson::draw::{Scene, Shape, things};
+use sim::NodeId;
 
 /// Draws an arrow from the coordinator of the read to each clinic that it has repaired.
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {

@@ -13,9 +13,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::chart::{is_add, is_chart};
 use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::{Copy, Version};
-use crate::lesson::Shot;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, OpId};
+use lesson::Shot;
+use lesson::run::trace::StretchKind;
+use sim::{NodeId, OpId};
 
 /// The progress of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,10 +8,10 @@ use super::inset::{Row, too_few, written_back};
 use super::labels::{self, first_fitting};
 use super::requests::{Request, State};
 use super::{READ, SceneContext, WRITE};
-use crate::draw::{Anchor, Color, Item, Point, Shape};
 use crate::engine::chart;
-use crate::sim::NodeId;
 use crate::text::names::entry_count;
+use lesson::draw::{Anchor, Color, Item, Point, Shape};
+use sim::NodeId;
 
 /// Returns a cause and its effect: how the clinics have merged conflicting charts if that decided
 /// the answer to `read`, and otherwise how R + W compares with N.

@@ -4,10 +4,10 @@
 
 use super::{READ, SceneContext, WRITE};
 use crate::Quorum;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Point, Room, Shape, Sign, things};
 use crate::engine::message::OpKind;
-use crate::sim::NodeId;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Point, Room, Shape, Sign, things};
+use sim::NodeId;
 
 /// Compares majorities with R = 1 and W = N.
 pub(super) fn trade_off(ctx: &SceneContext<'_>) -> Item {

@@ -1,8 +1,8 @@
 //! Builds the status line, which is the live verdict above the scene. The line says whether the
 //! read quorum and the write quorum overlap.
 
-use crate::draw::Color;
 use crate::{Handoff, Line, Quorum};
+use lesson::draw::Color;
 
 pub(super) fn verdict(lesson: &Quorum) -> (String, Color) {
     let Quorum { r, w, n, .. } = lesson;

@@ -6,8 +6,8 @@ use super::inset::{self, Row};
 use super::{SceneContext, doctor, labels};
 use crate::engine::message::OpKind;
 use crate::engine::record::clinic;
-use crate::kit::words::listed;
-use crate::sim::NodeId;
+use lesson::kit::words::listed;
+use sim::NodeId;
 
 impl SceneContext<'_> {
     pub(super) fn summary(&self) -> String {

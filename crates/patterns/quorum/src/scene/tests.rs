@@ -2,10 +2,10 @@
 //! The tested scenes show the rules panel, the write-back, a slow write and a partition.
 
 use crate::Quorum;
-use crate::draw::{Color, Form, Item, Room, Scene};
-use crate::lesson::Direction;
-use crate::sim::Time;
 use crate::story::chapters::STORY;
+use lesson::Direction;
+use lesson::draw::{Color, Form, Item, Room, Scene};
+use sim::Time;
 use testing::{metric, run, scenes};
 use view::stage;
 
@@ -90,7 +90,7 @@ fn the_runs_offered_with_two_writers_lose_one_write_or_keep_both() {
     let part = STORY.storyboard().chapters[2].parts.iter().find(|part| part.id == "two-writers");
     let allergies = part.expect("a part").runs.iter().map(|(_, query)| {
         let trace = run::<Quorum>(query);
-        let rows = trace.stage().card(trace.last(), crate::sim::NodeId(0)).rows;
+        let rows = trace.stage().card(trace.last(), sim::NodeId(0)).rows;
         ["penicillin", "latex"].map(|it| rows.iter().any(|row| row.value.contains(it)))
     });
     assert_eq!(allergies.collect::<Vec<_>>(), [[false, true], [true, true]]);

@@ -7,10 +7,10 @@ use super::phrases::{
     replies, spelled, subject, why_too_few,
 };
 use crate::engine::message::OpKind;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart, label};
 use crate::scene::cue::NO_QUORUMS;
 use crate::{Handoff, Quorum};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Plot, Question, Telling, ToldPart, label};
 
 /// The most clinics between which the labels of [`NO_QUORUMS`] fit.
 const LABELED_MAX: u16 = 5;

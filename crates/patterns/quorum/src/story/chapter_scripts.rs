@@ -4,7 +4,7 @@
 use super::facts::is_original;
 use crate::Quorum;
 use crate::engine::record::letter;
-use crate::lesson::telling::label;
+use lesson::telling::label;
 
 const WRITE: &str = "6ms.write.A.penicillin";
 

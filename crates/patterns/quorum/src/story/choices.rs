@@ -4,9 +4,9 @@ use super::Run;
 use super::facts::would_succeed;
 use super::phrases::{form, r_and_w, setting, spelled};
 use crate::engine::message::OpKind;
-use crate::lesson::telling::{Telling, ToldPart};
 use crate::scene::cue::{NO_OVERLAP, TRADE_OFF};
 use crate::{Handoff, Quorum};
+use lesson::telling::{Telling, ToldPart};
 
 pub(super) const STAKES: &str = "Doctors must not miss an allergy in a patient’s chart.";
 

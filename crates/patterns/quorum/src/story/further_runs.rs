@@ -12,9 +12,9 @@ use super::phrases::{
     OVERLAP, counted, focus_on, form, r_and_w, setting, spelled, subject, why_too_few,
 };
 use crate::engine::message::{Message, OpKind};
-use crate::lesson::telling::Telling;
 use crate::scene::cue::{NO_OVERLAP, TWO_WRITERS, WRITE_BACK};
 use crate::{Handoff, Quorum};
+use lesson::telling::Telling;
 
 pub(super) const WRITE_BACK_TITLE: &str = "Write back before answering";
 

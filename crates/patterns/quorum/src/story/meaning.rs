@@ -5,9 +5,9 @@ use super::facts::{Clinics, Order, Request, largest_group};
 use super::phrases::{counted, no_quorum, replies, spelled};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
-use crate::lesson::telling::Disturbance;
-use crate::sim::MessageFault;
 use crate::{Contact, Handoff, Quorum};
+use lesson::telling::Disturbance;
+use sim::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let is_clinic = |id| Clinics::all(run).has(id);

@@ -14,4 +14,4 @@ mod outcomes;
 mod phrases;
 pub(crate) mod script;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Quorum>;
+type Run<'r> = lesson::telling::Run<'r, crate::Quorum>;

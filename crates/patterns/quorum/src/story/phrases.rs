@@ -5,9 +5,9 @@ use super::chapter_scripts::{minority_and_reader, scenario_reader};
 use super::facts::{Clinics, Cluster, Obstacles, Order, Request, crashed_before, takes_newest};
 use crate::engine::message::OpKind;
 use crate::engine::record::letter;
-use crate::kit::words;
-use crate::lesson::telling::labels;
 use crate::{Handoff, Quorum, Workload};
+use lesson::kit::words;
+use lesson::telling::labels;
 
 pub(super) const OVERLAP: &str = "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N";
 

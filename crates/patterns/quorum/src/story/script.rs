@@ -5,9 +5,9 @@
 use super::adaptive::{A, Now};
 use crate::engine::message::{Command, Message, Note, OpKind};
 use crate::engine::record::letter;
-use crate::lesson::Cue;
-use crate::sim::{Fault, Intervention, MessageFault, NodeId, Span, Time};
 use crate::{Quorum, Workload, text};
+use lesson::Cue;
+use sim::{Fault, Intervention, MessageFault, NodeId, Span, Time};
 
 /// Returns the scripted interventions of the selected workload.
 pub(crate) fn script(quorum: &Quorum) -> Vec<Cue<Quorum>> {

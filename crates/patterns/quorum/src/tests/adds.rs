@@ -4,12 +4,12 @@
 use super::{answers, lesson, part_text, run, run_experiment};
 use crate::Quorum;
 use crate::checks::guarantees::{COMPLETE, FRESH, LINEARIZABLE};
-use crate::draw::{Color, Room};
 use crate::engine::chart::{self, ENTRIES_MAX};
 use crate::engine::message::Note;
-use crate::lesson::{Arg, Direction, Lesson};
-use crate::link::Link;
-use crate::run::trace::PropertyStatus;
+use lesson::draw::{Color, Room};
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
+use lesson::{Arg, Direction, Lesson};
 use testing::free_play::Game;
 use testing::support::nemesis::with_faults;
 use testing::support::{Rules, random_link, seeded_rng, violated_guarantee};
@@ -119,7 +119,7 @@ fn no_text_can_forge_an_entry() {
         assert!(command("add", &words).is_err(), "{words:?}");
     }
     let trace = run(&format!("{CALM}&do=5ms.add.A.Lab.1.5, allergy:none"));
-    let rows = trace.stage().card(trace.last(), crate::sim::NodeId(0)).rows;
+    let rows = trace.stage().card(trace.last(), sim::NodeId(0)).rows;
     assert!(rows.iter().any(|it| it.name == "lab results" && it.value == "1.5, allergy:none"));
     assert!(rows.iter().all(|row| row.name != "allergies"));
 }

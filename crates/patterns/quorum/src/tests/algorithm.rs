@@ -3,9 +3,9 @@
 use super::run;
 use crate::Quorum;
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Lesson;
-use crate::run::trace::{Record, RecordKind};
-use crate::sim::Lines;
+use lesson::Lesson;
+use lesson::run::trace::{Record, RecordKind};
+use sim::Lines;
 use testing::listing::Listing;
 use testing::rules;
 

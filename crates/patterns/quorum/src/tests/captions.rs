@@ -5,10 +5,10 @@
 use super::{part_text, run};
 use crate::Quorum;
 use crate::engine::record::{Version, clinic};
-use crate::lesson::Lesson;
-use crate::sim::NodeId;
 use crate::story::adaptive::wording;
 use crate::text;
+use lesson::Lesson;
+use sim::NodeId;
 use testing::wording::difference;
 use testing::{badges, rules};
 

@@ -3,10 +3,10 @@
 use crate::checks::guarantees;
 use crate::engine::chart::{ChartEntry, Value};
 use crate::engine::message::Command;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::{Checker, Explored, NodeId};
 use crate::{Mistake, Quorum};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::{Checker, Explored, NodeId};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

@@ -1,8 +1,8 @@
 //! Tests of free play: its script, its controls, Chaos, and the figures of its scoreboard.
 
-use crate::draw::Room;
-use crate::live::Figure;
 use crate::tests::lesson;
+use lesson::draw::Room;
+use lesson::live::Figure;
 use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
 

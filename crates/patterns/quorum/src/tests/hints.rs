@@ -1,8 +1,8 @@
 //! Tests that a write keeps its hint until it has been delivered.
 
 use super::{CONVERGED, run};
-use crate::run::Trace;
-use crate::run::digest::{DigestMatch, compare};
+use lesson::run::Trace;
+use lesson::run::digest::{DigestMatch, compare};
 use testing::assert_holds;
 
 #[test]

@@ -6,11 +6,11 @@
 
 use crate::Quorum;
 use crate::engine::message::Note;
-use crate::lesson::{AnyLesson, Moment};
-use crate::link::Link;
-use crate::run::watch;
-use crate::sim::OpId;
-use crate::sim::random::below;
+use lesson::link::Link;
+use lesson::run::watch;
+use lesson::{AnyLesson, Moment};
+use sim::OpId;
+use sim::random::below;
 use std::collections::BTreeMap;
 use testing::support::{link, pick, seeded_rng, with_random_interventions};
 

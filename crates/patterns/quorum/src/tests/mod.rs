@@ -21,12 +21,12 @@ use super::Quorum;
 use crate::checks::guarantees::{CONVERGED, DURABLE, FRESH, LINEARIZABLE, NEWEST};
 use crate::engine::message::{Note, OpKind};
 use crate::engine::record::{Copy, Item, Version};
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
-use crate::sim::{NodeId, SortedSet, Time};
 use crate::story::adaptive::wording;
+use lesson::Lesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use sim::{NodeId, SortedSet, Time};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, means, metric, notes,
     promised, property_status, samples,
@@ -340,7 +340,7 @@ fn the_default_story_is_the_scenario() {
 #[test]
 fn a_run_ends_with_anti_entropy_in_flight() {
     let trace = run("anti_entropy=5ms&n=9&delay=100ms");
-    assert_eq!(trace.end, crate::sim::End::Settled);
+    assert_eq!(trace.end, sim::End::Settled);
     assert!(trace.in_flight(trace.last()).count() > 0, "some are still on their way");
 }
 

@@ -4,7 +4,7 @@ use super::{run, run_experiment};
 use crate::Quorum;
 use crate::checks::guarantees::{ANSWERED, COMPLETE, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use crate::engine::algorithm::RULES;
-use crate::run::digest::{DigestMatch, compare};
+use lesson::run::digest::{DigestMatch, compare};
 use testing::{assert_holds, assert_not_judged, assert_violated, excuse, rules};
 
 const THREE: &str = "n=3&r=2&w=2&latency=constant&skip=all";

@@ -7,9 +7,9 @@ use crate::checks::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
 use crate::checks::violations::unless;
 use crate::engine::message::Message;
 use crate::engine::record::{Version, clinic};
-use crate::sim::NodeId;
 use crate::story::adaptive::wording;
 use crate::text::names;
+use sim::NodeId;
 use testing::{experiment, moments};
 
 /// Two writes in sequence. “latex” is confirmed at 15 ms, but does not reach Clinic A until 45 ms.

@@ -1,8 +1,8 @@
 //! Holds the pattern's title and the text of **About**. That text explains the idea and its
 //! trade-offs, says what the model leaves out, and cites the sources.
 
-use crate::kit::tables::{bad, cited, good};
-use crate::lesson::{About, TradeOff};
+use lesson::kit::tables::{bad, cited, good};
+use lesson::{About, TradeOff};
 
 const TITLE: &str = "Quorum reads and writes";
 const SCENARIO: &str = "Patient records";

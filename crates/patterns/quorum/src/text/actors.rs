@@ -5,7 +5,7 @@ use crate::Quorum;
 use crate::engine::chart::is_chart;
 use crate::engine::message::OpKind;
 use crate::engine::record::clinic;
-use crate::sim::{OpId, World};
+use sim::{OpId, World};
 
 pub(super) fn doctor(world: &World<Quorum>, op: OpId) -> String {
     match side(world, op) {

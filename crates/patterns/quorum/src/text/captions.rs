@@ -8,10 +8,10 @@ use crate::engine::chart::is_chart;
 use crate::engine::coordinator::Phase;
 use crate::engine::message::{Command, Message, Note, OpKind, Timer};
 use crate::engine::record::{Copy, clinic};
-use crate::kit::faults::restarted;
-use crate::kit::words::{capitalize, listed, pluralize};
-use crate::lesson::Moment;
-use crate::sim::{DeliveryStatus, Event, NodeId, OpId, Outcome};
+use lesson::Moment;
+use lesson::kit::faults::restarted;
+use lesson::kit::words::{capitalize, listed, pluralize};
+use sim::{DeliveryStatus, Event, NodeId, OpId, Outcome};
 
 type Now<'m> = Moment<'m, Quorum>;
 

@@ -7,10 +7,10 @@ use crate::Quorum;
 use crate::engine::chart::{ENTRIES_MAX, added, is_add};
 use crate::engine::message::{Command, Message, Note, Timer};
 use crate::engine::record::{Copy, clinic};
-use crate::kit::names::letter;
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::text::capitalize;
-use crate::sim::NodeId;
+use lesson::kit::names::letter;
+use lesson::kit::words::{listed, pluralize};
+use lesson::text::capitalize;
+use sim::NodeId;
 use std::fmt;
 
 // Commands.

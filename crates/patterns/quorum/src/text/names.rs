@@ -3,8 +3,8 @@
 
 use crate::engine::chart::{self, ChartEntry, Value};
 use crate::engine::record::{Copy, Item, Version, clinic};
-use crate::kit::words::listed;
-use crate::sim::NodeId;
+use lesson::kit::words::listed;
+use sim::NodeId;
 use std::fmt;
 
 /// Returns "v2". The scene and the event lines leave out the clinic that wrote a version.

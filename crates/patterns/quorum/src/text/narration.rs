@@ -2,9 +2,9 @@
 
 use crate::Quorum;
 use crate::engine::message::Message;
-use crate::lesson::Shot;
-use crate::run::trace::RecordKind;
-use crate::sim::OpId;
+use lesson::Shot;
+use lesson::run::trace::RecordKind;
+use sim::OpId;
 
 /// Decides the condition `has=NAME`.
 pub(crate) fn has(settings: &Quorum, shot: &Shot<'_, Quorum>, name: &str) -> bool {

@@ -8,8 +8,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Note, OpKind};
 use crate::engine::record::{Copy, Version, clinic};
-use crate::kit::words::pluralize;
-use crate::sim::World;
+use lesson::kit::words::pluralize;
+use sim::World;
 use std::fmt;
 
 /// Returns the sentence of a note, with the name that the scene gives its doctor.

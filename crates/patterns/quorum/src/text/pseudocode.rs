@@ -1,10 +1,10 @@
 //! The pseudocode that is shown beside a run. It changes with the settings.
 
 use crate::engine::algorithm::{Line, RULES, switched_off};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
-use crate::sim::Lines;
 use crate::{Contact, Handoff, Quorum};
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 const LISTING: &str = "
 ## Every clinic

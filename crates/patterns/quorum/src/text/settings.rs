@@ -1,6 +1,6 @@
 //! The labels and help texts of the settings, and the descriptions of their options.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("n", "N replicas", "How many clinics keep a copy"),

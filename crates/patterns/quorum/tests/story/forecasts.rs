@@ -1,6 +1,6 @@
 //! Tests whether a quorum is left, by reading and writing at every clinic.
 
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 use testing::times_of;
 

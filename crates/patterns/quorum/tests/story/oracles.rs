@@ -2,7 +2,7 @@
 
 use lesson::run::Trace;
 use lesson::run::trace::{Ending, StretchKind};
-use lesson::sim::NodeId;
+use sim::NodeId;
 use testing::stories::Asked;
 
 /// Returns the event and the text of each note with this fact.

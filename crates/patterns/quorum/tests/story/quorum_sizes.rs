@@ -3,10 +3,10 @@
 use crate::SUBJECT;
 use crate::oracles::{answers, is_confirmed};
 use course::catalog::Catalog;
-use lesson::lesson::telling::ToldPart;
 use lesson::link::Link;
-use lesson::sim::NodeId;
+use lesson::telling::ToldPart;
 use session::{Action, Session};
+use sim::NodeId;
 
 type Sizes = (u16, u16, u16);
 

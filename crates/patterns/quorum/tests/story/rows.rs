@@ -1,8 +1,8 @@
 //! Tests the rows and causes of runs with faults.
 
-use lesson::lesson::Lesson;
-use lesson::lesson::telling::AnyStory;
+use lesson::Lesson;
 use lesson::link::Link;
+use lesson::telling::AnyStory;
 use quorum::{Quorum, guide};
 
 /// A query, the subject of a row, its cell, and a piece of its cause.

@@ -1,7 +1,7 @@
 //! Tests the scenes of runs in which a coordinator's clinic has stopped.
 
+use lesson::Direction;
 use lesson::draw::{Item, Room};
-use lesson::lesson::Direction;
 use lesson::link::Link;
 
 /// Returns the texts of the item `key`, after `event` or else at the end of the run.

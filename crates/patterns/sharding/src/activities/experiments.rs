@@ -2,7 +2,7 @@
 //! runs while varying one setting. The defaults for **Compare settings** and **Many runs** are here
 //! too.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![

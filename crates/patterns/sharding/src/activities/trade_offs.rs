@@ -5,14 +5,14 @@
 //! from the settings, and its runs use a typical seed.
 
 use crate::engine::algorithm::{Line, RULES};
-use crate::kit::names::letter;
-use crate::kit::trade_offs::{
+use lesson::algorithm::off;
+use lesson::kit::names::letter;
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Source,
     TradeOffs, Unit, has_fact,
 };
-use crate::lesson::algorithm::off;
-use crate::lesson::{Value, Values};
-use crate::run::Trace;
+use lesson::run::Trace;
+use lesson::{Value, Values};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

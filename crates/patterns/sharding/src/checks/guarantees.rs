@@ -8,11 +8,11 @@ use crate::engine::message::BOOK;
 use crate::engine::placement::{APP, COORDINATOR, Key, NodeSet, name};
 use crate::engine::protocol::{coordinator, shards};
 use crate::engine::shard::Shard;
-use crate::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use crate::settings::Placement;
-use crate::sim::When::Always;
-use crate::sim::{NodeId, SortedSet, Status, World};
+use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::Always;
+use sim::{NodeId, SortedSet, Status, World};
 
 pub(crate) const ONE_OWNER: &str = "one_owner";
 pub(crate) const FRESH: &str = "fresh";

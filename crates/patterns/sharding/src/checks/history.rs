@@ -4,7 +4,7 @@
 
 use crate::engine::message::{Items, Note};
 use crate::engine::placement::{Key, Map};
-use crate::sim::{NodeId, SortedMap, SortedSet, Span, Time};
+use sim::{NodeId, SortedMap, SortedSet, Span, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {

@@ -10,11 +10,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Origin};
 use crate::engine::placement::{APP, Key, Map};
 use crate::engine::protocol::{is_open, shards};
-use crate::lesson::statement::Unit::{Count, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run, Theory};
 use crate::settings::{Hashes, Placement};
-use crate::sim::{DeliveryStatus, SortedSet, World};
+use lesson::statement::Unit::{Count, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run, Theory};
+use sim::{DeliveryStatus, SortedSet, World};
 
 /// The sentences with which exercises report a metric.
 pub(crate) const QUANTITIES: &[Quantity] = &[

@@ -1,8 +1,8 @@
 //! The model checks that **Proofs** offers, with their titles and bounds.
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
-use crate::kit::tables::{Commands, breaks, holds};
-use crate::lesson::{Bounds, Timers};
+use lesson::kit::tables::{Commands, breaks, holds};
+use lesson::{Bounds, Timers};
 use pieces::{ModelChecks, model_checks};
 
 /// The smallest settings under which a cart moves. When Node C joins, it takes the only cart from

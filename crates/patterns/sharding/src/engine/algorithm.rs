@@ -4,9 +4,9 @@
 
 use crate::checks::guarantees::{FRESH, KEPT, ONE_OWNER, SETTLED};
 use crate::checks::model_checks::{ADD, DUPLICATING, JOIN, JOINING, LEAVE_VIEW, VIEW, small};
-use crate::kit::tables::shortest;
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::shortest;
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 
 lines! {

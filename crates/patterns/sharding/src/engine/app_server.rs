@@ -11,8 +11,8 @@
 use super::algorithm::Line;
 use super::message::{Command, Items, Message, Note, Origin, Request, Timer};
 use super::placement::{COORDINATOR, Key, Map, NodeSet};
-use crate::sim::{Input, SortedMap, Span};
 use crate::{Io, Sharding};
+use sim::{Input, SortedMap, Span};
 
 /// How long the `traffic` setting keeps generating requests.
 const TRAFFIC_SECONDS: u32 = 2;

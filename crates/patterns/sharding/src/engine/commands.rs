@@ -5,9 +5,9 @@ use super::message::{Change, Command};
 use super::placement::{KEY_MAX, Key};
 use super::protocol::{APP_KIND, COORDINATOR_KIND, SHARD_KIND};
 use crate::Sharding;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use crate::settings::Hashes;
-use crate::sim::NodeId;
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use sim::NodeId;
 
 /// Returns the argument specs of the `add` command: a cart number in `first..=last`, and an item.
 /// The `view` command takes only the cart number.

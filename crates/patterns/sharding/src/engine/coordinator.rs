@@ -7,8 +7,8 @@
 use super::algorithm::Line;
 use super::message::{Change, Command, Message, Note, Timer};
 use super::placement::{APP, Map, NodeSet};
-use crate::sim::Input;
 use crate::{Io, Sharding};
+use sim::Input;
 use std::collections::VecDeque;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

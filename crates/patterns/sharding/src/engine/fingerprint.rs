@@ -11,7 +11,7 @@ use super::message::{Change, Message, Request};
 use super::placement::{Map, NodeSet};
 use super::protocol::Node;
 use super::shard::Shard;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { App(app), Coordinator(coordinator), Shard(shard) }

@@ -2,9 +2,9 @@
 //! item that every cart starts with are set here. The captions are in `text/events.rs`.
 
 use super::placement::{APP, Key, Map};
-use crate::kit::words::pluralize;
-use crate::lesson::{MessageRole, Milestone};
-use crate::sim::{NodeId, OpId, SortedMap, SortedSet};
+use lesson::kit::words::pluralize;
+use lesson::{MessageRole, Milestone};
+use sim::{NodeId, OpId, SortedMap, SortedSet};
 use std::rc::Rc;
 
 /// The item that every cart holds at first.

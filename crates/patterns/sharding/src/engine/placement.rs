@@ -5,11 +5,11 @@
 //! Consistent hashing arranges the hashes in a ring, on which each node has several points (virtual
 //! nodes). A cart belongs to the node with the next point clockwise from the cart's hash.
 
-use crate::kit::names;
 use crate::settings::{Hashes, Placement, Settings};
-use crate::sim::NodeId;
-use crate::sim::random::mix;
-use crate::sim::sorted::sort_numbers;
+use lesson::kit::names;
+use sim::NodeId;
+use sim::random::mix;
+use sim::sorted::sort_numbers;
 use std::ops::RangeInclusive;
 
 pub(crate) const APP: NodeId = NodeId(0);

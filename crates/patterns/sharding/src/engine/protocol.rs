@@ -12,12 +12,12 @@ use super::placement::{APP, COORDINATOR, Key, Map, NodeSet, letter, name};
 use super::shard::Shard;
 use crate::checks::guarantees;
 use crate::checks::history::History;
-use crate::lesson::pluralize;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
+use crate::{Io, Sharding};
+use lesson::pluralize;
+use sim::fingerprint::fingerprint;
+use sim::{
     Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedSet, Span, Status, Time, World,
 };
-use crate::{Io, Sharding};
 
 pub(crate) const APP_KIND: &str = "app server";
 pub(crate) const COORDINATOR_KIND: &str = "coordinator";

@@ -8,8 +8,8 @@
 use super::algorithm::Line;
 use super::message::{BOOK, Carts, Items, Message, Note, Request, Timer, keys};
 use super::placement::{APP, COORDINATOR, Key, Map, NodeSet};
-use crate::sim::{Input, NodeId, SortedMap, SortedSet, Span};
 use crate::{Io, Sharding};
+use sim::{Input, NodeId, SortedMap, SortedSet, Span};
 use std::collections::VecDeque;
 use std::rc::Rc;
 

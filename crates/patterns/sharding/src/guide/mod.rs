@@ -1,7 +1,7 @@
 //! Sharding's entry in the catalog of patterns: its name and aliases in URLs, its place in the
 //! suggested learning order, and its texts for the home page and the rest of the guide.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::Sharding, crate::activities::free_play::FreePlay);
 

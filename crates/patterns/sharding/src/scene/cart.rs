@@ -2,9 +2,9 @@
 //! short. A flame marks the hot (most requested) cart. The large cart on the shopper's phone is in
 //! `shopper.rs`.
 
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::placement::Key;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Style {

@@ -1,6 +1,6 @@
 //! The order in which the scene shows the causes of each chapter's key moment.
 
-use crate::lesson::telling::KeyMoment;
+use lesson::telling::KeyMoment;
 
 pub(crate) const KEY_MOMENTS: &[KeyMoment] = &[
     // The cart is on Node A; Node D has none; Ana's basket empties.

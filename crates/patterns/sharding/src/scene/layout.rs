@@ -1,9 +1,9 @@
 //! Computes the positions of the scene's items, and the tracks along which messages travel. There
 //! is a layout for each scene size: wide, presenting and narrow.
 
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::placement::{APP, COORDINATOR, FIRST_SHARD};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 pub(super) struct Layout {
     pub(super) room: Room,

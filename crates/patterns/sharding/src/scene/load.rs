@@ -4,13 +4,13 @@
 use super::cart::{Cart, Size, Style, flame};
 use super::{EVEN, View, color, fitting_label};
 use crate::Sharding;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::app_server::AppServer;
 use crate::engine::placement::{APP, letter, name};
 use crate::engine::protocol::app;
 use crate::engine::shard::CAPACITY;
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use sim::{NodeId, Status};
 
 const LIMIT: f64 = CAPACITY as f64;
 /// The width of the cache's column in the chart.

@@ -4,13 +4,13 @@
 use super::load::Load;
 use super::{EVEN, NO_MOVE, SHOW_ANSWER, View};
 use crate::Sharding;
-use crate::draw::{CapsuleContent, Color, Progress, Scene};
 use crate::engine::message::{Message, contents, describe_carts, keys};
 use crate::engine::placement::{APP, COORDINATOR, letter};
 use crate::engine::protocol::{coordinator, shards};
-use crate::kit::words::capitalize;
-use crate::lesson::Lesson;
-use crate::sim::NodeId;
+use lesson::Lesson;
+use lesson::draw::{CapsuleContent, Color, Progress, Scene};
+use lesson::kit::words::capitalize;
+use sim::NodeId;
 
 pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
     add_tracks(view, scene);

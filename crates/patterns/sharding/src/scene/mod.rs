@@ -20,14 +20,14 @@ mod mod_n_table;
 
 use super::Sharding;
 use super::settings::Placement;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Item, Point, Room, Scene, Shape, things};
 use crate::engine::placement::{FIRST_SHARD, Key, Map, name};
 use crate::engine::protocol::{app, coordinator, shards};
-use crate::lesson::{Shot, pluralize};
-use crate::sim::NodeId;
 use layout::Layout;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Item, Point, Room, Scene, Shape, things};
+use lesson::{Shot, pluralize};
 use shopper::ShopperRequest;
+use sim::NodeId;
 
 pub(super) use load::Load;
 pub(super) use shopper::{cart_on_phone, poster};
@@ -87,7 +87,7 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
     scene.add(inset);
     scene.summary = view.summary(&conclusion);
     scene.verdict = (!shot.has_cue(NO_MOVE)).then(|| status_line::verdict(store, shot.world));
-    if shot.has_cue(crate::live::CUE) {
+    if shot.has_cue(lesson::live::CUE) {
         scene.verdict = Some(status_line::live_verdict(store, shot.world));
         scene.items = scene.items.into_iter().flat_map(with_clickable_parts).collect();
     }

@@ -3,13 +3,13 @@
 //! move.
 
 use super::{View, color};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
 use crate::engine::algorithm::Line;
 use crate::engine::placement::{Key, NodeSet, letter};
 use crate::engine::protocol::moving_carts;
-use crate::lesson::pluralize;
 use crate::settings::Hashes;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Point, Rect, Shape, Sign};
+use lesson::pluralize;
 
 /// Maximum number of carts in the table.
 const ROWS: usize = 12;

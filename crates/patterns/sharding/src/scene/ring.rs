@@ -7,14 +7,14 @@
 
 use super::cart::{Cart, Size, Style};
 use super::{TRACE_KEY, View, color, fitting_label};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Point, Rect, Room, Shape};
 use crate::engine::placement::{Hashing, Key, letter, name};
 use crate::engine::protocol::moving_carts;
-use crate::lesson::pluralize;
 use crate::settings::Hashes;
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Point, Rect, Room, Shape};
+use lesson::pluralize;
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 
 /// Maximum numbers of carts and of points that are drawn one by one.
 const CARTS_MAX: usize = 12;

@@ -5,16 +5,16 @@
 use super::cart::{Cart, Size, Style, arrange_in_grid};
 use super::shopper::Outcome;
 use super::{EVEN, MISPLACED, NO_MOVE, ONE_SERVER, View, color, fitting_label, load};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, TITLE_HEIGHT};
-use crate::draw::{Color, Dash, Item, Rect, Shape, Sign};
 use crate::engine::placement::{APP, COORDINATOR, Key, letter, name};
 use crate::engine::protocol::{app, coordinator, shards};
 use crate::engine::shard::{CAPACITY, Shard};
-use crate::lesson::pluralize;
 use crate::settings::{Hashes, Placement};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, TITLE_HEIGHT};
+use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign};
+use lesson::pluralize;
+use sim::sorted::sort_by_key;
+use sim::{NodeId, Status};
 
 /// A server's status line: alternative wordings, longest first, and a color.
 type StatusLine = (Vec<String>, Color);

@@ -4,15 +4,15 @@
 
 use super::{View, fitting_label};
 use crate::Sharding;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Track};
 use crate::engine::message::{BOOK, Items, Note, Origin, Request, contents};
 use crate::engine::placement::{APP, Key};
 use crate::engine::protocol::{app, shards};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Order;
-use crate::lesson::{Shot, pluralize};
-use crate::sim::{NodeId, Status};
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Track};
+use lesson::kit::words::capitalize;
+use lesson::telling::Order;
+use lesson::{Shot, pluralize};
+use sim::{NodeId, Status};
 
 const ANA: (Color, Outfit) = (Color::Id(3), Outfit::Casual);
 
@@ -39,7 +39,7 @@ pub(super) enum Outcome<'s> {
 /// Returns Ana's latest request, and the index of its note. In free play, only the learner's
 /// requests are hers. Those of Traffic come from other shoppers.
 fn latest_request<'s>(shot: &Shot<'s, Sharding>) -> Option<(usize, &'s Request)> {
-    let is_live = shot.has_cue(crate::live::CUE);
+    let is_live = shot.has_cue(lesson::live::CUE);
     find_request(shot, |event| !is_live || is_by_learner(shot, event))
 }
 
@@ -72,7 +72,7 @@ fn has_untaken_request(shot: &Shot<'_, Sharding>, asked: u32) -> bool {
         order.node == APP && order.time.is_some() && (asked + 1..=shot.event).contains(&order.due)
     };
     !shot.world.is_up(APP)
-        && !shot.has_cue(crate::live::CUE)
+        && !shot.has_cue(lesson::live::CUE)
         && Order::listed(shot.trace).iter().any(is_later)
 }
 

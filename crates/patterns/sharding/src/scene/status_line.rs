@@ -3,10 +3,10 @@
 
 use crate::Sharding;
 use crate::checks::guarantees::is_blocked;
-use crate::draw::Color;
 use crate::engine::protocol::{coordinator, moving_carts};
 use crate::settings::Placement;
-use crate::sim::World;
+use lesson::draw::Color;
+use sim::World;
 
 /// Returns the status line and its color. The ring's color is neutral because even the ring may
 /// move more carts than the learner is aiming for.

@@ -3,10 +3,10 @@
 
 use super::ring::{RingGeometry, arcs, points};
 use super::{View, color};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Point, Shape};
 use crate::engine::placement::{Hashing, letter};
-use crate::lesson::pluralize;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Point, Shape};
+use lesson::pluralize;
 
 pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let store = view.store;

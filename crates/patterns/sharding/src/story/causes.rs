@@ -8,10 +8,10 @@ use super::obstacles::{clause, reasons};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{BOOK, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, name};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Obstacle;
-use crate::sim::NodeId;
+use lesson::kit::words::capitalize;
+use lesson::telling::Obstacle;
 use pieces::causes::{because, outage, setbacks};
+use sim::NodeId;
 
 /// Explains a missing answer, as seen from the event `now`.
 pub(super) fn why_unanswered(run: &Run, visit: &Visit, now: u32) -> String {

@@ -9,10 +9,10 @@ use super::phrases::{focus, join_begins, marked, of_the_carts, random_hashes};
 use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::placement::{Key, letter};
-use crate::kit::words::spelled;
-use crate::lesson::telling::{Plot, Question, Telling};
 use crate::scene::{MISPLACED, NO_MOVE, SHOW_ANSWER};
 use crate::settings::{Hashes, Placement, Settings};
+use lesson::kit::words::spelled;
+use lesson::telling::{Plot, Question, Telling};
 
 const QUERY: &str = "placement=mod&latency=constant&off=hand-off&skip=all&\
                      do=100ms.view.R.63~200ms.join.K.D~400ms.view.R.63";

@@ -11,11 +11,11 @@ use super::{Run, handoff};
 use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::placement::{COORDINATOR, Key};
-use crate::kit::words::{counted, pluralize};
-use crate::lesson::telling::{Plot, Telling};
 use crate::scene::{COMPARE_POINTS, TRACE_KEY};
 use crate::settings::{Hashes, Placement, Settings};
-use crate::sim::Span;
+use lesson::kit::words::{counted, pluralize};
+use lesson::telling::{Plot, Telling};
+use sim::Span;
 
 const STAKES: &str = "A store spreads carts over nodes, and must find [[Ana]]’s.";
 

@@ -11,11 +11,11 @@ use crate::Sharding;
 use crate::engine::algorithm::Line;
 use crate::engine::placement::{APP, letter};
 use crate::engine::shard::CAPACITY;
-use crate::kit::words::{pluralize, spelled};
-use crate::lesson::telling::{Plot, Question, Telling};
 use crate::scene::EVEN;
 use crate::settings::{Placement, Settings};
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::{pluralize, spelled};
+use lesson::telling::{Plot, Question, Telling};
+use sim::{NodeId, Span};
 
 const QUERY: &str = "nodes=4&traffic=24&hot=50%&latency=constant&do=1.1s.join.K.E";
 

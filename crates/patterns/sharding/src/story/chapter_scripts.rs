@@ -5,8 +5,8 @@ use super::Run;
 use super::facts::order::Order;
 use crate::Sharding;
 use crate::engine::placement::{APP, Key, letter};
-use crate::lesson::telling::{Telling, labels};
 use crate::scene::MOVING_CART;
+use lesson::telling::{Telling, labels};
 
 /// Chapter 1: Ana views her cart before and after the join.
 pub(super) fn two_views(store: &Sharding) -> Option<String> {

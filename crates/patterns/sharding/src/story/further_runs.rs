@@ -5,8 +5,8 @@ use super::facts::traffic::{Traffic, event_at};
 use super::phrases::{busiest_node, marked, of_the_carts, rate};
 use crate::Sharding;
 use crate::engine::message::Note;
-use crate::lesson::telling::{Further, Telling};
-use crate::sim::Span;
+use lesson::telling::{Further, Telling};
+use sim::Span;
 
 pub(super) const WITH_A_CACHE: &str = "copy-or-split";
 

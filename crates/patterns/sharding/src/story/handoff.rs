@@ -10,10 +10,10 @@ use crate::checks::guarantees::lost_item;
 use crate::engine::algorithm::Line;
 use crate::engine::placement::{APP, Key, letter};
 use crate::engine::protocol::app;
-use crate::kit::words::{capitalize, counted, listed};
-use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::{ONE_SERVER, SHOW_ANSWER};
-use crate::sim::Span;
+use lesson::kit::words::{capitalize, counted, listed};
+use lesson::telling::{Question, Telling, ToldPart};
+use sim::Span;
 
 const HANDOFF: &str = "hand-off";
 const OLD_MAP: &str = "old-map";

@@ -8,8 +8,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::placement::{APP, COORDINATOR};
 use crate::engine::protocol::coordinator;
-use crate::lesson::telling::Disturbance;
-use crate::sim::fault::MessageFault;
+use lesson::telling::Disturbance;
+use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let sentence = match *fault {

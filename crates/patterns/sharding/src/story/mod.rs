@@ -17,4 +17,4 @@ mod outcomes;
 mod phrases;
 pub(crate) mod script;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Sharding>;
+type Run<'r> = lesson::telling::Run<'r, crate::Sharding>;

@@ -2,10 +2,10 @@
 
 use super::Run;
 use crate::engine::placement::{APP, COORDINATOR, letter};
-use crate::kit::words::listed;
-use crate::lesson::telling::Obstacle;
-use crate::sim::NodeId;
+use lesson::kit::words::listed;
+use lesson::telling::Obstacle;
 use pieces::causes;
+use sim::NodeId;
 
 const REASONS_MAX: usize = 3;
 

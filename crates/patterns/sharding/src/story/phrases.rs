@@ -6,11 +6,11 @@ use super::facts::traffic::Traffic;
 use crate::engine::message::Items;
 use crate::engine::placement::{APP, COORDINATOR, letter, name};
 use crate::engine::shard::CAPACITY;
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::telling::{Telling, labels};
 use crate::scene::Load;
 use crate::settings::Hashes;
-use crate::sim::NodeId;
+use lesson::kit::words::{listed, pluralize};
+use lesson::telling::{Telling, labels};
+use sim::NodeId;
 
 /// Returns a node's name as a colored word.
 pub(super) fn marked(node: NodeId) -> String {

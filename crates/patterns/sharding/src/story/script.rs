@@ -3,9 +3,9 @@
 use crate::Sharding;
 use crate::engine::message::{Change, Command, Message};
 use crate::engine::placement::{APP, COORDINATOR};
-use crate::kit::story::command_at;
-use crate::lesson::Cue;
-use crate::sim::{MessageFault, Span};
+use lesson::Cue;
+use lesson::kit::story::command_at;
+use sim::{MessageFault, Span};
 
 /// Returns the default script. The shopper Ana views her cart, and then adds tea while the cart is
 /// moving to a node that has joined. The script is empty if the `traffic` setting generates the

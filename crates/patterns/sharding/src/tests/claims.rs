@@ -6,9 +6,9 @@ use crate::Sharding;
 use crate::checks::guarantees::{FRESH, KEPT, MINIMAL, SETTLED};
 use crate::engine::message::Note;
 use crate::engine::placement::{NodeSet, letter};
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::run::Trace;
+use lesson::Lesson;
+use lesson::link::Link;
+use lesson::run::Trace;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, experiment, mean, metric, notes,
     predicted, run,

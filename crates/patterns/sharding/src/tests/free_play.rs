@@ -1,8 +1,8 @@
 //! Tests of free play, and of the settings `timeout` and `resend` that set its pace.
 
 use super::Sharding;
-use crate::draw::Room;
 use crate::tests::lesson;
+use lesson::draw::Room;
 use testing::free_play::*;
 use testing::support::{Rules, check_invariants, random_link, seeded_rng, violated_guarantee};
 use testing::{metric, run, times_of};
@@ -80,7 +80,7 @@ fn a_clickable_part_is_drawn_above_its_owner() {
 fn the_menu_of_a_node_removes_it_and_adds_it_again() {
     let mut game = Game::open(lesson(), "");
     for expected in ["leave.K.B", "join.K.B"] {
-        let [crate::live::Click::Act(_, action)] = &game.menu("B")[..] else { panic!("one line") };
+        let [lesson::live::Click::Act(_, action)] = &game.menu("B")[..] else { panic!("one line") };
         assert_eq!(action.text(&game.trace.cast), expected);
         game.act(expected).wait(30.0);
     }

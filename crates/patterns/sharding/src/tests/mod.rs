@@ -12,10 +12,10 @@ mod verdicts;
 use super::Sharding;
 use crate::checks::guarantees::SETTLED;
 use crate::engine::algorithm::{Line, RULES};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::sim::End;
-use crate::sim::random::below;
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::End;
+use sim::random::below;
 use testing::support::{self, pick, seeded_rng};
 use testing::{
     assert_holds, assert_no_violations, is_upheld, measure_and_check, metric, promised, rules, run,

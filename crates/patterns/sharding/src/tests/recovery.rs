@@ -2,7 +2,7 @@
 //! digests are those of release 0.3.0, which did not.
 
 use super::{SETTLED, Sharding, count, row};
-use crate::run::digest::{DigestMatch, compare};
+use lesson::run::digest::{DigestMatch, compare};
 use testing::{assert_holds, assert_no_violations, metric, run};
 
 /// The app server misses the map without Node C, which is then switched off.

@@ -2,9 +2,9 @@
 //! that the scene fits its space at extreme settings.
 
 use crate::Sharding;
-use crate::draw::{Color, Geometry, Room, Scene};
 use crate::engine::placement::COORDINATOR;
-use crate::lesson::Direction;
+use lesson::Direction;
+use lesson::draw::{Color, Geometry, Room, Scene};
 use testing::{run, scenes};
 use view::stage;
 

@@ -1,7 +1,7 @@
 //! Tests that captions, notes and story parts are true of their run.
 
 use super::super::Sharding;
-use crate::run::Trace;
+use lesson::run::Trace;
 use testing::{self, metric, narration, sentences_of};
 
 fn run(query: &str) -> Trace {

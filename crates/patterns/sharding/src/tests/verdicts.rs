@@ -3,7 +3,7 @@
 
 use crate::Sharding;
 use crate::checks::guarantees::{FRESH, ONE_OWNER, SETTLED};
-use crate::run::trace::PropertyStatus;
+use lesson::run::trace::PropertyStatus;
 use testing::{assert_holds, assert_violated, experiment, metric, property_status, run};
 
 /// In this run, Node D joins, and only Node C hands it a cart.

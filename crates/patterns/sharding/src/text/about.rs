@@ -1,8 +1,8 @@
 //! Holds the pattern's title and the text of **About**. That text explains the idea and its
 //! trade-offs, says what the model leaves out, and cites the sources.
 
-use crate::kit::tables::{bad, cited, good};
-use crate::lesson::About;
+use lesson::About;
+use lesson::kit::tables::{bad, cited, good};
 
 pub(crate) const ABOUT: About = About {
     name: "sharding",

@@ -7,10 +7,10 @@ use crate::engine::message::{Command, Message, Note, Request, Timer};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
-use crate::kit::words::{capitalize, pluralize};
-use crate::lesson::Moment;
-use crate::sim::{Event, NodeId, Outcome};
+use lesson::Moment;
+use lesson::kit::words::{capitalize, pluralize};
 use pieces::mishap;
+use sim::{Event, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, Sharding>;
 

@@ -6,9 +6,9 @@ use crate::engine::message::{Carts, Items, contents, describe_carts, keys};
 use crate::engine::placement::{Key, Map, NodeSet, letter, name};
 use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
-use crate::kit::cards::with_status;
-use crate::lesson::{Card, Lasting, Row, Tone, pluralize};
-use crate::sim::{NodeId, Status, World};
+use lesson::kit::cards::with_status;
+use lesson::{Card, Lasting, Row, Tone, pluralize};
+use sim::{NodeId, Status, World};
 
 /// Maximum number of carts whose contents a card lists.
 const CARTS_LISTED: usize = 12;

@@ -3,7 +3,7 @@
 use crate::engine::message::{Change, Command, Message, Note, Request, Timer};
 use crate::engine::message::{contents, describe_carts, keys};
 use crate::engine::placement::name;
-use crate::kit::words::{listed, pluralize};
+use lesson::kit::words::{listed, pluralize};
 use std::fmt::{self, Display, Formatter};
 
 impl Display for Request {

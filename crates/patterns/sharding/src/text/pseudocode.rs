@@ -1,10 +1,10 @@
 //! The pseudocode that is shown beside a run, adapted to the run's settings.
 
 use crate::engine::algorithm::{Line, RULES};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::settings::{Placement, Settings};
-use crate::sim::Lines;
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 const LISTING: &str = "
 ## App server

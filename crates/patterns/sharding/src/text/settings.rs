@@ -1,6 +1,6 @@
 //! The labels and help texts of the settings.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("placement", "Placement", "How a cart's hash picks the node that owns the cart"),

@@ -1,7 +1,7 @@
 //! Tests the number of usable carts by viewing each of them.
 
 use lesson::link::Link;
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[Forecast { key: "carts", check }];

@@ -3,7 +3,7 @@
 //! `checks/paper.rs` and `checks/lease_runs.rs`.
 
 use crate::checks::{lease_runs, paper};
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. `Experiment::claim(n, …)` demonstrates claim `n`, one of the numbered

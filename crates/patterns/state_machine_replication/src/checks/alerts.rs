@@ -3,8 +3,8 @@
 
 use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Quantity, Request};
-use crate::sim::{NodeId, World};
 use crate::{Raft, Replication};
+use sim::{NodeId, World};
 
 /// The highest temperature, in °C, that contradicts an alert. A warm machine may overheat quickly.
 const COLD_MAX: i32 = 30;

@@ -2,8 +2,8 @@
 //! index, whether a membership change is open, and which entries await their commit.
 
 use crate::engine::log::{Entry, Payload, Position};
-use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::SortedMap;
+use lesson::kit::history::DisplayOnly;
+use sim::sorted::SortedMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Appends {

@@ -5,11 +5,11 @@
 use super::violations::broken;
 use crate::engine::machine::{Action, View};
 use crate::engine::message::Note;
-use crate::kit::history::{DisplayOnly, MAX_CHECKED_OPS, judged, non_linearizable_ops};
-use crate::lesson::text::{not_linearizable, too_long};
-use crate::sim::linearizable::{Model, Operation};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{NodeId, OpId, Span, Time};
+use lesson::kit::history::{DisplayOnly, MAX_CHECKED_OPS, judged, non_linearizable_ops};
+use lesson::text::{not_linearizable, too_long};
+use sim::linearizable::{Model, Operation};
+use sim::sorted::SortedMap;
+use sim::{NodeId, OpId, Span, Time};
 
 /// One client request and its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -186,8 +186,8 @@ impl Calls {
 mod tests {
     use super::*;
     use crate::engine::machine::Quantity;
-    use crate::sim::linearizable::oracle;
-    use crate::sim::random::below;
+    use sim::linearizable::oracle;
+    use sim::random::below;
 
     #[test]
     fn the_linearizability_check_agrees_with_brute_force() {

@@ -6,8 +6,8 @@ use super::violations::broken;
 use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::{Machine, Transition};
 use crate::engine::message::Item;
-use crate::sim::NodeId;
-use crate::sim::sorted::SortedMap;
+use sim::NodeId;
+use sim::sorted::SortedMap;
 
 /// Published events and each subscriber's progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -15,8 +15,8 @@ use super::violations::unless;
 use crate::Raft;
 use crate::engine::algorithm::Line;
 use crate::engine::state::Server;
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Status as NodeStatus, World};
+use sim::time::TRUE_RATE_PPM;
+use sim::{NodeId, Status as NodeStatus, World};
 
 /// Describes the clocks' drift, if it exceeded what the lease allows for.
 pub(super) fn excess_drift(raft: &Raft, world: &World<Raft>) -> Option<String> {

@@ -17,13 +17,13 @@ use crate::engine::machine::Status;
 use crate::engine::run_end::working_server;
 use crate::engine::state::{Role, Server, Subscription};
 use crate::engine::voters::Voters;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
-use crate::lesson::Switch;
-use crate::sim::When::{Always, Finally, Sometimes};
-use crate::sim::{NodeId, Property, Status as NodeStatus, World};
 use crate::text::{because, obstacle};
 use crate::{Raft, ReadsBy, Replication};
+use lesson::Switch;
+use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Finally, Sometimes};
+use sim::{NodeId, Property, Status as NodeStatus, World};
 
 /// Election Safety: at most one leader per term.
 pub const ONE_LEADER: &str = "one_leader";

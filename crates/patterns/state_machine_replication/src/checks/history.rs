@@ -17,10 +17,10 @@ use crate::engine::machine::{Occurrence, Request};
 use crate::engine::message::{Item, Note, Why};
 use crate::engine::rules::Refusal;
 use crate::engine::voters::Voters;
-use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{Fault, NodeId, OpId, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::time::TRUE_RATE_PPM;
+use sim::{Fault, NodeId, OpId, Time};
 
 /// The recorded facts against which guarantees are checked.
 ///

@@ -6,7 +6,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::engine::rules::{Refusal, Round};
 use crate::engine::run_end::{reaches_majority, working_server};
-use crate::sim::{NodeId, Span, World};
+use sim::{NodeId, Span, World};
 
 /// The reason why no node wins an election.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

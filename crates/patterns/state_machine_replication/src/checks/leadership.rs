@@ -5,7 +5,7 @@ use crate::Raft;
 use crate::engine::rules::acknowledged;
 use crate::engine::run_end::{connected, reaches_majority, working_server};
 use crate::engine::state::{Role, Server};
-use crate::sim::{NodeId, Status, World};
+use sim::{NodeId, Status, World};
 
 impl Raft {
     /// Returns the nodes that consider themselves leaders, including paused ones.

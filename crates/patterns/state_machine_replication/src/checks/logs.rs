@@ -11,8 +11,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::log::{Entry, Log};
 use crate::engine::state::{Health, Server};
 use crate::engine::voters::Voters;
-use crate::sim::World;
 use crate::{Raft, Replication};
+use sim::World;
 
 /// Whether `log` has `entry` at `index`. A snapshot reveals only the term of its last entry.
 pub(super) fn has_entry(log: &Log, index: u32, entry: Entry) -> bool {

@@ -15,11 +15,11 @@
 //! ```
 
 use super::timings::ElectionOutcome;
-use crate::lesson::statement::Unit::Count;
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Latency, Metric, Run, Switch, Theory};
-use crate::sim::Span;
 use crate::{Mistake, Raft, Replication, Workload, text};
+use lesson::statement::Unit::Count;
+use lesson::statement::{Quantity, quantity};
+use lesson::{Latency, Metric, Run, Switch, Theory};
+use sim::Span;
 
 /// The sentences that state the value of a metric in a verdict.
 pub(crate) const QUANTITIES: &[Quantity] = &[

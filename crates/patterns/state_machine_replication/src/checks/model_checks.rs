@@ -17,8 +17,8 @@
 use super::guarantees::{
     ALONE, COMPLETE, COPIED, DURABLE, IN_ORDER, LINEARIZABLE, NOT_DEPOSED, ONCE, ONE_VOTE, SAME,
 };
-use crate::kit::tables::{breaks, holds};
-use crate::lesson::{Bounds, Check, Timers};
+use lesson::kit::tables::{breaks, holds};
+use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
 /// Returns bounds in which at most `max_timers` timers fire. Messages arrive in any order or not at

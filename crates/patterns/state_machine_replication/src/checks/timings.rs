@@ -3,9 +3,9 @@
 
 use crate::engine::message::{Note, Why};
 use crate::engine::rules::Round;
-use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Span, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::sorted::SortedMap;
+use sim::{Span, Time};
 
 /// Election and commit timings of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

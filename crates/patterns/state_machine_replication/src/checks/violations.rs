@@ -2,8 +2,8 @@
 
 /// Reasons why a guarantee does not apply under these settings or in this run.
 pub mod unless {
-    use crate::sim::NodeId;
     use crate::text::node;
+    use sim::NodeId;
 
     pub const ALONE: &str = "without replication the nodes agree on nothing";
     pub const NO_PREVOTE: &str =
@@ -53,9 +53,9 @@ pub mod broken {
     use crate::engine::log::{Entry, Payload, Position};
     use crate::engine::machine::{Action, Transition};
     use crate::engine::message::Item;
-    use crate::kit::words::pluralize;
-    use crate::sim::NodeId;
     use crate::text::{alerts, node};
+    use lesson::kit::words::pluralize;
+    use sim::NodeId;
 
     pub fn two_leaders(first: NodeId, who: NodeId, term: u32) -> String {
         format!("{} and {} both lead term {term}", node(first), node(who))

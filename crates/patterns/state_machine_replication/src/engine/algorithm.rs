@@ -15,12 +15,12 @@ use crate::checks::model_checks::{
     leased, small, timers,
 };
 use crate::checks::paper::{FIGURE_4_3, FIGURE_8_D, TWO_CHANGES};
-use crate::kit::tables::shortest;
-use crate::lesson::algorithm::{Named, rule_options};
-use crate::lesson::{Rule, Switch, lines};
-use crate::sim::Lines;
 use crate::{Mistake, Raft, Replication};
+use lesson::algorithm::{Named, rule_options};
+use lesson::kit::tables::shortest;
+use lesson::{Rule, Switch, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The lines of the pseudocode, from top to bottom.

@@ -3,8 +3,8 @@
 //! when replication is off.
 
 use crate::Raft;
-use crate::sim::{NodeId, Role};
 use crate::text::letter;
+use sim::{NodeId, Role};
 
 impl Raft {
     /// Returns the code, name and kind of every node, in the order of their ids.

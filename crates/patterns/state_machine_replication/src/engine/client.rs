@@ -9,8 +9,8 @@
 use super::machine::{Action, Quantity, View};
 use super::message::{Command, Message, Note, Timer};
 use super::state::{Client, PendingRequest};
-use crate::sim::{Context, Input, NodeId, OpId};
 use crate::{Raft, Replication, Workload};
+use sim::{Context, Input, NodeId, OpId};
 
 /// Number of readings that a sensor sends under the steady workload.
 const STEADY_READINGS: u32 = 100;

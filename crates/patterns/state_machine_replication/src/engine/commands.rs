@@ -4,9 +4,9 @@
 use super::machine::{Action, QUANTITIES};
 use super::message::Command;
 use super::voters::Change;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
-use crate::sim::NodeId;
 use crate::{Raft, Replication, text};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use sim::NodeId;
 
 /// Separates a reading's quantity from the node to ask first: `reading.S1.temperature@C.71`.
 pub(crate) const SEPARATOR: char = '@';

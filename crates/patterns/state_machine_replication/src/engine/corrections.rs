@@ -8,10 +8,10 @@ use crate::Raft;
 use crate::engine::lost_entries::is_recheck;
 use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Refusal, Round};
-use crate::lesson::Moment;
-use crate::run::digest::Release;
-use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{Event, Fault};
+use lesson::Moment;
+use lesson::run::digest::Release;
+use sim::simulation::DeliveryStatus;
+use sim::{Event, Fault};
 
 /// Whether this step takes a path that has been fixed since an earlier release.
 pub(crate) fn is_corrected(now: &Moment<'_, Raft>) -> bool {

@@ -16,7 +16,7 @@ use super::message::{Message, Note};
 use super::rules::{Answer, Round};
 use super::state::{Disk, Health, Server, Write};
 use crate::Raft;
-use crate::sim::{Context, NodeId};
+use sim::{Context, NodeId};
 use std::rc::Rc;
 
 /// Value of `Server::unsaved` when the term, vote or snapshot changed but no log entry did.

@@ -15,8 +15,8 @@ use super::message::{Message, Note, Timer, Why};
 use super::rules::{self, Answer, Candidacy, LeaderContact, Refusal, Round, Tally, Voter};
 use super::state::{Role, Server, Votes};
 use crate::Raft;
-use crate::lesson::Switch;
-use crate::sim::{Context, NodeId};
+use lesson::Switch;
+use sim::{Context, NodeId};
 
 impl Raft {
     /// Handles an election timeout: no leader was heard from, or an election was not decided in

@@ -16,9 +16,9 @@ use super::state::{
     ProbeSent, ProgressState, Role, Server, Stream, Subscriber, Subscription, Write,
 };
 use super::voters::{Change, Changes, HashIfSet, Learner, Voters};
-use crate::sim::NodeId;
-use crate::sim::fingerprint::{Fingerprint, fingerprints};
-use crate::sim::search::FastHasher;
+use sim::NodeId;
+use sim::fingerprint::{Fingerprint, fingerprints};
+use sim::search::FastHasher;
 
 fingerprints! {
     enum Node { Server(server), Sensor(client), Stream(stream), Database(subscriber), Desk(desk) }

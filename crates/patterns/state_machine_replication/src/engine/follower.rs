@@ -10,7 +10,7 @@ use super::message::{Message, Note, Snapshot};
 use super::rules::{self, AppendCheck};
 use super::state::Server;
 use crate::Raft;
-use crate::sim::{Context, NodeId};
+use sim::{Context, NodeId};
 use std::rc::Rc;
 
 impl Raft {

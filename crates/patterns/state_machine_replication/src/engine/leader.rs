@@ -12,8 +12,8 @@ use super::log::{Entry, Payload, Position};
 use super::message::{Message, Note, Timer};
 use super::rules;
 use super::state::{LeaderState, Peer, ProbeSent, ProgressState, Role, Server};
-use crate::sim::{Context, NodeId, Span};
 use crate::{Raft, Workload};
+use sim::{Context, NodeId, Span};
 use std::rc::Rc;
 
 /// The reason for sending AppendEntries to a follower.

@@ -30,8 +30,8 @@ use super::algorithm::Line;
 use super::message::{Message, Note};
 use super::rules::{self, LeaderContact, Refusal};
 use super::state::{Role, Server};
-use crate::sim::{Context, LocalTime, NodeId, OpId, Span};
 use crate::{Raft, ReadsBy};
+use sim::{Context, LocalTime, NodeId, OpId, Span};
 
 pub use crate::checks::lease_runs::{
     LATE_ANSWER, LATE_ANSWER_MISTAKE, RESTARTED, RESTARTED_MISTAKE, SLOW_LEADER,

@@ -14,7 +14,7 @@
 
 use super::machine::Request;
 use super::voters::Voters;
-use crate::kit::history::DisplayOnly;
+use lesson::kit::history::DisplayOnly;
 use std::fmt;
 
 /// The term and 1-based index of a log entry. Positions are ordered by term, then by index, which

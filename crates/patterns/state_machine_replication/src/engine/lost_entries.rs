@@ -22,7 +22,7 @@ use super::message::Message;
 use super::rules::Answer;
 use super::state::{Peer, Role, Server};
 use crate::Raft;
-use crate::sim::{Context, NodeId};
+use sim::{Context, NodeId};
 
 /// The round of a recheck and its reply. It counts down with each loss of the follower's log.
 pub(crate) const RECHECK_ROUND: u32 = u32::MAX;

@@ -7,9 +7,9 @@
 //! sequence number and reply, so that a duplicate request is applied only once (Ongaro 2014, 6.3).
 
 use super::voters::{HashIfSet, Voters};
-use crate::sim::NodeId;
-use crate::sim::sorted::SortedMap;
 use crate::text;
+use sim::NodeId;
+use sim::sorted::SortedMap;
 
 /// The machine's operating state.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

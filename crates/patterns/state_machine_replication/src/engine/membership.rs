@@ -19,8 +19,8 @@ use super::log::Payload;
 use super::message::{ChangeStatus, Message, Note, Why};
 use super::state::{Role, Server};
 use super::voters::{Change, Learner, MembershipStatus, Voters};
-use crate::sim::{Context, NodeId, World};
 use crate::{Raft, Replication};
+use sim::{Context, NodeId, World};
 
 /// Maximum number of replication rounds for a learner to catch up.
 const MAX_CATCH_UP_ROUNDS: u8 = 10;

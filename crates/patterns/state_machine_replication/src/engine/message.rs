@@ -7,8 +7,8 @@ use super::machine::{Action, Machine, Occurrence, Request, Status, Transition, V
 use super::rules::{Answer, Refusal, Round};
 use super::state::{Health, Subscription};
 use super::voters::{Change, Voters};
-use crate::lesson::MessageRole;
-use crate::sim::{NodeId, OpId, Span};
+use lesson::MessageRole;
+use sim::{NodeId, OpId, Span};
 use std::rc::Rc;
 
 /// A snapshot of the state machine.

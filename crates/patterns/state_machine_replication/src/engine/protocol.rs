@@ -44,8 +44,8 @@ use super::message::{Command, Message, Note, Timer};
 use super::state::{Client, Node, Operators, Stream, Subscriber, Subscription};
 use crate::checks::guarantees::{self, GUARANTEES};
 use crate::checks::history::History;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{
+use sim::fingerprint::fingerprint;
+use sim::{
     Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
     World,
 };

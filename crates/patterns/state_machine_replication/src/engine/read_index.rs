@@ -9,7 +9,7 @@ use super::algorithm::Line;
 use super::message::{Message, Note};
 use super::state::{PendingRead, Role, Server};
 use crate::Raft;
-use crate::sim::{Context, NodeId};
+use sim::{Context, NodeId};
 
 impl Raft {
     pub(crate) fn start_read_index(

@@ -14,8 +14,8 @@
 use super::machine::Machine;
 use super::message::{Message, Note, Snapshot, Timer};
 use super::state::{Disk, Health, Role, Server};
-use crate::sim::Context;
 use crate::{Raft, Replication};
+use sim::Context;
 use std::rc::Rc;
 
 impl Raft {

@@ -8,8 +8,8 @@
 use super::algorithm::Line;
 use super::state::{Node, Role, Server, Stream, Subscription};
 use super::voters::Voters;
-use crate::sim::{NodeId, Span, World};
 use crate::{Raft, Replication};
+use sim::{NodeId, Span, World};
 
 /// The longest wait for unfinished work, as a multiple of `usual_wait`. It must outlast a client's
 /// 20 retries, each of which fits into one `usual_wait`.

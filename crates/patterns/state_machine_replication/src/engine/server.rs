@@ -11,7 +11,7 @@ use super::message::{ChangeStatus, Command, Message, Note, Snapshot, Source, Tim
 use super::rules::{Answer, LeaderContact, Round};
 use super::state::{Role, Server};
 use crate::Raft;
-use crate::sim::{Context, Input, NodeId};
+use sim::{Context, Input, NodeId};
 use std::rc::Rc;
 
 impl Raft {

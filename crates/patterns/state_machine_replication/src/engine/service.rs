@@ -12,8 +12,8 @@ use super::log::{Entry, Payload};
 use super::machine::{Action, Request, Transition};
 use super::message::{Message, Note, Source};
 use super::state::{Role, Server};
-use crate::sim::{Context, NodeId};
 use crate::{Raft, Replication};
+use sim::{Context, NodeId};
 
 impl Raft {
     /// Handles a client request.

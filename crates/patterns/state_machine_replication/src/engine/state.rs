@@ -7,8 +7,8 @@ use super::machine::{Action, Machine, Request, View};
 use super::message::{Item, Message, Snapshot};
 use super::rules::Answer;
 use super::voters::{Changes, HashIfSet};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{LocalTime, NodeId};
+use sim::sorted::SortedMap;
+use sim::{LocalTime, NodeId};
 use std::rc::Rc;
 
 /// Whether the log disk is readable.

@@ -15,7 +15,7 @@ use super::machine::Transition;
 use super::message::{Command, Item, Message, Note, Timer};
 use super::state::{Operators, Stream, Subscriber, Subscription};
 use crate::Raft;
-use crate::sim::{Context, Input, NodeId};
+use sim::{Context, Input, NodeId};
 
 impl Raft {
     pub(crate) fn step_stream(

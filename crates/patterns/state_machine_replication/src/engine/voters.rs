@@ -7,7 +7,7 @@
 //! configuration takes effect again.
 
 use super::rules::majority;
-use crate::sim::{LocalTime, NodeId};
+use sim::{LocalTime, NodeId};
 use std::hash::{Hash, Hasher};
 
 /// A configuration: the set of voters, as a bit set over the first 16 node ids.
@@ -127,7 +127,7 @@ pub enum MembershipStatus {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::search::hash;
+    use sim::search::hash;
 
     #[test]
     fn sets_change_by_one_node_and_never_become_empty() {

@@ -3,12 +3,12 @@
 
 use super::row::{Window, inner};
 use super::{SceneContext, cue, footer_lines};
-use crate::draw::{Color, Item, Rect, Shape};
 use crate::engine::log::Position;
 use crate::engine::message::Message;
-use crate::kit::words::listed;
-use crate::sim::NodeId;
 use crate::text::letter;
+use lesson::draw::{Color, Item, Rect, Shape};
+use lesson::kit::words::listed;
+use sim::NodeId;
 
 /// A consistency check that followers have just passed before they truncated their logs.
 pub(super) struct Check {

@@ -4,10 +4,10 @@
 
 use super::factory_state::{Condition, FactoryState};
 use super::{GUIDED, SceneContext, cue};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::machine::{Action, Quantity};
 use crate::text::names;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 
 /// SVG path of a gear of radius 10.
 const GEAR: &str = "\

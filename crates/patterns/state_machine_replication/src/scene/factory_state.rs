@@ -11,14 +11,14 @@
 //! shows no heat.
 
 use crate::checks::alerts::ColdReading;
-use crate::draw::Color;
 use crate::engine::machine::{Action, Occurrence, Status, View};
 use crate::engine::message::{Item, Note};
-use crate::lesson::Shot;
-use crate::sim::{Span, Time};
 use crate::story::facts::requests::{Order, action_of};
 use crate::text::names;
 use crate::{Raft, Replication};
+use lesson::Shot;
+use lesson::draw::Color;
+use sim::{Span, Time};
 
 /// The visible state of the machine, or of a node's copy of it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -7,16 +7,16 @@ use super::cue::{APPENDING, ODD_SIZE, OVERWRITTEN};
 use super::factory_state::Condition;
 use super::node::has_successor;
 use super::{SceneContext, observers};
-use crate::draw::{Color, Sign};
 use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::Action;
 use crate::engine::message::Note;
 use crate::engine::rules::Answer;
 use crate::engine::state::{Role, Server};
 use crate::engine::voters::Voters;
-use crate::kit::words::listed;
-use crate::sim::{NodeId, Span};
 use crate::text::{self, letter, names};
+use lesson::draw::{Color, Sign};
+use lesson::kit::words::listed;
+use sim::{NodeId, Span};
 
 /// The time for which free play, whose clock does not stop at an event, reports a truncation.
 const TRUNCATION_SHOWN: Span = Span::ms(60);

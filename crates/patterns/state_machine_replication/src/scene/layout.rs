@@ -2,9 +2,9 @@
 //! Messages follow tracks that bend around obstacles. On a phone, the scene fits at most five nodes
 //! and two sensors.
 
-use crate::draw::{Point, Rect, Room, Track};
-use crate::sim::NodeId;
 use crate::{Raft, Replication};
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// The radius of the smallest nodes, which have no room for the word “term”.
 pub(super) const SMALL: f64 = 15.0;

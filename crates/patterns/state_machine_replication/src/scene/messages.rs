@@ -7,15 +7,15 @@ use super::footer_lines::{self, ReplicaCount};
 use super::network::PartitionLine;
 use super::{GUIDED, SceneContext, cue, observers, term_color};
 use crate::Raft;
-use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
 use crate::engine::log::Entry;
 use crate::engine::machine::Action;
 use crate::engine::message::Message;
 use crate::engine::rules::{Answer, Round};
-use crate::lesson::SentMessage;
-use crate::run::trace::RecordKind;
-use crate::sim::{NodeId, Span};
 use crate::text::{self, letter, names};
+use lesson::SentMessage;
+use lesson::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
+use lesson::run::trace::RecordKind;
+use sim::{NodeId, Span};
 
 /// Maximum number of messages to draw, starting with the latest. A paused node can have thousands
 /// waiting.

@@ -22,16 +22,16 @@ mod tests;
 mod timer_chart;
 
 use super::{Raft, Replication, text};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 use crate::engine::log::Log;
 use crate::engine::state::{Role, Server};
 use crate::engine::voters::Voters;
-use crate::lesson::Shot;
-use crate::sim::{NodeId, Status};
 use factory_state::{Condition, FactoryState};
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
 pub(super) use remarks::cue;
+use sim::{NodeId, Status};
 
 /// A cue with which a chapter simplifies the scene. Messages that the chapter does not explain
 /// become dots. The operator, the event stream and the database are hidden until a fault hits
@@ -105,7 +105,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn is_live(&self) -> bool {
-        self.shot.has_cue(crate::live::CUE)
+        self.shot.has_cue(lesson::live::CUE)
     }
 
     fn is_down(&self, id: NodeId) -> bool {

@@ -4,10 +4,10 @@
 
 use super::footer_lines::ReplicaCount;
 use super::{BACKGROUND, GUIDED, SceneContext, observers};
-use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape, Sign, Track, things};
 use crate::engine::state::Role;
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
+use lesson::draw::{Color, Item, Point, Rect, Room, Scene, Shape, Sign, Track, things};
+use lesson::kit::words::pluralize;
+use sim::NodeId;
 
 /// With more cut connections than this, only those of leaders and candidates are drawn.
 const IDLE_CUTS_MAX: usize = 10;

@@ -5,14 +5,14 @@
 use super::factory_state::Condition;
 use super::layout::SMALL;
 use super::{BACKGROUND, SceneContext, TIMER, cue, footer_lines, remarks, term_color};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::engine::lease::lease_duration;
 use crate::engine::state::{Health, Role, Server};
 use crate::engine::voters::MembershipStatus;
-use crate::sim::NodeId;
-use crate::sim::time::TRUE_RATE_PPM;
 use crate::text::letter;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use sim::NodeId;
+use sim::time::TRUE_RATE_PPM;
 
 pub(super) const CROWN: &str = "M-11 7l-2-13 7 5 6-8 6 8 7-5-2 13z";
 const FOLLOWER: &str = "follower";

@@ -7,13 +7,13 @@
 
 use super::factory_state::{Condition, OperatorUpdate};
 use super::{GUIDED, SceneContext, factory};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::engine::message::Item as Event;
 use crate::engine::state::{Node, Server, Subscription};
-use crate::sim::NodeId;
 use crate::text::names;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use sim::NodeId;
 
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
 const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 36 10 36 0";

@@ -7,15 +7,15 @@ use super::consistency_check::Check;
 use super::factory_state::Condition;
 use super::tally::Tally;
 use super::{GUIDED, SceneContext, term_color};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Item, Rect, Shape};
 use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::Action;
 use crate::engine::message::Note;
 use crate::engine::state::Server;
-use crate::live::duration;
-use crate::sim::NodeId;
 use crate::text::letter;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Item, Rect, Shape};
+use lesson::live::duration;
+use sim::NodeId;
 
 /// The cues that select a remark. Some also change the rest of the scene.
 pub(crate) mod cue {

@@ -7,13 +7,13 @@ use super::factory_state::Condition;
 use super::footer_lines::ReplicaCount;
 use super::node::{CROWN, crown_color};
 use super::{SceneContext, factory, remarks, term_color};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::engine::log::{Entry, Log, Payload};
 use crate::engine::machine::Action;
 use crate::engine::state::{Role, Server};
-use crate::sim::NodeId;
 use crate::text::{letter, names};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+use sim::NodeId;
 use std::ops::Range;
 
 /// The minimum width of a column that shows only a term.

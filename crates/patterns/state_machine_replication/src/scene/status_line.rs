@@ -3,9 +3,9 @@
 //! `footer_lines.rs` builds the other status lines, which appear below the table of logs.
 
 use super::SceneContext;
-use crate::draw::Color;
-use crate::kit::words::pluralize;
 use crate::text::{self, Cluster};
+use lesson::draw::Color;
+use lesson::kit::words::pluralize;
 
 impl SceneContext<'_> {
     pub(super) fn verdict(&self) -> (String, Color) {

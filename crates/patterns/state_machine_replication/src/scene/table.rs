@@ -8,8 +8,8 @@ use super::factory_state::OperatorUpdate;
 use super::footer_lines::{self, ReplicaCount, StatusLine};
 use super::row::{self, Window};
 use super::{BACKGROUND, SceneContext, timer_chart};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
 pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
     if let Some(chart) = timer_chart::item(ctx) {

@@ -3,13 +3,13 @@
 //! or the tries of a request.
 
 use super::{SceneContext, cue};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Rect, Shape};
 use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Answer, Round};
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
 use crate::text::{letter, names};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Rect, Shape};
+use lesson::kit::words::pluralize;
+use sim::NodeId;
 
 const TILE_GAP: f64 = 4.0;
 

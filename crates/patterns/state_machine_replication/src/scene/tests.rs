@@ -3,11 +3,11 @@
 
 use crate::Raft;
 use crate::checks::paper;
-use crate::draw::{self, Color, Item, Room, Scene};
 use crate::engine::lease;
-use crate::lesson::Direction;
-use crate::run::Trace;
 use crate::story::chapters::STORY;
+use lesson::Direction;
+use lesson::draw::{self, Color, Item, Room, Scene};
+use lesson::run::Trace;
 use testing::run;
 use view::stage;
 

@@ -2,11 +2,11 @@
 //! table of logs in the story parts about timeouts, and shows the heartbeats that reset the timers.
 
 use super::{SceneContext, cue};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use crate::engine::message::{Message, Note};
-use crate::sim::{NodeId, Time};
 use crate::text::letter;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
+use sim::{NodeId, Time};
 
 /// The timeout that began the latest election, and the chart's time axis.
 struct Chart<'c> {

@@ -6,11 +6,11 @@ use super::facts::requests::Request;
 use super::no_replication::{alert_arrives, first_reading, listeners, operator_asks};
 use super::wording::with_size;
 use crate::engine::machine::Action;
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::telling::{Plot, Question, Telling};
 use crate::scene::{GUIDED, cue};
-use crate::sim::NodeId;
 use crate::{Raft, Replication};
+use lesson::kit::words::{capitalize, spelled};
+use lesson::telling::{Plot, Question, Telling};
+use sim::NodeId;
 
 const QUERY: &str = "replication=none&nodes=2&latency=constant&skip=all&\
                      do=100ms.reading.S1.temperature.71~200ms.alert.S1~400ms.read.OP";

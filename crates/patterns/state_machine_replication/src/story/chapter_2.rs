@@ -6,10 +6,10 @@ use super::facts::requests::Request;
 use super::wording::{LOGS, MACHINE_AND_LOGS, keys, name, with_size};
 use super::{Run, elections, no_replication, replication};
 use crate::engine::machine::Action;
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::telling::{Plot, Telling, ToldPart};
 use crate::scene::{GUIDED, TIMER, cue};
 use crate::{Raft, Replication};
+use lesson::kit::words::{capitalize, spelled};
+use lesson::telling::{Plot, Telling, ToldPart};
 
 pub(super) const PATTERN: Plot<Raft> = Plot::new("The pattern", "", tell).cues(&[GUIDED]);
 

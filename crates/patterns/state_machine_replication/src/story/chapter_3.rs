@@ -11,14 +11,14 @@ use super::wording::{
 use super::{Run, chapter_scripts, healing, no_replication};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::telling::{Plot, Telling, ToldPart};
-use crate::run::trace::Ending;
 use crate::scene::{GUIDED, cue};
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
 use crate::{Raft, Replication, text};
+use lesson::kit::words::{capitalize, spelled};
+use lesson::run::trace::Ending;
+use lesson::telling::{Plot, Telling, ToldPart};
 use pieces::causes::clause;
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 
 const QUERY: &str = "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
                      400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~\

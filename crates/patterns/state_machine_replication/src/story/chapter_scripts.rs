@@ -2,11 +2,11 @@
 //! timeout, which decide which node leads and from when.
 
 use super::wording::USUAL_TIMEOUT;
-use crate::lesson::Lesson;
-use crate::run::limits::limits_within;
-use crate::sim::{NodeId, Protocol, Simulation, Span};
 use crate::text::letter;
 use crate::{Raft, Replication};
+use lesson::Lesson;
+use lesson::run::limits::limits_within;
+use sim::{NodeId, Protocol, Simulation, Span};
 
 /// The seed of the chapters.
 const SEED: u64 = 1;

@@ -10,11 +10,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::machine::Action;
 use crate::engine::message::Note;
 use crate::engine::state::Role;
-use crate::kit::words::counted;
-use crate::lesson::telling::{Telling, ToldPart};
-use crate::live::duration;
 use crate::scene::{TIMER, cue};
-use crate::sim::Span;
+use lesson::kit::words::counted;
+use lesson::live::duration;
+use lesson::telling::{Telling, ToldPart};
+use sim::Span;
 
 pub(super) fn first_election(run: &Run, story: &mut Telling) -> Option<()> {
     let win = next_win(run, 0);

@@ -7,9 +7,9 @@ use super::no_replication::alert_arrives;
 use super::{Run, chapter_scripts};
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Action;
-use crate::lesson::telling::{Further, Telling};
 use crate::scene::cue;
 use crate::{Raft, Replication};
+use lesson::telling::{Further, Telling};
 
 pub(super) const CONSISTENCY_FIRST: &str = "consistency-first";
 

@@ -8,11 +8,11 @@ use super::wording::{LOGS, MACHINE_AND_LOGS, USUAL_TIMEOUT, doing, name, term};
 use crate::checks::paper::{FIGURE_7, FIGURE_8_D};
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Status;
-use crate::kit::words::listed;
-use crate::lesson::telling::{Question, Telling, ToldPart, label};
-use crate::live::duration;
 use crate::scene::cue;
 use crate::text::names;
+use lesson::kit::words::listed;
+use lesson::live::duration;
+use lesson::telling::{Question, Telling, ToldPart, label};
 
 pub(super) fn tell(
     run: &Run,

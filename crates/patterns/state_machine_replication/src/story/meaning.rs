@@ -3,8 +3,8 @@
 use super::facts::cluster::leaders;
 use super::{Run, message_faults};
 use crate::Replication;
-use crate::lesson::telling::Disturbance;
-use crate::sim::NodeId;
+use lesson::telling::Disturbance;
+use sim::NodeId;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let raft = run.settings;

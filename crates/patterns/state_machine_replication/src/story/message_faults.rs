@@ -4,8 +4,8 @@ use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Action;
 use crate::engine::message::Message;
-use crate::sim::fault::MessageFault;
 use crate::{Raft, Replication};
+use sim::fault::MessageFault;
 
 /// Explains a fault of the message with this index in the trace.
 pub(super) fn meaning(run: &Run, index: usize, fault: MessageFault) -> Option<&'static str> {

@@ -18,4 +18,4 @@ mod replication;
 pub(crate) mod script;
 mod wording;
 
-type Run<'r> = crate::lesson::telling::Run<'r, crate::Raft>;
+type Run<'r> = lesson::telling::Run<'r, crate::Raft>;

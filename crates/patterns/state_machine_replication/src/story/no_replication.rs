@@ -9,8 +9,8 @@ use super::facts::requests::{Replies, Request};
 use super::wording::{LOGS, MACHINE_AND_LOGS, all_nodes, doing, ending, key, keys, list, name};
 use crate::engine::machine::Action;
 use crate::engine::voters::Voters;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Telling, ToldPart, labels};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Telling, ToldPart, labels};
 
 /// Tells chapter 2.
 pub(super) fn with_crash(run: &Run, story: &mut Telling) -> Option<()> {

@@ -11,11 +11,11 @@ use super::facts::requests::{Append, Request, requests};
 use super::wording::{LOGS, MACHINE_AND_LOGS, all_nodes, doing, key, name, share};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::telling::{Question, Telling, ToldPart, label, labels};
 use crate::scene::cue;
-use crate::sim::Span;
 use crate::text;
+use lesson::kit::words::{capitalize, spelled};
+use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use sim::Span;
 
 /// Two requests that a leader appends within this time count as almost simultaneous.
 const CLOSE: Span = Span::ms(50);

@@ -9,10 +9,10 @@ use super::facts::requests::{Request, action_of};
 use crate::engine::machine::{Action, Quantity};
 use crate::engine::message::{Command, Note};
 use crate::engine::voters::Change;
-use crate::kit::faults::crashed;
-use crate::lesson::Cue;
-use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus, Time};
 use crate::{Raft, Replication, Workload};
+use lesson::Cue;
+use lesson::kit::faults::crashed;
+use sim::{Event, Fault, Intervention, NodeId, Span, Status as NodeStatus, Time};
 
 /// Returns the script for the workload. In the default story, a sensor sends a reading, and a node
 /// fails. The same sensor then sends an alert while a second sensor sends a reading, and the

@@ -1,14 +1,14 @@
 //! The phrases and the keys of the scene that several chapters use.
 
 use super::Run;
-use crate::draw::Color;
 use crate::engine::voters::Voters;
-use crate::kit::words::spelled;
-use crate::lesson::telling::{ToldPart, labels};
-use crate::live::duration;
 use crate::scene::term_color;
-use crate::sim::{NodeId, Span};
 use crate::text::{letter, names};
+use lesson::draw::Color;
+use lesson::kit::words::spelled;
+use lesson::live::duration;
+use lesson::telling::{ToldPart, labels};
+use sim::{NodeId, Span};
 
 pub(super) const LOGS: &[&str] = &["logs"];
 pub(super) const MACHINE_AND_LOGS: &[&str] = &["machine", "logs"];

@@ -10,8 +10,8 @@ use crate::engine::machine::Action;
 use crate::engine::message::{Command, Message, Timer};
 use crate::engine::state::Peer;
 use crate::engine::voters::Change;
-use crate::run::digest::{DigestMatch, compare, for_link};
-use crate::sim::{Input, NodeId, World};
+use lesson::run::digest::{DigestMatch, compare, for_link};
+use sim::{Input, NodeId, World};
 use std::collections::BTreeMap;
 
 const B: NodeId = NodeId(1);

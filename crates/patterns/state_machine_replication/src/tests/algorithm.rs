@@ -3,7 +3,7 @@
 use super::run;
 use crate::Raft;
 use crate::engine::algorithm::RULES;
-use crate::lesson::Lesson;
+use lesson::Lesson;
 use testing::listing::{Listing, assert_listed_only};
 use testing::rules;
 use testing::wording::assert_only_in;

@@ -9,13 +9,13 @@ use crate::engine::algorithm::{ALL_RULES, Line, disabled_rule_names};
 use crate::engine::message::Command;
 use crate::engine::message::Note;
 use crate::engine::state::Role;
-use crate::lesson::Lesson;
-use crate::sim::NodeId;
-use crate::sim::random::{Random, Tag, below};
 use crate::story::adaptive::Now;
 use crate::story::adaptive::wording as text;
 use crate::text::captions::caption;
 use crate::text::{command_caption, needs_no_repair};
+use lesson::Lesson;
+use sim::NodeId;
+use sim::random::{Random, Tag, below};
 use std::collections::BTreeSet;
 use testing::wording::{common_suffix, difference};
 

@@ -18,9 +18,9 @@ use crate::checks::guarantees::{
 };
 use crate::engine::machine::Action;
 use crate::engine::message::Command;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::{Checker, Explored, NodeId};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::{Checker, Explored, NodeId};
 use testing::checker::coded_moves;
 
 const B: NodeId = NodeId(1);

@@ -7,11 +7,11 @@ use crate::checks::guarantees::*;
 use crate::checks::measures;
 use crate::engine::machine::{Action, Quantity, Status};
 use crate::engine::message::{Item, Note, Source, Why};
-use crate::lesson::Latency;
-use crate::run::Trace;
-use crate::run::trace::{Bar, PropertyStatus};
-use crate::sim::NodeId;
 use crate::text::cards::wording as words;
+use lesson::Latency;
+use lesson::run::Trace;
+use lesson::run::trace::{Bar, PropertyStatus};
+use sim::NodeId;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, mean, metric, promised, property_status,
 };
@@ -24,7 +24,7 @@ fn experiment(id: &str) -> Observed {
 
 /// Returns the terms in the log of node `code` at the given time, in milliseconds.
 fn log(trace: &Trace, code: &str, ms: u64) -> String {
-    let at = trace.event_at(crate::sim::Time(ms * 1_000));
+    let at = trace.event_at(sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
     let terms = card.cells.iter().filter_map(|cell| cell.group);
     terms.map(|term| term.to_string()).collect::<Vec<_>>().join(" ")
@@ -183,7 +183,7 @@ fn claim_5_a_restarted_node_replays_and_catches_up() {
 /// Returns the names and values of the inspector rows of node `code` at the given time, in
 /// milliseconds.
 fn rows(trace: &Trace, code: &str, ms: u64) -> Vec<(String, String)> {
-    let at = trace.event_at(crate::sim::Time(ms * 1_000));
+    let at = trace.event_at(sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
     card.rows.into_iter().map(|row| (row.name, row.value)).collect()
 }

@@ -1,7 +1,7 @@
 //! Tests of free play: its controls, its feed and scoreboard, and the scene's status labels.
 
-use crate::draw::{Item, Room};
 use crate::tests::lesson;
+use lesson::draw::{Item, Room};
 use testing::free_play::*;
 
 const SCRIPT: &str = include_str!("../../tests/free_play.txt");

@@ -11,7 +11,7 @@ use crate::engine::machine::{Action, Machine};
 use crate::engine::message::{Message, Snapshot, Timer};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::{ProbeSent, ProgressState, Role};
-use crate::sim::{Effect, Input, NodeId, Span};
+use sim::{Effect, Input, NodeId, Span};
 use std::rc::Rc;
 
 const B: NodeId = NodeId(1);

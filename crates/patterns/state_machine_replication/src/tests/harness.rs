@@ -7,8 +7,8 @@ use crate::engine::log::Log;
 use crate::engine::message::{Message, Timer};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::{Node, Server};
-use crate::sim::random::{Random, Tag};
-use crate::sim::{Context, Effect, Input, LocalTime, NodeId, Protocol, Span};
+use sim::random::{Random, Tag};
+use sim::{Context, Effect, Input, LocalTime, NodeId, Protocol, Span};
 
 /// A server under test, with the effects of its last step.
 pub(super) struct TestNode {

@@ -14,17 +14,17 @@ use crate::engine::log::Position;
 use crate::engine::machine::{Action, Status as Machine};
 use crate::engine::message::{Command, Message, Note, Timer};
 use crate::engine::rules::Refusal;
-use crate::lesson::Lesson;
-use crate::run::Trace;
-use crate::run::limits::limits;
-use crate::sim::random::{Tag, below};
-use crate::sim::simulation::Priority;
-use crate::sim::{
+use crate::story::adaptive::wording;
+use crate::text::cards::wording as words;
+use lesson::Lesson;
+use lesson::run::Trace;
+use lesson::run::limits::limits;
+use sim::random::{Tag, below};
+use sim::simulation::Priority;
+use sim::{
     Effect, Fault, Input, Intervention, LocalTime, MessageFault, MessageName, NodeId, Property,
     Protocol, Random, Simulation, Span, Time,
 };
-use crate::story::adaptive::wording;
-use crate::text::cards::wording as words;
 use testing::{assert_holds, assert_no_violations, assert_violated, metric, promised, rules};
 
 const B: NodeId = NodeId(1);

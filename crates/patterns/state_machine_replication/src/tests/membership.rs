@@ -11,12 +11,12 @@ use crate::engine::machine::Action;
 use crate::engine::message::{ChangeStatus, Command, Message, Note, Why};
 use crate::engine::message::{Snapshot, Timer};
 use crate::engine::voters::{Change, Voters};
-use crate::lesson::{CheckResult, Lesson, Tone};
-use crate::link::Link;
-use crate::run::limits::limits;
-use crate::sim::random::Tag;
-use crate::sim::simulation::Priority;
-use crate::sim::{
+use lesson::link::Link;
+use lesson::run::limits::limits;
+use lesson::{CheckResult, Lesson, Tone};
+use sim::random::Tag;
+use sim::simulation::Priority;
+use sim::{
     Fault, Input, Intervention, NodeId, Property, Protocol, Random, Simulation, Span, Time, When,
 };
 use std::rc::Rc;
@@ -41,7 +41,7 @@ fn change_command(change: Change) -> Input<Raft> {
 
 fn change_statuses(node: &TestNode) -> Vec<ChangeStatus> {
     let notes = node.effects.iter().filter_map(|effect| match effect {
-        crate::sim::Effect::Note(Note::Reconfigures { course: status, .. }) => Some(*status),
+        sim::Effect::Note(Note::Reconfigures { course: status, .. }) => Some(*status),
         _ => None,
     });
     notes.collect()

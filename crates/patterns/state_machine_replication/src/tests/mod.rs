@@ -34,10 +34,10 @@ mod violations;
 use super::Raft;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::sim::{NodeId, Time};
+use lesson::Lesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use sim::{NodeId, Time};
 
 testing::use_library!(state_machine_replication);
 

@@ -15,13 +15,13 @@ use crate::engine::machine::Status;
 use crate::engine::message::{Item, Message, Note};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::{Health, Server};
-use crate::kit::faults::crashed;
-use crate::lesson::Lesson;
-use crate::lesson::phrase::phrase_by_id;
-use crate::sim::{DeliveryStatus, NodeId};
 use crate::story::adaptive::Now;
 use crate::story::adaptive::wording::{self as text, PARTS};
 use crate::{Raft, Replication};
+use lesson::Lesson;
+use lesson::kit::faults::crashed;
+use lesson::phrase::phrase_by_id;
+use sim::{DeliveryStatus, NodeId};
 use std::collections::BTreeSet;
 use testing::wording::assert_only_in;
 

@@ -10,15 +10,15 @@ use crate::Raft;
 use crate::engine::machine::Action;
 use crate::engine::message::{Command, Message, Note};
 use crate::engine::voters::Change;
-use crate::lesson::Lesson;
-use crate::run::limits::limits;
-use crate::sim::random::{Tag, below};
-use crate::sim::simulation::{End, Priority};
-use crate::sim::{
+use crate::story::adaptive::Now;
+use lesson::Lesson;
+use lesson::run::limits::limits;
+use rand_pcg::Pcg32;
+use sim::random::{Tag, below};
+use sim::simulation::{End, Priority};
+use sim::{
     Fault, Intervention, MessageFault, MessageName, NodeId, Random, Simulation, Span, Time, World,
 };
-use crate::story::adaptive::Now;
-use rand_pcg::Pcg32;
 
 /// Length of the fault injection phase, in election timeouts.
 const TIMEOUTS: u64 = 24;

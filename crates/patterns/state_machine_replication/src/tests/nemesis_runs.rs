@@ -9,12 +9,12 @@ use crate::checks::guarantees::LINEARIZABLE;
 use crate::engine::machine::Action;
 use crate::engine::message::{ChangeStatus, Message, Note};
 use crate::engine::voters::Change;
-use crate::kit::faults::crashed;
-use crate::sim::simulation::End;
-use crate::sim::{NodeId, Protocol, When, World};
 use crate::story::adaptive::Now;
 use crate::text::Forgotten;
 use crate::text::captions::caption;
+use lesson::kit::faults::crashed;
+use sim::simulation::End;
+use sim::{NodeId, Protocol, When, World};
 use std::collections::{BTreeMap, VecDeque};
 use testing::wording::common_suffix;
 

@@ -13,7 +13,7 @@ use crate::engine::machine::Action;
 use crate::engine::message::{Message, Timer};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::{Role, Server};
-use crate::sim::{Input, NodeId, Span};
+use sim::{Input, NodeId, Span};
 use std::collections::VecDeque;
 
 const A: NodeId = NodeId(0);

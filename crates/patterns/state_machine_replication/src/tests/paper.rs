@@ -7,7 +7,7 @@ use crate::checks::paper::{FIGURE_7, FIGURE_8_D, FIGURE_8_E, FIGURE_8_MISTAKE};
 use crate::checks::violations::broken;
 use crate::engine::message::Note;
 use crate::engine::rules::Refusal;
-use crate::sim::NodeId;
+use sim::NodeId;
 use testing::{assert_no_violations, assert_violated, promised};
 
 const A: NodeId = NodeId(0);

@@ -7,11 +7,11 @@ use crate::Raft;
 use crate::checks::guarantees::{COMPLETE, DURABLE, IN_ORDER, LINEARIZABLE, ONCE, ONE_VOTE};
 use crate::engine::machine::{Action, QUANTITIES};
 use crate::engine::message::Command;
-use crate::lesson::Lesson;
-use crate::run::limits::limits;
-use crate::sim::random::Tag;
-use crate::sim::simulation::Priority;
-use crate::sim::{
+use lesson::Lesson;
+use lesson::run::limits::limits;
+use sim::random::Tag;
+use sim::simulation::Priority;
+use sim::{
     Fault, Intervention, MessageFault, MessageName, NodeId, Property, Protocol, Random, Simulation,
     Span, Time, When,
 };

@@ -9,12 +9,12 @@ use crate::engine::machine::{Action, Status};
 use crate::engine::message::{ChangeStatus, Message, Note};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::voters::Change;
-use crate::run::Trace;
-use crate::run::digest::{DigestMatch, compare};
-use crate::run::trace::PropertyStatus;
-use crate::sim::simulation::End;
-use crate::sim::{NodeId, Span, Time};
 use crate::text::Forgotten;
+use lesson::run::Trace;
+use lesson::run::digest::{DigestMatch, compare};
+use lesson::run::trace::PropertyStatus;
+use sim::simulation::End;
+use sim::{NodeId, Span, Time};
 use testing::{assert_holds, assert_no_violations, metric, property_status};
 
 const BASE_QUERY: &str = "latency=constant&skip=all";

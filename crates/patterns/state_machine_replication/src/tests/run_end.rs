@@ -2,10 +2,10 @@
 
 use super::{raft, run};
 use crate::checks::guarantees::ELECTED;
-use crate::lesson::Lesson;
-use crate::run::digest::{DigestMatch, compare};
-use crate::run::limits::limits;
-use crate::sim::{End, Simulation, Span, Time};
+use lesson::Lesson;
+use lesson::run::digest::{DigestMatch, compare};
+use lesson::run::limits::limits;
+use sim::{End, Simulation, Span, Time};
 use testing::{assert_holds, assert_violated};
 
 const NARROW_TIMEOUTS: &str = "workload=idle&election=150ms&election_most=160ms&prevote=off";

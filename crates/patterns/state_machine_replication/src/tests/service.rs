@@ -8,8 +8,8 @@ use crate::engine::machine::Status;
 use crate::engine::message::Note;
 use crate::engine::message::{Command, Item};
 use crate::engine::state::{Role, Subscriber};
-use crate::run::trace::PropertyStatus;
-use crate::sim::NodeId;
+use lesson::run::trace::PropertyStatus;
+use sim::NodeId;
 use testing::{assert_holds, assert_no_violations, metric, property_status};
 
 /// A fault-free cluster. Node A's clock is fast, so its election timer fires first and it becomes
@@ -147,7 +147,7 @@ fn without_replication_nodes_act_independently() {
 #[test]
 fn commands_are_parsed() {
     let raft = super::raft("");
-    use crate::lesson::{Arg, Lesson};
+    use lesson::{Arg, Lesson};
     let reading =
         |what: &str| raft.command("reading", &[Arg::Word(what.to_string()), Arg::Number(91)]);
     assert_eq!(reading("energy").map(|it| it.to_string()), Ok("energy 91 kW".to_string()));

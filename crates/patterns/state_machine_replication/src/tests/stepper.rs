@@ -4,13 +4,13 @@
 use crate::Raft;
 use crate::engine::message::Note;
 use crate::engine::state::Server;
-use crate::lesson::Lesson;
-use crate::lesson::intervention::parse;
-use crate::link::Link;
-use crate::run::limits::limits;
-use crate::run::trace::Actor;
-use crate::sim::simulation::Priority;
-use crate::sim::{Effect, NodeId, Protocol, Simulation, Step};
+use lesson::Lesson;
+use lesson::intervention::parse;
+use lesson::link::Link;
+use lesson::run::limits::limits;
+use lesson::run::trace::Actor;
+use sim::simulation::Priority;
+use sim::{Effect, NodeId, Protocol, Simulation, Step};
 
 /// A parsed link query: the pattern with the query's settings, and the interventions to play.
 pub(super) struct Script {
@@ -32,8 +32,7 @@ impl Script {
         let raft = &self.raft;
         let bounds = limits(raft.settle());
         let mut simulation = Simulation::new(raft, raft.network(), 1, bounds);
-        let actor =
-            |role: crate::sim::Role| Actor { code: role.code, name: role.name, kind: role.kind };
+        let actor = |role: sim::Role| Actor { code: role.code, name: role.name, kind: role.kind };
         let cast: Vec<Actor> = raft.cast().into_iter().map(actor).collect();
         for (number, text) in (0..).zip(&self.link.acts) {
             let (time, intervention) = parse(raft, &cast, text).expect("an intervention");

@@ -10,11 +10,11 @@ use crate::engine::log::Position;
 use crate::engine::message::Note;
 use crate::engine::rules::Round;
 use crate::engine::voters::Voters;
-use crate::lesson::Lesson;
-use crate::sim::NodeId;
 use crate::story::adaptive::wording;
 use crate::story::adaptive::wording::RefusalReason;
 use crate::text::{self, Cluster};
+use lesson::Lesson;
+use sim::NodeId;
 use std::collections::BTreeSet;
 use testing::{assert_holds, mean, run};
 

@@ -2,10 +2,10 @@
 //! happened.
 
 use crate::engine::message::Why;
-use crate::lesson::Tone;
-use crate::run::Trace;
-use crate::run::trace::{Announcement, Ending, StretchKind};
-use crate::sim::{Loss, NodeId};
+use lesson::Tone;
+use lesson::run::Trace;
+use lesson::run::trace::{Announcement, Ending, StretchKind};
+use sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use testing::story_oracles::queries::{
     announced, downtimes, first_violation, number_after, of_kind,
@@ -126,7 +126,7 @@ fn commits(note: &Announcement) -> Option<u32> {
 
 /// Returns the nodes that are neither down nor paused at event `at`.
 fn nodes_up(trace: &Trace, at: u32) -> Vec<NodeId> {
-    use crate::run::trace::StretchKind::{Down, Paused};
+    use lesson::run::trace::StretchKind::{Down, Paused};
     let is_unavailable = |id: &NodeId| {
         trace.stretches.iter().any(|it| {
             let is_active = it.from <= at && it.to.is_none_or(|to| at < to);

@@ -2,9 +2,9 @@
 //! are those of runs in which they did not.
 
 use super::run;
-use crate::run::Trace;
-use crate::run::digest::{DigestMatch, compare};
-use crate::run::trace::PropertyStatus;
+use lesson::run::Trace;
+use lesson::run::digest::{DigestMatch, compare};
+use lesson::run::trace::PropertyStatus;
 
 fn resubscribed(faults: &str) -> Trace {
     let commands = "400ms.unsubscribe.OP~500ms.subscribe.OP~1s.alert.S1";

@@ -2,7 +2,7 @@
 
 use crate::Raft;
 use crate::checks::measures::{self, commit_ms, quorum_round_trip, split_vote};
-use crate::lesson::Latency;
+use lesson::Latency;
 use testing::mean;
 
 #[test]

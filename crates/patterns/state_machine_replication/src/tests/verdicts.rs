@@ -4,7 +4,7 @@ use super::run;
 use crate::Raft;
 use crate::checks::guarantees::{DURABLE, ELECTED, HEARD, IN_ORDER, MATCHING, ONE_LEADER, TAKEN};
 use crate::engine::algorithm::RULES;
-use crate::run::trace::PropertyStatus;
+use lesson::run::trace::PropertyStatus;
 use testing::{assert_holds, assert_not_judged, excuse, property_status, rules};
 
 const THREE: &str = "nodes=3&latency=constant&skip=all";

@@ -10,9 +10,9 @@ use crate::checks::guarantees::{
 use crate::checks::history::{HighWaterMarks, History, Violation};
 use crate::engine::message::{Item, Note};
 use crate::engine::state::Server;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
-use crate::sim::{NodeId, Status, Time};
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use sim::{NodeId, Status, Time};
 use testing::{assert_holds, assert_violated, excuse, metric, property_status};
 
 const A: NodeId = NodeId(0);

@@ -11,7 +11,7 @@ use crate::engine::rules::{
     Answer, Candidacy, LeaderContact, Refusal, Round, Tally, Voter, acknowledged, commit_index,
     keeps_quorum, majority, tally, up_to_date, vote,
 };
-use crate::sim::NodeId;
+use sim::NodeId;
 
 fn at(term: u32, index: u32) -> Position {
     Position::new(term, index)

@@ -11,7 +11,7 @@ use crate::engine::message::{ChangeStatus, Command, Item, Message, Note, Source,
 use crate::engine::rules::{Answer, Refusal, Round};
 use crate::engine::state::{Health, Subscription};
 use crate::engine::voters::Change;
-use crate::kit::words::{listed, pluralize};
+use lesson::kit::words::{listed, pluralize};
 use std::fmt;
 
 /// Requests that a node kept only in memory when it crashed.

@@ -8,9 +8,9 @@ use crate::engine::message::{Item, Message};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::Subscription;
 use crate::engine::voters::{Change, Voters};
-use crate::kit::names as cast;
-use crate::kit::words::{listed, pluralize};
-use crate::sim::NodeId;
+use lesson::kit::names as cast;
+use lesson::kit::words::{listed, pluralize};
+use sim::NodeId;
 
 /// Returns the short name of a request: "71 °C", "ALERT".
 pub fn request(action: Action) -> String {

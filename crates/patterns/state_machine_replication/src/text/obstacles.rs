@@ -3,7 +3,7 @@
 use super::node;
 use crate::Raft;
 use crate::checks::leaderless::Obstacle;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// Returns a clause such as ", because no node reaches a majority", or nothing without a reason.
 pub fn because(raft: &Raft, why: Option<Obstacle>) -> String {

@@ -2,10 +2,10 @@
 //! lease reads and snapshots.
 
 use crate::engine::algorithm::{ALL_RULES, Line, line_set, switched_off};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
-use crate::sim::Lines;
 use crate::{Raft, Replication};
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// The main listing. `crates/lesson/src/lesson/algorithm/pseudocode.rs` explains the tags after
 /// `#`.

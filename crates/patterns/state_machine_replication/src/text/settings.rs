@@ -1,8 +1,8 @@
 //! Text for the settings: their labels, descriptions and options, and the effect of switching off
 //! each rule.
 
-use crate::lesson::phrase::description_by_id;
-use crate::lesson::{Phrase, phrase};
+use lesson::Phrase;
+use lesson::phrase::{self, description_by_id};
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("nodes", "Nodes", "How many nodes keep a copy of the log and of the machine's state"),

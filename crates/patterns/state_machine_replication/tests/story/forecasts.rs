@@ -1,7 +1,7 @@
 //! Tests the row about further alerts by raising one at each sensor.
 
 use super::has_note;
-use lesson::sim::Span;
+use sim::Span;
 use testing::stories::{Forecast, Sequel};
 
 pub const ALL: &[Forecast] = &[Forecast { key: "alerts", check: alerts }];

@@ -2,7 +2,7 @@
 //! participants. Also the defaults of **Compare settings** and **Many runs**.
 
 use crate::engine::algorithm;
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. Each is a link that demonstrates one of the pattern's numbered claims (`claim`)

@@ -20,7 +20,7 @@ use super::history::TxHistory;
 use crate::engine::message::{Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Tx};
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// An abort without a valid reason.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]

@@ -5,8 +5,8 @@
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Bank;
 use crate::engine::record::{Changes, Decision, Record, Tx};
-use crate::sim::{NodeId, Status, World};
 use crate::{TwoPhaseCommit, Variant};
+use sim::{NodeId, Status, World};
 use std::borrow::Cow;
 
 /// Returns a participant's current state or, if it is down, the state that it would recover from

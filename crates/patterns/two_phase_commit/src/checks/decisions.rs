@@ -6,8 +6,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, Tx};
 use crate::engine::replicas::is_chosen;
-use crate::sim::{NodeId, Status, World};
 use crate::{TwoPhaseCommit, Variant};
+use sim::{NodeId, Status, World};
 
 type Cluster = World<TwoPhaseCommit>;
 

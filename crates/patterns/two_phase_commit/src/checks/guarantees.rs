@@ -15,12 +15,12 @@ use super::violations::{broken, open, unless};
 use crate::engine::algorithm::switched_off;
 use crate::engine::participant::{Since, Stage};
 use crate::engine::record::{Decision, Task, Tx};
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
-use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, Property, Scope, Status, World};
 use crate::text::tx_name;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Sometimes};
+use sim::{NodeId, Property, Scope, Status, World};
 
 pub use super::balances::total_money;
 

@@ -6,9 +6,9 @@ use super::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
 use crate::engine::message::{Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Decision, Task, Tx};
-use crate::kit::history::DisplayOnly;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{NodeId, Renaming, Span, Time};
+use lesson::kit::history::DisplayOnly;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{NodeId, Renaming, Span, Time};
 
 /// The time that a node has spent in a state, summed over all intervals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

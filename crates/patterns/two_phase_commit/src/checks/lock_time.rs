@@ -4,10 +4,10 @@
 use crate::TwoPhaseCommit;
 use crate::engine::message::Note;
 use crate::engine::record::Tx;
-use crate::lesson::Shot;
-use crate::live::duration;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Span};
+use lesson::Shot;
+use lesson::live::duration;
+use lesson::run::trace::StretchKind;
+use sim::{NodeId, Span};
 use std::fmt;
 
 /// The locks of one transaction. It is displayed as "for 430 ms" or "for up to 440 ms".

@@ -4,7 +4,7 @@
 use super::balances::Banks;
 use super::history::History;
 use crate::engine::record::Tx;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// An undecided transaction that is queued for an account's lock.
 #[derive(Copy, Clone, PartialEq, Eq)]

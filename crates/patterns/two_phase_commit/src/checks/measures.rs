@@ -15,11 +15,11 @@ use super::history::TxHistory;
 use super::{transit, wait_times};
 use crate::engine::participant::{Bank, Stage};
 use crate::engine::record::{Decision, Task, Tx};
-use crate::lesson::statement::Unit::{Count, Dollars, Millis};
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Latency, Metric, Run, Theory};
-use crate::sim::{Span, Time};
 use crate::{Mistake, TwoPhaseCommit, Variant, text};
+use lesson::statement::Unit::{Count, Dollars, Millis};
+use lesson::statement::{Quantity, quantity};
+use lesson::{Latency, Metric, Run, Theory};
+use sim::{Span, Time};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
 pub(crate) const QUANTITIES: &[Quantity] = &[

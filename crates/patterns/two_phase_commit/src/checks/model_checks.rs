@@ -6,8 +6,8 @@
 //! checks would take too long in the browser, so they run as tests in `tests/runs/checker`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, ISOLATED, LOCKED, MONEY, TERMINATION};
-use crate::kit::tables::{breaks, holds};
-use crate::lesson::{Bounds, DeliveryMode, Timers};
+use lesson::kit::tables::{breaks, holds};
+use lesson::{Bounds, DeliveryMode, Timers};
 use pieces::{ModelChecks, model_checks};
 
 /// Messages may be lost, duplicated or delayed without limit, and timers may fire at any moment.

@@ -12,8 +12,8 @@ use crate::engine::coordinator::Transaction;
 use crate::engine::message::{Command, Why};
 use crate::engine::nodes::Node;
 use crate::engine::record::Changes;
-use crate::sim::{NodeId, Renaming, Symmetry};
 use crate::{TwoPhaseCommit, Variant};
+use sim::{NodeId, Renaming, Symmetry};
 
 /// Returns the symmetry among the largest set of participants that `commands` treat alike.
 pub(crate) fn largest_symmetry(

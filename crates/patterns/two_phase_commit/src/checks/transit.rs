@@ -6,10 +6,10 @@ use super::balances::{bank_state, initial_total, open_sagas, total_money};
 use crate::engine::message::Message;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Tx};
-use crate::sim::simulation::Envelope;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{NodeId, Status, World};
 use crate::{TwoPhaseCommit, Variant};
+use sim::simulation::Envelope;
+use sim::sorted::SortedMap;
+use sim::{NodeId, Status, World};
 
 type Envelopes<'f> = &'f [Envelope<TwoPhaseCommit>];
 

@@ -25,7 +25,7 @@ pub mod unless {
 pub mod open {
     use super::node;
     use crate::engine::record::money;
-    use crate::sim::{NodeId, Status};
+    use sim::{NodeId, Status};
 
     pub const IN_A_MESSAGE: &str = "a message that changes a balance has not arrived yet";
 
@@ -70,7 +70,7 @@ pub mod broken {
     use crate::checks::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
     use crate::checks::history::Reversal;
     use crate::engine::record::money;
-    use crate::sim::NodeId;
+    use sim::NodeId;
 
     pub fn agreement(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{} commits {tx}, but {} aborts it", node(one), node(other))

@@ -3,7 +3,7 @@
 
 use super::balances::Banks;
 use super::history::History;
-use crate::sim::{Span, Time};
+use sim::{Span, Time};
 
 /// Returns the time in doubt of each participant in each transaction, in a run that ends at `end`.
 pub(super) fn in_doubt(history: &History, banks: &Banks<'_>, end: Time) -> Vec<Span> {

@@ -5,12 +5,12 @@
 //! a search for the shortest counterexample.
 
 use crate::checks::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
-use crate::kit::tables::{CRASH, TWICE, shortest};
-use crate::lesson::algorithm::{Named, rule_options};
-use crate::lesson::{Bounds, Rule, Timers, lines};
-use crate::sim::{Context, Lines};
 use crate::{Mistake, TwoPhaseCommit, Variant};
+use lesson::algorithm::{Named, rule_options};
+use lesson::kit::tables::{CRASH, TWICE, shortest};
+use lesson::{Bounds, Rule, Timers, lines};
 use pieces::rule;
+use sim::{Context, Lines};
 
 lines! {
     /// The named lines of the listing, in the order that exports and links use.

@@ -6,8 +6,8 @@
 
 use super::message::Command;
 use super::record::{Changes, Task};
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use crate::{TwoPhaseCommit, Variant, text};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 
 /// Returns the commands that are offered under these settings.
 pub(crate) fn specs(lesson: &TwoPhaseCommit) -> Vec<CommandSpec> {

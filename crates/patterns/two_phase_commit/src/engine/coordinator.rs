@@ -11,10 +11,10 @@ use super::algorithm::Line;
 use super::message::{Command, Message, Note, Timer, Why};
 use super::nodes::Boot;
 use super::record::{Changes, Decision, Log, Record, Task, Tx};
-use crate::lesson::algorithm::SECOND_OCCURRENCE;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, Input, NodeId};
 use crate::{TwoPhaseCommit, Variant};
+use lesson::algorithm::SECOND_OCCURRENCE;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, Input, NodeId};
 
 /// The coordinator's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

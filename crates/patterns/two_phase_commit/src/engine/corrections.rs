@@ -10,8 +10,8 @@ use crate::TwoPhaseCommit;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
 use crate::engine::participant::Since;
-use crate::lesson::Moment;
 use crate::{Mistake, Variant};
+use lesson::Moment;
 
 /// Whether a bug fix makes this step behave differently than in the earlier release.
 pub(crate) fn is_corrected(now: &Moment<'_, TwoPhaseCommit>) -> bool {

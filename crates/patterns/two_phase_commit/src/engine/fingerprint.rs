@@ -12,7 +12,7 @@ use super::participant::{Bank, PrepareRequest, PreparedTx, Since, Stage};
 use super::record::{Decision, Line, Log, Record, Task, Tx, WriteMode};
 use super::replicas::{Backup, Proposer};
 use super::termination::Tally;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Desk(desk), Bank(bank), Backup(backup) }

@@ -6,8 +6,8 @@
 //! only the named protocol uses.
 
 use super::record::{Changes, Decision, Task, Tx};
-use crate::lesson::MessageRole;
-use crate::sim::{NodeId, Span};
+use lesson::MessageRole;
+use sim::{NodeId, Span};
 
 /// A message between nodes. `tx` is the transaction that it is about, and `change` is an amount in
 /// dollars to add to the recipient's balance (negative for a debit).

@@ -14,10 +14,10 @@ use super::message::{Message, Note, Timer};
 use super::nodes::COORDINATOR;
 use super::participant::Bank;
 use super::record::{Decision, Record, Task, Tx};
-use crate::lesson::algorithm::SECOND_OCCURRENCE;
-use crate::sim::sorted::SortedSet;
-use crate::sim::{Context, NodeId};
 use crate::{TwoPhaseCommit, Variant};
+use lesson::algorithm::SECOND_OCCURRENCE;
+use sim::sorted::SortedSet;
+use sim::{Context, NodeId};
 
 impl Phase {
     /// Whether the balance change `change` is sent in this phase. An audit's changes are zero, and

@@ -9,7 +9,7 @@ use super::participant::Bank;
 use super::record::Log;
 use super::replicas::Backup;
 use crate::TwoPhaseCommit;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// The id of the coordinator. The participants have the next ids, followed by the backups.
 pub const COORDINATOR: NodeId = NodeId(0);

@@ -16,9 +16,9 @@ use super::message::{Message, Note, Timer, Vote, Why};
 use super::nodes::{Boot, COORDINATOR};
 use super::record::{Decision, Log, Record, Tx};
 use super::termination::Tally;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, Input, NodeId};
 use crate::{TwoPhaseCommit, Variant};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, Input, NodeId};
 
 /// The state of a participant, which holds one account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -10,13 +10,13 @@ use super::record::Log;
 use super::replicas::Backup;
 use crate::checks::history::History;
 use crate::checks::{guarantees, symmetry, transit};
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{
+use crate::{TwoPhaseCommit, Variant, text};
+use sim::fingerprint::fingerprint;
+use sim::sorted::SortedMap;
+use sim::{
     Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry,
     Time, World,
 };
-use crate::{TwoPhaseCommit, Variant, text};
 
 impl Protocol for TwoPhaseCommit {
     type Node = Node;

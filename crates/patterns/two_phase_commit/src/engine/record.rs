@@ -18,12 +18,12 @@
 //! ABORT record, under presumed abort). A coordinator with backups removes nothing. A participant
 //! keeps all its records, because it derives its balance from them.
 
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, NodeId, Protocol};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, NodeId, Protocol};
 use std::fmt;
 
-pub use crate::kit::words::dollars as money;
 pub use crate::text::{account, node, signed};
+pub use lesson::kit::words::dollars as money;
 
 /// A transaction id.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -16,10 +16,10 @@ use super::message::{Message, Note, Timer, Why};
 use super::nodes::Boot;
 use super::participant::{Bank, PreparedTx, Since, Stage};
 use super::record::{Decision, Log, Record, Tx};
-use crate::lesson::algorithm::SECOND_OCCURRENCE;
-use crate::sim::Context;
-use crate::sim::sorted::SortedMap;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::algorithm::SECOND_OCCURRENCE;
+use sim::Context;
+use sim::sorted::SortedMap;
 
 // The coordinator.
 

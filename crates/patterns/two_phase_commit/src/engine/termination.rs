@@ -29,9 +29,9 @@ use super::message::{Message, Note, Timer, Why};
 use super::nodes::COORDINATOR;
 use super::participant::{Bank, PreparedTx, Since, Stage};
 use super::record::{Decision, Record, Tx};
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, NodeId, Span};
 use crate::{TwoPhaseCommit, Variant};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, NodeId, Span};
 
 /// Three-phase: the replies collected by a participant that took over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -1,7 +1,7 @@
 //! This pattern's entry in the catalog and the guide: its name and aliases in URLs, its position in
 //! the learning order, and its guide texts.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::TwoPhaseCommit, crate::activities::free_play::FreePlay);
 

@@ -4,8 +4,8 @@ use super::SceneContext;
 use crate::engine::message::Note;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Task, money};
-use crate::sim::Status;
-use crate::sim::sorted::{SortedMap, SortedSet};
+use sim::Status;
+use sim::sorted::{SortedMap, SortedSet};
 
 #[derive(Copy, Clone)]
 pub(super) enum Audit {

@@ -4,15 +4,13 @@
 
 use super::{SceneContext, log};
 use crate::checks::balances::{bank_state, initial_total};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{
-    Anchor, Color, Dash, Geometry, Item, Point, Rect, Room, Shape, Sign, text, things,
-};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::{Bank, Stage};
 use crate::engine::record::{Task, account, money, node, signed};
-use crate::live;
-use crate::sim::{NodeId, Span, Status};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Dash, Geometry, Item, Point, Rect, Room, Shape, Sign, things};
+use lesson::live;
+use sim::{NodeId, Span, Status};
 
 /// Number of banknote icons that together stand for the initial total of all accounts.
 const BANKNOTES: i64 = 10;

@@ -5,15 +5,15 @@
 use super::{DEPENDS, GOAL, SceneContext, log};
 use crate::Variant;
 use crate::checks::balances::bank_state;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, TITLE_HEIGHT};
-use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign, text};
 use crate::engine::coordinator::{Phase, Transaction};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::{Decision, Record, account, money, node};
-use crate::sim::{NodeId, Status};
 use crate::text::Names;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, TITLE_HEIGHT};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
+use sim::{NodeId, Status};
 
 pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
     let (frame, status) = (ctx.layout.coordinator(), ctx.shot.status(COORDINATOR));

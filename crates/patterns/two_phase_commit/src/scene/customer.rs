@@ -2,13 +2,14 @@
 //! blocked transfer makes the customer ask "Why is my account locked?"
 
 use super::{DEPENDS, SceneContext};
+use crate::Variant;
 use crate::checks::balances::bank_state;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Color, Item, Point, Rect, Room, Track};
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::{Changes, Decision, Task, Tx, account, money};
-use crate::{Variant, live};
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Color, Item, Point, Rect, Room, Track};
+use lesson::live;
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (feet, slot) = match ctx.layout.room {

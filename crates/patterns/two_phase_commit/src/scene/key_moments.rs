@@ -1,6 +1,6 @@
 //! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use crate::lesson::telling::{ChangeOrder, KeyMoment};
+use lesson::telling::{ChangeOrder, KeyMoment};
 
 /// The banknotes move before the balance changes, and the lock opens after it.
 pub(crate) const CHANGE_ORDER: ChangeOrder =

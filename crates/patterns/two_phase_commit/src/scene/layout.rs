@@ -5,9 +5,9 @@
 //! The coordinator is at the top, and all other nodes are in one row below it.
 
 use crate::TwoPhaseCommit;
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::nodes::COORDINATOR;
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// Maximum number of nodes, besides the coordinator, that fit in `Room::Narrow` (a phone screen).
 const NARROW_MAX: u16 = 6;

@@ -3,11 +3,11 @@
 //! "nothing on disk". Among several transactions, a record has its number, as in "COMMIT T2".
 
 use super::SceneContext;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, CHIP_HEIGHT, Storage};
-use crate::draw::{Color, Item, Rect, Shape, Sign, text};
 use crate::engine::record::Record;
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::things::{self, CHIP_HEIGHT, Storage};
+use lesson::draw::{Color, Item, Rect, Shape, Sign};
+use sim::{NodeId, Status};
 
 const GAP: f64 = 5.0;
 const DISK_WIDTH: f64 = 22.0;

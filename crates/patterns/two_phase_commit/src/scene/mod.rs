@@ -18,14 +18,14 @@ mod total;
 use super::{TwoPhaseCommit, Variant};
 use crate::checks::balances::{bank_state, initial_total};
 use crate::checks::transit;
-use crate::draw::{Color, Progress, Room, Scene};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Task, Tx, account, money, node};
-use crate::lesson::Shot;
-use crate::sim::NodeId;
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::{Color, Progress, Room, Scene};
 pub(super) use poster::poster;
+use sim::NodeId;
 
 /// Cue from a story part: the idle coordinator states the goal of the protocol.
 pub(super) const GOAL: &str = "goal";
@@ -54,7 +54,7 @@ pub(super) fn draw(
     let in_flight: Vec<_> = in_flight.map(|(_, sent)| (sent.to, sent.message)).collect();
     let total = transit::total_with(lesson, shot.world, &in_flight);
     // A story tells its audit apart from its transfer in words.
-    let counts = |task| task == Task::Transfer || shot.has_cue(crate::live::CUE);
+    let counts = |task| task == Task::Transfer || shot.has_cue(lesson::live::CUE);
     let mut counted = shot.world.history().transactions().filter(|(_, it)| counts(it.task));
     let has_numbers = counted.nth(1).is_some();
     let ctx = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total, has_numbers };
@@ -90,7 +90,7 @@ pub(super) fn draw(
             messages::capsule_content(&ctx, sent.message),
         );
     }
-    scene.verdict = shot.has_cue(crate::live::CUE).then(|| status_line::verdict(&ctx));
+    scene.verdict = shot.has_cue(lesson::live::CUE).then(|| status_line::verdict(&ctx));
     scene.summary = ctx.summary();
     Some(scene)
 }

@@ -2,10 +2,10 @@
 
 use crate::TwoPhaseCommit;
 use crate::checks::balances::{initial_total, total_money};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::record::money;
-use crate::lesson::Shot;
+use lesson::Shot;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 
 /// Number of banknotes in the picture. Together they stand for one account's initial balance.
 const BANKNOTES: i64 = 5;

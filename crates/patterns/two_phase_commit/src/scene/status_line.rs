@@ -3,11 +3,11 @@
 use super::SceneContext;
 use crate::checks::balances::bank_states;
 use crate::checks::lock_waits::{deadlock, lock_waits};
-use crate::draw::{Color, things};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::money;
-use crate::kit::words::pluralize;
 use crate::text::Names;
+use lesson::draw::{Color, things};
+use lesson::kit::words::pluralize;
 
 /// Returns the status line's text and color.
 pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {

@@ -6,10 +6,10 @@ use super::SceneContext;
 use crate::Variant;
 use crate::checks::balances::bank_state;
 use crate::checks::lock_time::LockTime;
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Color, Item, Shape};
 use crate::engine::record::{Tx, account, money, node};
-use crate::sim::NodeId;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Color, Item, Shape};
+use sim::NodeId;
 
 /// Cue: name the first phase.
 pub(crate) const PHASE_ONE: &str = "phase-one";

@@ -6,9 +6,9 @@ use super::SceneContext;
 use super::audit::Audit;
 use super::bank::{color, fit_amount};
 use crate::checks::balances::{bank_state, initial_total};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, text, things};
 use crate::engine::record::{Decision, Tx, account, money};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 
 /// The width available for `total_text` in presentation mode. The wide layout has more space, and
 /// the narrow layout shows only the sum.

@@ -12,10 +12,10 @@ use super::{chapter_scripts, stepwise, waiting};
 use crate::checks::balances::initial_total;
 use crate::engine::message::Note;
 use crate::engine::record::{Decision, money};
-use crate::kit::words::spelled;
-use crate::lesson::telling::{Plot, Telling, ToldPart, label};
-use crate::live::duration;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::words::spelled;
+use lesson::live::duration;
+use lesson::telling::{Plot, Telling, ToldPart, label};
 
 pub(super) const PROBLEM: Plot<TwoPhaseCommit> = Plot::new(
     "The problem",

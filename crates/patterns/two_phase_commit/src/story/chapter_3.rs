@@ -13,13 +13,13 @@ use crate::checks::balances::initial_total;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
 use crate::engine::record::{money, node};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Plot, Question, Telling, label};
-use crate::live::duration;
 use crate::scene::DEPENDS;
 use crate::scene::step_card::{BLOCKED, LOCK_TIME};
-use crate::sim::NodeId;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::words::capitalize;
+use lesson::live::duration;
+use lesson::telling::{Plot, Question, Telling, label};
+use sim::NodeId;
 
 pub(super) const LIMIT: Plot<TwoPhaseCommit> =
     Plot::new("Where it breaks", "latency=constant&do=30ms.crash.C~400ms.restart.C", limit)

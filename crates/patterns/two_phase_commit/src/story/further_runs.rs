@@ -10,8 +10,8 @@ use super::{stepwise, waiting};
 use crate::TwoPhaseCommit;
 use crate::engine::message::Note;
 use crate::engine::record::money;
-use crate::lesson::telling::{Further, Telling, ToldPart};
 use crate::scene::step_card::{BLOCKED, TAKEOVER, TOO_LITTLE};
+use lesson::telling::{Further, Telling, ToldPart};
 
 pub(super) const REMEDIES: &str = "remedies";
 

@@ -5,11 +5,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::account;
-use crate::lesson::telling::Disturbance;
-use crate::live::duration;
-use crate::run::trace::Ending;
-use crate::sim::{MessageFault, NodeId};
 use crate::{TwoPhaseCommit, Variant};
+use lesson::live::duration;
+use lesson::run::trace::Ending;
+use lesson::telling::Disturbance;
+use sim::{MessageFault, NodeId};
 
 /// Returns the effect of a crash or a pause of the node `id`. Free play tells it too.
 pub(crate) fn outage(id: NodeId, node: &Node) -> String {

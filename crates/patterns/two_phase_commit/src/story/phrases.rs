@@ -5,12 +5,12 @@ use super::facts::{PAYER, TX, Transfer};
 use crate::TwoPhaseCommit;
 use crate::checks::balances::initial_total;
 use crate::checks::lock_time::LockTime;
-use crate::draw::Color;
 use crate::engine::record::{account, money, node};
-use crate::kit::words::{capitalize, spelled};
-use crate::lesson::Choice;
-use crate::lesson::telling::{Question, ToldPart, label, labels};
-use crate::sim::NodeId;
+use lesson::Choice;
+use lesson::draw::Color;
+use lesson::kit::words::{capitalize, spelled};
+use lesson::telling::{Question, ToldPart, label, labels};
+use sim::NodeId;
 
 /// The chapters' own amount. It is the only one that a title or a question may name, because their
 /// texts are never freed.

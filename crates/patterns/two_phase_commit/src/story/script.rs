@@ -3,8 +3,8 @@
 use crate::TwoPhaseCommit;
 use crate::engine::message::Command;
 use crate::engine::nodes::COORDINATOR;
-use crate::lesson::Cue;
-use crate::sim::{Intervention, NodeId, Time};
+use lesson::Cue;
+use sim::{Intervention, NodeId, Time};
 
 /// The time at which the scripted transfers are requested.
 const REQUEST_TIME: Time = Time(5_000);

@@ -5,9 +5,9 @@ use super::facts::steps::{Credits, Debit, HalfDone};
 use super::facts::{Audit, Transfer};
 use super::phrases::{USUAL_AMOUNT, after_restart, arrives, by_count, payees, shortage};
 use crate::engine::record::money;
-use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::step_card::TOO_LITTLE;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::telling::{Question, Telling, ToldPart};
 
 const STAYS_LOST: &str = "It stays lost";
 

@@ -4,7 +4,7 @@ use super::facts::Transfer;
 use super::facts::wait::{Release, Source};
 use super::phrases::{focus_on, marked, protocol};
 use crate::engine::record::Decision;
-use crate::lesson::telling::{Telling, ToldPart};
+use lesson::telling::{Telling, ToldPart};
 
 /// Appends the part in which the waiting nodes get the decision.
 pub(super) fn released<'t>(

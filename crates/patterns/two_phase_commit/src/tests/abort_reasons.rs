@@ -7,7 +7,7 @@ use crate::checks::history::History;
 use crate::engine::message::{Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Decision, Task};
-use crate::sim::{NodeId, Span, Time};
+use sim::{NodeId, Span, Time};
 
 /// Replays `notes` for a transfer from Node 1 to Node 2, and returns the first abort without a
 /// valid reason.

@@ -3,7 +3,7 @@
 use super::run;
 use crate::TwoPhaseCommit;
 use crate::engine::algorithm::RULES;
-use crate::run::Trace;
+use lesson::run::Trace;
 use testing::listing::{Listing, assert_listed_only};
 use testing::rules;
 

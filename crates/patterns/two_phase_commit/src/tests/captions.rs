@@ -4,10 +4,10 @@
 
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
 use crate::checks::guarantees::PROGRESS;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
 use crate::story::adaptive::no_vote::Refusal;
 use crate::story::adaptive::wording;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
 use testing::{metric, property_status};
 
 fn event_of(trace: &Trace, part: &str) -> Option<u32> {

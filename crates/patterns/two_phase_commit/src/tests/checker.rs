@@ -22,9 +22,9 @@ use crate::checks::guarantees::{
 };
 use crate::engine::message::{Command, Timer};
 use crate::engine::record::Tx;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::{Checker, DeliveryMode, Event, Explored, Fault, Move, NodeId};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::{Checker, DeliveryMode, Event, Explored, Fault, Move, NodeId};
 
 const C: NodeId = NodeId(0);
 

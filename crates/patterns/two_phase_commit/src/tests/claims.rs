@@ -12,9 +12,9 @@ use crate::checks::violations::{broken, unless};
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision::{Abort, Commit};
-use crate::run::Trace;
-use crate::sim::End;
 use crate::text::cards::wording as words;
+use lesson::run::Trace;
+use sim::End;
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric, promised};
 
 /// Returns the participants' final balances, as their badges show them.
@@ -109,7 +109,7 @@ fn claim_5_in_doubt_and_blocked() {
     assert!(promised(&trace, TERMINATION).is_err());
     assert_metrics(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
     assert_eq!(trace.end, End::Settled, "they go on asking for ever");
-    let asks = |note: &&crate::run::trace::Announcement| note.fact == "asks-for-decision";
+    let asks = |note: &&lesson::run::trace::Announcement| note.fact == "asks-for-decision";
     assert!(trace.records.iter().flat_map(|record| &record.notes).filter(asks).count() >= 10);
     let cards = trace.stage().cards(trace.last());
     let locked = cards[1].rows.iter().find(|row| row.name == words::LOCKED).expect("a row");

@@ -8,7 +8,7 @@
 use super::{N1, N2, T1, applied, run, time_of};
 use crate::checks::guarantees::{AGREEMENT, TERMINATION};
 use crate::engine::record::Decision;
-use crate::run::digest::{DigestMatch, compare};
+use lesson::run::digest::{DigestMatch, compare};
 use testing::{assert_holds, assert_no_violations};
 
 /// A run with five coordinators, which agree on the decision with Paxos. A majority accepts COMMIT:

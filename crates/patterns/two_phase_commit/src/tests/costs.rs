@@ -16,9 +16,9 @@
 use super::{link, run};
 use crate::checks::guarantees::TERMINATION;
 use crate::checks::measures::expected_max_round_trip;
-use crate::lesson::Costs;
-use crate::run::Trace;
-use crate::sim::random::{Random, Tag, below};
+use lesson::Costs;
+use lesson::run::Trace;
+use sim::random::{Random, Tag, below};
 use testing::{assert_holds, assert_not_judged, mean, metric};
 
 fn costs(protocol: &str, participants: u64, more: &str) -> Costs {

@@ -2,10 +2,10 @@
 //! will find on its disk after a restart.
 
 use super::run;
-use crate::lesson::{Card, Durability, Tone};
-use crate::run::trace::{RecordKind, StretchKind, Trace};
-use crate::sim::NodeId;
 use crate::text::cards::wording as words;
+use lesson::run::trace::{RecordKind, StretchKind, Trace};
+use lesson::{Card, Durability, Tone};
+use sim::NodeId;
 
 const PROTOCOLS: [&str; 6] =
     ["none", "basic", "presumed-abort", "cooperative", "three-phase", "saga"];

@@ -3,10 +3,10 @@
 //! the time in the run.
 
 use super::run;
-use crate::run::Trace;
-use crate::run::trace::{RecordKind, StretchKind};
-use crate::sim::time::parse_us;
-use crate::sim::{NodeId, Time};
+use lesson::run::Trace;
+use lesson::run::trace::{RecordKind, StretchKind};
+use sim::time::parse_us;
+use sim::{NodeId, Time};
 
 /// The duration of a forced write, unless a `disk` intervention overrides it.
 const DEFAULT_FORCE_US: u64 = 10_000;

@@ -1,7 +1,7 @@
 //! Tests of free play: its script, its controls, Chaos, and the agreement of the feed with the run.
 
-use crate::live::Outcome;
 use crate::tests::lesson;
+use lesson::live::Outcome;
 use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
 
@@ -77,7 +77,7 @@ fn earlier_sends_keep_their_amount_and_follow_the_banks() {
 
 #[test]
 fn a_wait_for_a_lock_and_a_deadlock_are_named() {
-    let verdict = |game: &Game| game.scene(crate::draw::Room::Wide).unwrap().verdict.unwrap().0;
+    let verdict = |game: &Game| game.scene(lesson::draw::Room::Wide).unwrap().verdict.unwrap().0;
     let mut game = Game::open(lesson(), "latency=constant");
     game.press("send").press("send").wait(2.0);
     assert!(game.feed()[2].contains("waits for Transfer 1’s lock"), "{:#?}", game.feed());
@@ -113,7 +113,7 @@ fn nothing_stays_pending_after_a_repair() {
 #[test]
 fn the_menu_of_a_bank_has_the_transfer_of_its_banknotes() {
     let game = Game::open(lesson(), "");
-    assert_eq!(game.menu("N1"), game.part_clicks(crate::draw::Room::Wide, "bank-1")[..1]);
+    assert_eq!(game.menu("N1"), game.part_clicks(lesson::draw::Room::Wide, "bank-1")[..1]);
     assert_eq!(game.menu("C"), []);
 }
 

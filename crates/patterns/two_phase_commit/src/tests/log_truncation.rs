@@ -7,9 +7,9 @@ use crate::checks::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
 use crate::engine::message::Message;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
-use crate::sim::{Event, NodeId};
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use sim::{Event, NodeId};
 use testing::{assert_holds, metric, moments, property_status};
 
 /// Returns the event at which a forced write made exactly these records durable at the coordinator.

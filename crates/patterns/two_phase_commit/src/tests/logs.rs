@@ -6,8 +6,8 @@ use crate::TwoPhaseCommit;
 use crate::checks::guarantees::TERMINATION;
 use crate::engine::message::Message;
 use crate::engine::record::{Log, Record, Tx};
-use crate::lesson::{Durability, Tone};
-use crate::run::trace::{StretchKind, Trace};
+use lesson::run::trace::{StretchKind, Trace};
+use lesson::{Durability, Tone};
 use testing::{assert_holds, metric, moments};
 
 /// Returns the log cells of `node` after event `at`: text, durability and tone.

@@ -4,8 +4,8 @@
 
 use super::{link, run};
 use crate::checks::guarantees::{AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT};
-use crate::lesson::{Choice, Lesson};
 use crate::{Mistake, TwoPhaseCommit};
+use lesson::{Choice, Lesson};
 use testing::{assert_no_violations, assert_violated, promised};
 
 #[test]

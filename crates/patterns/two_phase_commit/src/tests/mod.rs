@@ -35,10 +35,10 @@ use super::TwoPhaseCommit;
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Tx};
-use crate::run::Trace;
-use crate::run::trace::RecordKind;
-use crate::sim::fault::MessageName;
-use crate::sim::{NodeId, Time};
+use lesson::run::Trace;
+use lesson::run::trace::RecordKind;
+use sim::fault::MessageName;
+use sim::{NodeId, Time};
 use testing::{experiment, messages, notes};
 
 testing::use_library!(two_phase_commit);
@@ -102,7 +102,7 @@ fn time_of(trace: &Trace, fact: &str) -> u64 {
 /// Returns the time at which the coordinator's first forced write became durable, in microseconds.
 #[track_caller]
 fn commit_point(trace: &Trace) -> u64 {
-    let is_coordinator_write = |record: &&crate::run::trace::Record| {
+    let is_coordinator_write = |record: &&lesson::run::trace::Record| {
         record.kind == RecordKind::Forced && record.node == Some(COORDINATOR)
     };
     trace.records.iter().find(is_coordinator_write).expect("the coordinator forces a record").time.0

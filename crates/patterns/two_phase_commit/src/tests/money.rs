@@ -6,8 +6,8 @@ use super::run;
 use crate::checks::guarantees::{
     AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION, UNANIMITY,
 };
-use crate::run::Trace;
-use crate::sim::random::{Random, Tag, below};
+use lesson::run::Trace;
+use sim::random::{Random, Tag, below};
 use testing::{assert_holds, metric};
 
 /// Returns a random query with transfers in all directions, mid-step crashes, partitions, and lost

@@ -6,7 +6,7 @@ use super::{N1, N2, T1, applied, link, run, time_of};
 use crate::checks::guarantees::{AGREEMENT, TERMINATION};
 use crate::engine::message::Why;
 use crate::engine::record::Decision::{Abort, Commit};
-use crate::sim::NodeId;
+use sim::NodeId;
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric};
 
 const N3: NodeId = NodeId(3);

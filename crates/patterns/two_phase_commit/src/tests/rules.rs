@@ -6,12 +6,12 @@ use crate::TwoPhaseCommit;
 use crate::engine::message::{Command, Message, Note, Timer, Why};
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::{Changes, Decision, Task, Tx, signed};
-use crate::lesson::{Durability, Lesson};
-use crate::run::trace::Trace;
-use crate::sim::random::Tag;
-use crate::sim::time::LocalTime;
-use crate::sim::{Context, Effect, Input, NodeId, Protocol, Random};
 use crate::text::cards::wording as words;
+use lesson::run::trace::Trace;
+use lesson::{Durability, Lesson};
+use sim::random::Tag;
+use sim::time::LocalTime;
+use sim::{Context, Effect, Input, NodeId, Protocol, Random};
 use testing::{assert_no_violations, badges, metric, notes};
 
 /// A harness that runs one node in isolation.
@@ -325,7 +325,7 @@ fn a_card_says_which_rows_a_crash_would_lose() {
 /// An account shows its balance, the promised change, and a lock until the decision.
 #[test]
 fn a_card_shows_the_balance_and_its_change() {
-    use crate::lesson::Picture;
+    use lesson::Picture;
     let trace = run("latency=constant");
     let money = |amount: &str, change: Option<String>, is_locked| {
         Some(Picture::Money { amount: amount.to_string(), change, is_locked })

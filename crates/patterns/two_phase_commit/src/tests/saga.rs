@@ -10,13 +10,13 @@ use crate::checks::violations::{broken, open, unless};
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record};
-use crate::lesson::Picture;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
-use crate::sim::NodeId;
 use crate::story::adaptive::wording;
 use crate::story::adaptive::wording::saga::SagaEnding;
 use crate::text::cards::wording as words;
+use lesson::Picture;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use sim::NodeId;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, moments, promised,
     property_status,

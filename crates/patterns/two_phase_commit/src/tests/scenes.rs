@@ -1,8 +1,8 @@
 //! Tests what the scene shows of an audit, an overdraft and a waiting transfer.
 
 use super::run;
-use crate::draw::{Color, Geometry, Room, Shape};
-use crate::lesson::Direction;
+use lesson::Direction;
+use lesson::draw::{Color, Geometry, Room, Shape};
 
 /// Returns the successive texts of the narrow inset, after checking its layout in every room.
 fn insets(query: &str) -> Vec<String> {
@@ -67,7 +67,7 @@ fn a_bank_in_doubt_also_shows_the_transfer_that_waits() {
             "participants={participants}&latency=constant&skip=all\
              &do=5ms.transfer.C.N1.N2.1000~6ms.transfer.C.N1.N2.500~30ms.crash.C~2s.restart.C"
         ));
-        let event = trace.event_at(crate::sim::Time(30_000));
+        let event = trace.event_at(sim::Time(30_000));
         for room in Room::ALL {
             let scene = trace.stage().scene(&trace, event, room, &Direction::default()).unwrap();
             let texts = scene.item("bank-1").unwrap().texts();

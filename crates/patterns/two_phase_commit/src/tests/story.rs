@@ -7,11 +7,11 @@ use crate::engine::algorithm::{Line, RULES};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Tx};
-use crate::lesson::Lesson;
-use crate::sim::Span;
 use crate::story::adaptive::wording;
 use crate::story::adaptive::wording::{CommittedAt, Ending, Finality};
 use crate::text;
+use lesson::Lesson;
+use sim::Span;
 use testing::support::{
     Rules, link as linked, pick, random_link, seeded_rng, stories, with_random_interventions,
 };

@@ -4,11 +4,11 @@
 use super::{N1, N2, T1, TRANSFER, applied, part_text, run};
 use crate::engine::message::Why;
 use crate::engine::record::Decision;
-use crate::run::Trace;
-use crate::sim::NodeId;
 use crate::story::adaptive::wording;
 use crate::story::adaptive::wording::{CommittedAt, Finality, questions, three_phase};
 use crate::text::TxName;
+use lesson::run::Trace;
+use sim::NodeId;
 
 fn query(faults: &str) -> String {
     format!("protocol=three-phase&latency=constant&do={faults}")

@@ -5,9 +5,9 @@ use super::{TRANSFER, part_text, run};
 use crate::TwoPhaseCommit;
 use crate::checks::guarantees::{ATOMIC, MONEY};
 use crate::checks::violations::{broken, open};
-use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, RecordKind};
 use crate::story::adaptive::wording::saga::{self, SagaEnding};
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, RecordKind};
 use testing::{assert_holds, assert_violated, badges, measure, metric, property_status};
 
 const SAGA: &str = "protocol=saga&latency=constant";

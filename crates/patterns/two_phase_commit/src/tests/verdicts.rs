@@ -5,8 +5,8 @@ use crate::checks::guarantees::{
     AGREEMENT, ATOMIC, GROUNDED, LOCKED, LOGGED, MONEY, PROGRESS, RESOLVED, STABILITY, TERMINATION,
     UNANIMITY,
 };
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
 use testing::{
     assert_holds, assert_not_judged, assert_violated, metric, promised, property_status, times_of,
 };

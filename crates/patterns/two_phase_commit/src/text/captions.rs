@@ -9,9 +9,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, Tx};
-use crate::lesson::Moment;
-use crate::lesson::text::{capitalize, in_sentence};
-use crate::sim::{Event, NodeId, Outcome};
+use lesson::Moment;
+use lesson::text::{capitalize, in_sentence};
+use sim::{Event, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
 

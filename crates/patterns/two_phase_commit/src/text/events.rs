@@ -5,9 +5,9 @@ use super::names::{Names, account, node, signed};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Command, Message, Note, Timer, Vote, Why};
 use crate::engine::record::{Decision, money};
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::words::pluralize;
+use sim::NodeId;
 use std::fmt;
 
 // Flags on the diagram.

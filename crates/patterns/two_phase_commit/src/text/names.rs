@@ -6,9 +6,9 @@ use crate::TwoPhaseCommit;
 use crate::checks::history::History;
 use crate::engine::message::Message;
 use crate::engine::record::{Record, Task, Tx, money};
-use crate::kit::names::letter;
-use crate::kit::words::listed;
-use crate::sim::{NodeId, World};
+use lesson::kit::names::letter;
+use lesson::kit::words::listed;
+use sim::{NodeId, World};
 use std::fmt;
 
 /// The name of a transaction inside a sentence.

@@ -6,9 +6,9 @@ use crate::Variant;
 use crate::engine::algorithm::{Line, switched_off};
 use crate::engine::message::{Note, Vote, Why};
 use crate::engine::record::{Changes, Decision, Task, Tx, money};
-use crate::kit::words::pluralize;
-use crate::lesson::text::capitalize;
-use crate::sim::NodeId;
+use lesson::kit::words::pluralize;
+use lesson::text::capitalize;
+use sim::NodeId;
 use std::fmt;
 
 impl fmt::Display for Note {

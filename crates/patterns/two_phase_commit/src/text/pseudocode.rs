@@ -3,10 +3,10 @@
 //! acknowledgments and timers for each transfer.
 
 use crate::engine::algorithm::{Line, RULES, switched_off};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
-use crate::sim::Lines;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// Builds the pseudocode listing for the given settings.
 pub(crate) fn listing(lesson: &TwoPhaseCommit) -> Algorithm {

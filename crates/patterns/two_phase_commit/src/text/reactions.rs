@@ -7,7 +7,7 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::Message;
 use crate::engine::nodes::Node;
 use crate::engine::record::{Decision, Tx};
-use crate::sim::{Effect, NodeId};
+use sim::{Effect, NodeId};
 
 /// Returns a clause such as "sends COMMIT to both nodes" or "writes ABORT to its log".
 pub(super) fn action(now: &Now) -> Option<String> {

@@ -1,6 +1,6 @@
 //! Text for the settings: their labels, descriptions and options.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("protocol", "Protocol", "How the nodes agree on a transfer, and what they write down"),

@@ -4,12 +4,12 @@ mod cards;
 mod rows;
 
 use lesson::draw::Room;
-use lesson::lesson::telling::{AnyStory, Telling};
-use lesson::lesson::{Direction, Lesson};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::StretchKind;
-use lesson::sim::NodeId;
+use lesson::telling::{AnyStory, Telling};
+use lesson::{Direction, Lesson};
+use sim::NodeId;
 use testing::stories::{Asked, CatalogEntry, Subject};
 use two_phase_commit::{TwoPhaseCommit, guide};
 

@@ -1,7 +1,7 @@
 //! The experiments, the parameter sweep, and the defaults of **Compare settings** and **Many
 //! runs**. The sweep's values, plots and seeds are set here.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed

@@ -5,13 +5,13 @@
 use crate::VectorClocks;
 use crate::checks::guarantees::{COMPLETE, NO_MORE};
 use crate::checks::history::expected_likes;
-use crate::kit::trade_offs::{
+use crate::settings::USERS;
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Source,
     TradeOffs, Unit, breaks,
 };
-use crate::lesson::{Shot, Value, Values, pluralize};
-use crate::run::Trace;
-use crate::settings::USERS;
+use lesson::run::Trace;
+use lesson::{Shot, Value, Values, pluralize};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

@@ -7,9 +7,9 @@
 use super::violations::broken;
 use crate::VectorClocks;
 use crate::engine::message::{Comparison, Note};
-use crate::kit::guarantees::Finding;
-use crate::kit::history::DisplayOnly;
-use crate::sim::{NodeId, VectorClock, World};
+use lesson::kit::guarantees::Finding;
+use lesson::kit::history::DisplayOnly;
+use sim::{NodeId, VectorClock, World};
 use std::cmp::Ordering;
 
 /// The part of the history that the clock condition needs.

@@ -7,13 +7,13 @@ use super::{event_order, laws};
 use crate::engine::algorithm::Line;
 use crate::engine::feed::{Comment, Feed, Post};
 use crate::engine::likes::Likes;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
-use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, World};
 use crate::text::cards::has_lost_disk;
 use crate::text::named;
 use crate::{Delivery, Disk, Merge, VectorClocks};
+use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Sometimes};
+use sim::{NodeId, World};
 
 /// No entry of a version vector ever decreases, except when a server loses its disk.
 pub const GROWS: &str = "grows";

@@ -10,9 +10,9 @@ use crate::engine::crdt::Dot;
 use crate::engine::feed::Comment;
 use crate::engine::message::{Comparison, CountedClick, Early, Note};
 use crate::engine::slot::{PostClock, Slot};
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{NodeId, Time, VectorClock, World};
 use crate::{Disk, Merge, VectorClocks};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{NodeId, Time, VectorClock, World};
 use std::rc::Rc;
 
 /// The acknowledged likes, and each server's latest version vector.

@@ -4,7 +4,7 @@
 use super::violations::broken;
 use crate::VectorClocks;
 use crate::engine::feed::Post;
-use crate::sim::{Protocol, World};
+use sim::{Protocol, World};
 
 /// Checks the three laws on all pairs and triples of distinct posts, using the servers' own merge.
 pub(crate) fn check_merge_laws(

@@ -3,13 +3,13 @@
 
 use super::history::expected_likes;
 use crate::engine::message::Body;
-use crate::lesson::statement::Unit::Count;
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run};
-use crate::sim::simulation::DeliveryStatus;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{SortedSet, Status, World};
 use crate::{VectorClocks, text};
+use lesson::statement::Unit::Count;
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run};
+use sim::simulation::DeliveryStatus;
+use sim::sorted::sort_by_key;
+use sim::{SortedSet, Status, World};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
 pub(crate) const QUANTITIES: &[Quantity] = &[

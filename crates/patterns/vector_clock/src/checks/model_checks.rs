@@ -2,8 +2,8 @@
 //! events, with its own commands and limits on faults.
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, NO_MORE, OWNER, SAME};
-use crate::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
-use crate::lesson::Bounds;
+use lesson::Bounds;
+use lesson::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use pieces::{ModelChecks, model_checks};
 
 const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };

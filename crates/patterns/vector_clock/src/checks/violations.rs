@@ -2,8 +2,8 @@
 
 use crate::engine::feed::{Comment, Feed, Post};
 use crate::engine::slot::{PostClock, Slot, likes, server};
-use crate::sim::{NodeId, VectorClock};
 use crate::text::names::{named, with_comments};
+use sim::{NodeId, VectorClock};
 
 /// Reasons why a guarantee does not apply under some settings.
 pub mod unless {

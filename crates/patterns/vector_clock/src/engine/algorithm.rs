@@ -3,12 +3,12 @@
 //! that breaks that guarantee when the rule is off. The listing itself is in `text/pseudocode.rs`.
 
 use crate::checks::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
-use crate::kit::tables::{CRASH, shortest};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
-use crate::sim::Lines;
 use crate::{Delivery, Mistake, VectorClocks};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::{CRASH, shortest};
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.

@@ -19,9 +19,9 @@ use super::feed::{Comment, Thread};
 use super::message::{Body, Early, Note, named};
 use super::server::Server;
 use super::slot::Slot;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, NodeId, OrderedClock};
 use crate::{Topology, VectorClocks};
+use sim::sorted::SortedMap;
+use sim::{Context, NodeId, OrderedClock};
 
 /// The hold-back queue: comments that have been received but are not shown yet.
 pub type HoldBackQueue = SortedMap<Dot<Slot>, Comment>;

@@ -2,9 +2,9 @@
 //! arguments. The labels and the suggested comments are in `text/commands.rs`.
 
 use super::message::Command;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use crate::settings::USERS;
 use crate::text;
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 
 const USER: ArgSpec = ArgSpec { label: text::USER, kind: ArgKind::Word(USERS) };
 const COMMENT: ArgSpec = ArgSpec { label: text::COMMENT, kind: ArgKind::Word(text::COMMENTS) };

@@ -21,9 +21,9 @@
 //! The types are generic over the replica id `K`. This pattern uses `Slot` as that id. Each server
 //! has its own `Slot`, and gets a new one if it loses its disk.
 
-pub use crate::sim::Dot;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{OrderedClock, VectorClock};
+pub use sim::Dot;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{OrderedClock, VectorClock};
 
 /// A grow-only counter: one slot per replica, which only that replica increments.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -7,8 +7,8 @@ use super::crdt::Dot;
 use super::likes::Likes;
 use super::slot::{PostClock, Slot};
 use crate::Merge;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Lines, OrderedClock, VectorClock};
+use sim::sorted::SortedMap;
+use sim::{Lines, OrderedClock, VectorClock};
 use std::cmp::Ordering;
 
 /// The likes of the post, with their version vector.

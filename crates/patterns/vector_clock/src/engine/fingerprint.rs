@@ -11,7 +11,7 @@ use super::likes::{Likes, Register};
 use super::message::Revision;
 use super::server::{Round, Server};
 use super::slot::{PostClock, Slot};
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     struct Server { events, boots, slot, feed, liked_here, changes, known, held, round }

@@ -6,8 +6,8 @@ use super::algorithm::Line;
 use super::feed::{Feed, VersionOrder};
 use super::message::{Body, Comparison, MergeAction, Note, Revision, Timer};
 use super::server::{Round, Server};
-use crate::sim::{Context, NodeId, Protocol, Span, VectorClock};
 use crate::{Topology, VectorClocks};
+use sim::{Context, NodeId, Protocol, Span, VectorClock};
 
 impl VectorClocks {
     /// Returns the gossip period, or `None` if retransmission is off.

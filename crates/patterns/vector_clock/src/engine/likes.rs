@@ -18,8 +18,8 @@
 use super::crdt::{Dot, OrSet, PNCounter};
 use super::slot::{Slot, likes};
 use crate::Merge;
-use crate::sim::LocalTime;
-use crate::sim::sorted::SortedSet;
+use sim::LocalTime;
+use sim::sorted::SortedSet;
 
 /// The limit of a count under `merge=add`. Each merge can double the count, so a long run would
 /// otherwise overflow.

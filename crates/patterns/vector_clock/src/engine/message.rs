@@ -10,9 +10,9 @@ use super::crdt::Dot;
 use super::feed::{Comment, Feed, VersionOrder};
 use super::likes::Change;
 use super::slot::{PostClock, Slot};
-use crate::lesson::{MessageRole, Milestone};
-use crate::sim::{NodeId, OpId, OrderedClock, VectorClock};
 use crate::{Disk, Merge};
+use lesson::{MessageRole, Milestone};
+use sim::{NodeId, OpId, OrderedClock, VectorClock};
 
 pub use crate::text::{dotted, named, servers};
 

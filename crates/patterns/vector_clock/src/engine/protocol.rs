@@ -10,12 +10,10 @@ use super::server::{Round, Server};
 use super::slot::{Slot, code, server};
 use crate::checks::guarantees;
 use crate::checks::history::History;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{
-    Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, VectorClock,
-};
 use crate::{Disk, VectorClocks};
+use sim::fingerprint::fingerprint;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Time, VectorClock};
 
 impl Protocol for VectorClocks {
     type Node = Server;

@@ -19,9 +19,9 @@ use super::causal_broadcast::HoldBackQueue;
 use super::feed::Feed;
 use super::message::{Body, CountedClick, Message, Note, Revision};
 use super::slot::Slot;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, Input, NodeId, OpId, OrderedClock, VectorClock};
 use crate::{Disk, Merge, VectorClocks};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, Input, NodeId, OpId, OrderedClock, VectorClock};
 
 /// The state of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -8,8 +8,8 @@
 //! server cannot know that number after losing its disk. It would pick a random name, or ask the
 //! other servers which names it has used.
 
-use crate::sim::vector::{row, short_row};
-use crate::sim::{NodeId, OrderedClock, VectorClock};
+use sim::vector::{row, short_row};
+use sim::{NodeId, OrderedClock, VectorClock};
 use std::cmp::Ordering;
 use std::fmt;
 

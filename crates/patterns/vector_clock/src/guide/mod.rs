@@ -1,7 +1,7 @@
 //! The vector clock pattern's entry in the catalog: its name and aliases in URLs, its place in the
 //! learning order, and its texts for the guide.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::VectorClocks, crate::activities::free_play::FreePlay);
 

@@ -2,10 +2,10 @@
 //! not fit. Also abbreviates large numbers of likes for the whole scene, as in "12k".
 
 use super::color;
-use crate::draw::text::{self, MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::engine::slot::{PostClock, Slot};
-use crate::sim::sorted::SortedSet;
+use lesson::draw::text::{self, MIN_SIZE, first_fitting};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use sim::sorted::SortedSet;
 
 /// Minimum width of a cell.
 const CELL_MIN: f64 = 20.0;

@@ -4,13 +4,13 @@
 
 use super::{SceneContext, color};
 use crate::VectorClocks;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Dash, Geometry, Item, Point, Rect, Shape, Sign};
 use crate::engine::message::Note;
 use crate::engine::slot::{PostClock, Slot};
-use crate::lesson::Shot;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{LocalTime, NodeId};
+use lesson::Shot;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Dash, Geometry, Item, Point, Rect, Shape, Sign};
+use sim::sorted::SortedMap;
+use sim::{LocalTime, NodeId};
 
 /// Minimum size of a heart that contains a user's initial.
 pub(super) const HEART_MIN: f64 = 26.0;

@@ -7,14 +7,14 @@
 
 use super::{INSET, SceneContext, color};
 use crate::VectorClocks;
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::engine::feed::Comment;
 use crate::engine::message::Note;
 use crate::engine::slot;
-use crate::lesson::Shot;
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
+use lesson::Shot;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum State {
@@ -30,7 +30,7 @@ pub(super) fn are_the_subject(shot: &Shot<'_, VectorClocks>) -> bool {
         let mut notes = shot.trace.records.iter().flat_map(|record| &record.notes);
         notes.any(|note| facts.contains(&note.fact))
     };
-    !shot.has_cue(crate::live::CUE) && !has(&["likes", "unlikes"]) && has(&["comments", "replies"])
+    !shot.has_cue(lesson::live::CUE) && !has(&["likes", "unlikes"]) && has(&["comments", "replies"])
 }
 
 pub(super) fn has_early_reply(ctx: &SceneContext<'_>, id: NodeId) -> bool {

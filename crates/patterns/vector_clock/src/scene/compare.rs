@@ -5,13 +5,13 @@
 use super::cells::{Columns, caption, divider, slots};
 use super::{Accuracy, INSET, SceneContext, color, merge};
 use crate::Merge;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Rect, Shape, things};
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction};
 use crate::engine::slot::{self, PostClock};
-use crate::sim::{LocalTime, NodeId};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Rect, Shape, things};
+use sim::{LocalTime, NodeId};
 use std::cmp::Ordering;
 
 /// A comparison and its layout in the inset.

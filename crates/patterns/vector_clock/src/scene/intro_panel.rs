@@ -5,10 +5,10 @@ use super::cells::{caption, divider};
 use super::clicks::heart;
 use super::{HEART, INSET, SceneContext, color};
 use crate::USERS;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
+use lesson::kit::words::pluralize;
+use sim::NodeId;
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);

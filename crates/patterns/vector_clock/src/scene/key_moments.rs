@@ -1,6 +1,6 @@
 //! The order in which the scene shows the causes of a move, and of each chapter's key moment.
 
-use crate::lesson::telling::{ChangeOrder, KeyMoment};
+use lesson::telling::{ChangeOrder, KeyMoment};
 
 /// The heart reaches the server before its count rises.
 pub(crate) const CHANGE_ORDER: ChangeOrder = ChangeOrder { causes: "tap-*", effects: "" };

@@ -9,14 +9,14 @@ use super::cells::{caption, divider, fit_number};
 use super::clicks::{Click, heart};
 use super::{Accuracy, INSET, SceneContext, color, phone};
 use crate::VectorClocks;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::engine::algorithm::Line;
 use crate::engine::likes::Likes;
 use crate::engine::message::{Command, Note};
 use crate::engine::slot;
-use crate::lesson::telling::Order;
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use lesson::telling::Order;
+use sim::{NodeId, Status};
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);

@@ -7,9 +7,9 @@
 use super::server_layout::{
     Mirror, ServerLayout, narrow_columns, pair, presented_pair, presented_rows, presented_square,
 };
-use crate::draw::{Point, Rect, Room, Track};
-use crate::sim::NodeId;
 use crate::{Topology, VectorClocks};
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// Width available to three or more servers in the wide room. The inset panel takes the rest.
 const CLUSTER_WIDTH: f64 = 690.0;

@@ -3,13 +3,13 @@
 
 use super::SceneContext;
 use super::cells::caption;
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Item, Room};
 use crate::engine::slot::server;
-use crate::kit::words::pluralize;
-use crate::live::{CUE, duration};
-use crate::run::trace::RecordKind;
-use crate::sim::Span;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Item, Room};
+use lesson::kit::words::pluralize;
+use lesson::live::{CUE, duration};
+use lesson::run::trace::RecordKind;
+use sim::Span;
 
 pub(super) fn items(ctx: &SceneContext<'_>, room: Room) -> Vec<Item> {
     let lines = match room {

@@ -9,14 +9,14 @@ use super::clicks::{Click, HEART_MIN, heart, heart_row, hidden};
 use super::compare::ComparisonPanel;
 use super::{Accuracy, color, cue};
 use crate::Merge;
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::likes::Likes;
 use crate::engine::message::{Comparison, MergeAction};
 use crate::engine::slot;
-use crate::sim::Dot;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
+use sim::Dot;
 
 pub(super) fn items(panel: &ComparisonPanel<'_, '_>) -> Vec<Item> {
     let Comparison { found, merges, count, .. } = *panel.comparison;

@@ -4,10 +4,10 @@
 
 use super::cells::fit_number;
 use super::{SceneContext, color};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{CapsuleContent, Color, Flight, Progress, Sign};
 use crate::engine::likes::Likes;
 use crate::engine::message::Body;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{CapsuleContent, Color, Flight, Progress, Sign};
 
 /// Maximum width of a comment that is quoted in a message capsule.
 const QUOTE_WIDTH: f64 = 170.0;

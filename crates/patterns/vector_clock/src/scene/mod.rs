@@ -29,18 +29,18 @@ mod last_write_panel;
 
 use super::{Merge, Topology, VectorClocks};
 use crate::checks::history::{count_by_users, expected_likes};
-use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::feed::Post;
 use crate::engine::likes::Likes;
 use crate::engine::message::Note;
 use crate::engine::slot::{self, likes};
-use crate::lesson::Shot;
-use crate::sim::{LocalTime, NodeId, Status, World};
 use crate::text::cards::has_lost_disk;
 pub(super) use cells::fit_number;
 use clicks::Click;
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::{Color, Item, Room, Scene};
 pub(super) use poster::poster;
+use sim::{LocalTime, NodeId, Status, World};
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {
@@ -112,7 +112,7 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
         // after the merge. Also hide it if the scene is small and crowded, because it would cover
         // the copy that has just arrived. Free play does not draw that copy.
         let is_new_ack =
-            flight.is_reply && sent.sent_by == shot.event && !shot.has_cue(crate::live::CUE);
+            flight.is_reply && sent.sent_by == shot.event && !shot.has_cue(lesson::live::CUE);
         let is_crowded = match room {
             Room::Wide => false,
             Room::Presenting => lesson.servers > 4,
@@ -160,7 +160,7 @@ impl<'s> SceneContext<'s> {
     /// Returns the like count that every server should end up with.
     fn expected_count(&self) -> i128 {
         // Free play keeps its score by clicks.
-        let notes = if self.shot.has_cue(crate::live::CUE) { &[] } else { self.shot.notes() };
+        let notes = if self.shot.has_cue(lesson::live::CUE) { &[] } else { self.shot.notes() };
         count_by_users(self.lesson, notes)
             .unwrap_or_else(|| expected_likes(self.lesson, self.world))
     }

@@ -4,9 +4,9 @@
 use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{heart, hidden};
 use super::{Accuracy, HEART, SceneContext, color};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign};
-use crate::sim::NodeId;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape, Sign};
+use sim::NodeId;
 
 /// Size of the heart that travels from the phone to the server.
 const TAP_HEART_SIZE: f64 = 34.0;

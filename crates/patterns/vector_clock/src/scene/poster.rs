@@ -5,9 +5,9 @@ use super::cells::{caption, fit_likes};
 use super::clicks::heart;
 use crate::VectorClocks;
 use crate::checks::history::expected_likes;
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
-use crate::lesson::Shot;
-use crate::sim::NodeId;
+use lesson::Shot;
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
+use sim::NodeId;
 
 pub(crate) fn poster(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>) -> Vec<Item> {
     let shown = shot.world.node(NodeId(0)).feed.post.likes.count();

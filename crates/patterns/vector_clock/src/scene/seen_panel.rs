@@ -5,10 +5,10 @@ use super::cells::{Columns, caption};
 use super::clicks::{Click, heart_row};
 use super::{INSET, SceneContext, color};
 use crate::Merge;
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Color, Item, Rect, Shape, things};
 use crate::engine::slot::{self, Slot};
-use crate::sim::NodeId;
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Color, Item, Rect, Shape, things};
+use sim::NodeId;
 
 /// Minimum width of a cell that shows hearts.
 const MIN_HEARTS_WIDTH: f64 = 70.0;

@@ -4,11 +4,11 @@
 
 use super::cells::{Columns, caption, fit_number};
 use super::{HEART, SceneContext, color, comments};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::things::{self, TITLE_HEIGHT};
-use crate::draw::{Anchor, Color, Item, Rect, Shape, Sign};
 use crate::engine::slot;
-use crate::sim::{LocalTime, NodeId};
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::things::{self, TITLE_HEIGHT};
+use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign};
+use sim::{LocalTime, NodeId};
 
 /// Minimum width of a title bar that has room for the word "crashed".
 const TITLE_WITH_STATUS: f64 = 164.0;

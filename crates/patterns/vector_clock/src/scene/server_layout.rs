@@ -2,7 +2,7 @@
 //! arrangements for presentation mode, for two servers on a wide screen, and for five or six
 //! servers on a narrow one. The other arrangements are in `layout.rs`.
 
-use crate::draw::{Point, Rect, Track};
+use lesson::draw::{Point, Rect, Track};
 
 /// The positions of one server and its related items.
 pub(super) struct ServerLayout {

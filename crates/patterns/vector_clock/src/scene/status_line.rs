@@ -2,8 +2,8 @@
 //! color says whether the running servers' counts are right.
 
 use super::{Accuracy, SceneContext, cells};
-use crate::draw::Color;
 use crate::engine::message::Note;
+use lesson::draw::Color;
 
 /// Maximum length of the status line, in characters.
 pub(super) const VERDICT_MAX: usize = 32;

@@ -1,11 +1,11 @@
 //! Checks that the run and the scenes of each chapter match that chapter's text.
 
 use crate::VectorClocks;
-use crate::draw::{Color, Item, Room, Scene};
 use crate::engine::message::Note;
-use crate::lesson::Direction;
-use crate::sim::{NodeId, VectorClock};
 use crate::story::chapters::STORY;
+use lesson::Direction;
+use lesson::draw::{Color, Item, Room, Scene};
+use sim::{NodeId, VectorClock};
 use testing::{notes, run, scenes};
 use view::stage;
 
@@ -243,7 +243,7 @@ fn a_reply_that_was_held_back_says_so_once_it_is_shown() {
 
 #[test]
 fn a_double_click_and_an_unlike_without_a_like_are_judged_by_users() {
-    use crate::draw::Color;
+    use lesson::draw::Color;
     for (clicks, line, color) in [
         ("1ms.double.S1.B", "Servers show 2 likes, not 1", Color::Bad),
         ("1ms.like.S1.C~2ms.unlike.S1.B", "Servers show 0 of 1 like", Color::Bad),

@@ -4,12 +4,12 @@
 
 use super::{Accuracy, SceneContext, color, comments};
 use crate::USERS;
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::engine::message::Note;
-use crate::sim::NodeId;
-use crate::sim::sorted::{SortedMap, SortedSet};
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use sim::NodeId;
+use sim::sorted::{SortedMap, SortedSet};
 
 /// Maximum width of the name below a user.
 const NAME_WIDTH: f64 = 54.0;

@@ -7,9 +7,9 @@ use super::phrases::{
 };
 use crate::Merge;
 use crate::engine::slot::{likes, server};
-use crate::kit::words::{listed, spelled};
-use crate::lesson::telling::{Question, Telling, ToldPart, label, labels};
-use crate::sim::Span;
+use lesson::kit::words::{listed, spelled};
+use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use sim::Span;
 
 pub(super) fn problem(facts: &Facts, story: &mut Telling) -> Option<()> {
     one_post(facts, story);

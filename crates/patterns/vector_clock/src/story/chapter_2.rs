@@ -11,9 +11,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::Note;
 use crate::engine::slot::{code, likes, server};
-use crate::kit::words::{capitalize, counted, listed};
-use crate::lesson::telling::{Question, Telling, ToldPart, label, labels};
 use crate::scene::cue::COMPARE;
+use lesson::kit::words::{capitalize, counted, listed};
+use lesson::telling::{Question, Telling, ToldPart, label, labels};
 
 pub(super) fn pattern(facts: &Facts, story: &mut Telling) -> Option<()> {
     counters(facts, story);

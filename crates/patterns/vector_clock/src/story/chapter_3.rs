@@ -11,10 +11,10 @@ use crate::Merge;
 use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::slot::{likes, server};
-use crate::kit::words::spelled;
-use crate::lesson::telling::{Question, Telling, ToldPart, label, labels};
 use crate::scene::cue;
-use crate::sim::SortedSet;
+use lesson::kit::words::spelled;
+use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use sim::SortedSet;
 
 /// The id of the further run.
 pub(super) const SAFE_MERGE: &str = "safe-merge";

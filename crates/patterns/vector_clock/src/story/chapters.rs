@@ -6,14 +6,14 @@ use super::meaning::meaning;
 use super::outcomes::outcomes;
 use super::{chapter_1, chapter_2, chapter_3, chapter_scripts, script};
 use crate::VectorClocks;
-use crate::draw::Color;
 use crate::engine::slot::likes;
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::{Further, Plot, Story, Telling};
 use crate::scene::cue::NO_CLOCKS;
 use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::draw::Color;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::{Further, Plot, Story, Telling};
 
 pub(crate) static STORY: Story<VectorClocks> =
     split_story!(VectorClocks, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

@@ -6,7 +6,7 @@ use super::phrases::{all_phones, all_servers, likes_from, likes_from_are, marked
 use crate::Merge;
 use crate::engine::feed::VersionOrder;
 use crate::engine::slot::likes;
-use crate::lesson::telling::Telling;
+use lesson::telling::Telling;
 
 pub(super) const AFTER_EXCHANGE: &str = "The count after the exchange";
 pub(super) const SAFE_TITLE: &str = "A safe merge counts each like once";

@@ -5,12 +5,12 @@
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, CountedClick, MergeAction, Note};
 use crate::engine::slot::{PostClock, Slot};
-use crate::run::trace::{Ending, StretchKind};
 use crate::settings::USERS;
-use crate::sim::{LocalTime, NodeId};
 use crate::{Disk, Merge, VectorClocks};
+use lesson::run::trace::{Ending, StretchKind};
+use sim::{LocalTime, NodeId};
 
-pub(super) type Run<'r> = crate::lesson::telling::Run<'r, VectorClocks>;
+pub(super) type Run<'r> = lesson::telling::Run<'r, VectorClocks>;
 
 pub(super) const S1: NodeId = NodeId(0);
 pub(super) const S2: NodeId = NodeId(1);

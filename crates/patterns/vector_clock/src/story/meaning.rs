@@ -4,10 +4,10 @@ use super::facts::Run;
 use crate::Disk;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Body;
-use crate::lesson::telling::Disturbance;
-use crate::run::trace::Ending;
-use crate::sim::NodeId;
-use crate::sim::fault::MessageFault;
+use lesson::run::trace::Ending;
+use lesson::telling::Disturbance;
+use sim::NodeId;
+use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let loses_disk = run.settings.disk == Disk::Lost;

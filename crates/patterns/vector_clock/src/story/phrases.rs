@@ -2,9 +2,9 @@
 
 use super::facts::{Arrival, Facts, Users};
 use crate::engine::slot::server;
-use crate::kit::words::{capitalize, listed, spelled};
-use crate::lesson::telling::labels;
-use crate::sim::{NodeId, SortedSet};
+use lesson::kit::words::{capitalize, listed, spelled};
+use lesson::telling::labels;
+use sim::{NodeId, SortedSet};
 
 type Focus = &'static [&'static str];
 

@@ -4,9 +4,9 @@ use super::adaptive::{Now, S1, compared};
 use crate::VectorClocks;
 use crate::engine::message::Command;
 use crate::engine::slot::code;
-use crate::lesson::Cue;
 use crate::settings::USERS;
-use crate::sim::{Intervention, NodeId, Span, Time};
+use lesson::Cue;
+use sim::{Intervention, NodeId, Span, Time};
 
 const S2: NodeId = NodeId(1);
 

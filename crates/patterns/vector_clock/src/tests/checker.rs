@@ -7,10 +7,10 @@
 use crate::VectorClocks;
 use crate::checks::guarantees;
 use crate::engine::message::Command;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::checker::Move;
-use crate::sim::{Checker, NodeId, Protocol, Random, Time, World};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::checker::Move;
+use sim::{Checker, NodeId, Protocol, Random, Time, World};
 use testing::checker::coded_moves;
 
 const S1: NodeId = NodeId(0);
@@ -62,7 +62,7 @@ fn breaks(checker: &Checker<VectorClocks>, property: &str) -> Vec<String> {
     let holds = declared.expect("a property of this name").holds;
     let mut world = World::new(lesson);
     let mut random = Random::Recorded(Vec::new().into_iter());
-    let start = crate::sim::Event::Start;
+    let start = sim::Event::Start;
     world.apply(lesson, &start, Time(0), &mut random);
     for step in &violation.path {
         assert_eq!(holds(lesson, &world), Ok(()), "not before {}", step.describe(lesson));

@@ -3,11 +3,11 @@
 //! implementation.
 
 use crate::engine::crdt::{Dot, GCounter, OrSet, PNCounter};
-use crate::sim::{NodeId, SortedSet, VectorClock};
 use crdts::{CmRDT, CvRDT, Orswot};
 use effort::property_test::check;
 use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy, prop_oneof};
+use sim::{NodeId, SortedSet, VectorClock};
 use std::cell::Cell;
 use std::cmp::Ordering::{Equal, Greater, Less};
 

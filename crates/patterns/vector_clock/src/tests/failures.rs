@@ -8,11 +8,11 @@ use crate::checks::violations::broken;
 use crate::engine::feed::Feed;
 use crate::engine::message::{Body, Command, Message, Revision};
 use crate::engine::slot::Slot;
-use crate::lesson::{Durability, Lesson};
-use crate::run::trace::RecordKind;
-use crate::sim::random::Tag;
-use crate::sim::{Event, Fault, NodeId, OrderedClock, Protocol, Random, Time, World};
 use crate::text::cards::wording as words;
+use lesson::run::trace::RecordKind;
+use lesson::{Durability, Lesson};
+use sim::random::Tag;
+use sim::{Event, Fault, NodeId, OrderedClock, Protocol, Random, Time, World};
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric};
 
 #[test]
@@ -22,7 +22,7 @@ fn durable_state_survives_a_crash() {
     for merge in ["per-slot-max", "set-of-users", "last-writer-wins"] {
         let down = run(&format!("merge={merge}&gossip=off&{story}"));
         let up = run(&format!("merge={merge}&gossip=off&{story}~40ms.restart.S1"));
-        let disk = |trace: &crate::run::Trace, event: u32| {
+        let disk = |trace: &lesson::run::Trace, event: u32| {
             let card = trace.stage().cards(event).remove(0);
             let rows = card.rows.into_iter().filter(|row| row.keep == Durability::Durable);
             let rows = rows.filter(|row| row.name != words::CLOCK);
@@ -67,7 +67,7 @@ fn a_lost_disk_is_seen_on_the_card() {
 fn held_back_comments_are_lost_in_a_crash_and_restored_by_gossip() {
     let story = "servers=3&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
                  30ms.comment.S2.C.To the lake!~50ms.crash.S3";
-    let waits = |trace: &crate::run::Trace, event: u32| {
+    let waits = |trace: &lesson::run::Trace, event: u32| {
         let card = &trace.stage().cards(event)[2];
         let row = card.rows.iter().find(|row| row.name == "waiting S2.1");
         row.map(|row| (row.value.clone(), row.keep))

@@ -87,7 +87,7 @@ fn a_like_says_what_it_waits_for() {
     let mut game = Game::open(lesson(), "");
     let state = |game: &Game| game.feed()[1].rsplit(" / ").next().map(str::to_string).unwrap();
     assert_eq!(state(game.press("like-1").wait(0.1)), "Waiting for the next gossip round …");
-    assert!(game.scene(crate::draw::Room::Wide).unwrap().item("countdown").is_some());
+    assert!(game.scene(lesson::draw::Room::Wide).unwrap().item("countdown").is_some());
     assert_eq!(state(game.press("split").wait(9.0)), "Held up by the split …");
     assert_eq!(state(game.act("crash.S2").wait(1.0)), "Held up by the crash of Server 2 …");
     assert!(state(game.press("repair").wait(15.0)).ends_with("both servers show 1 like."));

@@ -20,8 +20,8 @@ use crate::checks::guarantees::{
 };
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, Early, Note};
-use crate::run::Trace;
-use crate::run::trace::{PropertyStatus, Relation};
+use lesson::run::Trace;
+use lesson::run::trace::{PropertyStatus, Relation};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
     promised, property_status,
@@ -173,7 +173,7 @@ fn claim_4_a_double_click_counts_once_in_a_set() {
 fn claim_5_both_sides_of_a_split_go_on() {
     let query = link("split");
     let trace = run(query);
-    let healed = trace.event_at(crate::sim::Time(600_000));
+    let healed = trace.event_at(sim::Time(600_000));
     let before = trace.stage().cards(healed - 1);
     let badges_before: Vec<&str> = before.iter().map(|card| card.badge.as_str()).collect();
     let (left, right) = ("1·1·0·0", "0·0·2·1");

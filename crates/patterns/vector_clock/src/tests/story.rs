@@ -2,10 +2,10 @@
 
 use super::{VectorClocks, assert_no_violations, badges, events, run, shown};
 use crate::engine::message::Body;
-use crate::lesson::{Cell, Lesson, Picture};
-use crate::run::trace::Trace;
-use crate::sim::NodeId;
 use crate::text::cards::wording as words;
+use lesson::run::trace::Trace;
+use lesson::{Cell, Lesson, Picture};
+use sim::NodeId;
 use testing::{messages, metric};
 
 #[test]

@@ -1,8 +1,8 @@
 //! Checks the story of vector clocks against the versions on the cards.
 
-use crate::run::Trace;
-use crate::run::trace::{Message, StretchKind};
-use crate::sim::NodeId;
+use lesson::run::Trace;
+use lesson::run::trace::{Message, StretchKind};
+use sim::NodeId;
 use std::collections::BTreeMap;
 use testing::story_oracles::queries::{announced, arrivals, first_sent, first_stretch, name_of};
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
@@ -46,12 +46,11 @@ fn is_state(message: &Message) -> bool {
 /// Returns every server's version vector after event `at`. The vector is empty if the server's disk
 /// is lost.
 fn versions(trace: &Trace, at: u32) -> Vec<Version> {
-    let one = |card: crate::lesson::Card| {
+    let one = |card: lesson::Card| {
         let row = card.rows.into_iter().find(|row| row.name == "version vector");
         let cells = row.into_iter().flat_map(|row| row.cells);
-        let entry = |cell: crate::lesson::Cell| {
-            (cell.label, cell.value.parse().expect("an entry is a number"))
-        };
+        let entry =
+            |cell: lesson::Cell| (cell.label, cell.value.parse().expect("an entry is a number"));
         cells.map(entry).filter(|(_, count)| *count > 0).collect()
     };
     trace.stage().cards(at).into_iter().map(one).collect()

@@ -2,7 +2,7 @@
 
 use super::{assert_reached, run};
 use crate::checks::guarantees::{CAUSAL, COMPLETE, CONVERGED, MET, ORDERED, SAME};
-use crate::run::trace::PropertyStatus;
+use lesson::run::trace::PropertyStatus;
 use testing::{assert_holds, assert_not_judged, assert_violated, property_status};
 
 #[test]

@@ -6,8 +6,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::feed::Feed;
 use crate::engine::message::{Body, Command};
 use crate::engine::slot::server;
-use crate::lesson::Moment;
-use crate::sim::{Event, NodeId, Outcome};
+use lesson::Moment;
+use sim::{Event, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, VectorClocks>;
 

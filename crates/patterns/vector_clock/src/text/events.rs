@@ -8,7 +8,7 @@ use crate::engine::crdt::Dot;
 use crate::engine::feed::{Comment, VersionOrder};
 use crate::engine::likes::Likes;
 use crate::engine::message::{Body, Command, Comparison, Early, Message, Note, Timer};
-use crate::lesson::Symbol;
+use lesson::Symbol;
 use std::fmt;
 
 /// Returns the diagram's short label for a note, such as `[0, 1] ∥ [1, 0]`. If the vectors have

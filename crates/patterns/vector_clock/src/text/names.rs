@@ -6,9 +6,9 @@ use crate::engine::crdt::Dot;
 use crate::engine::feed::{Comment, Feed};
 use crate::engine::likes::{Likes, Register};
 use crate::engine::slot::{Slot, likes, server};
-use crate::kit::words::{listed, pluralize};
-use crate::sim::NodeId;
 use crate::{Merge, VectorClocks};
+use lesson::kit::words::{listed, pluralize};
+use sim::NodeId;
 
 /// Formats the contents of a copy of the post, such as "2 likes" or "1 like, 3 comments".
 pub(crate) fn copy_summary(count: i128, comments: u32) -> String {

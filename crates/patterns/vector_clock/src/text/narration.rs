@@ -1,8 +1,8 @@
 //! The conditions of `narration.txt` that only the settings or the typed state can decide.
 
 use crate::VectorClocks;
-use crate::lesson::Shot;
 use crate::settings::Merge;
+use lesson::Shot;
 
 /// Decides the condition `has=NAME`.
 pub(crate) fn has(settings: &VectorClocks, _: &Shot<'_, VectorClocks>, name: &str) -> bool {

@@ -4,9 +4,9 @@ use super::names::{copy_summary, hides_clocks, last_write, missing_comments, nam
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, CountedClick, Early, MergeAction, Note};
 use crate::engine::slot::{PostClock, likes, server};
-use crate::kit::words::pluralize;
-use crate::sim::{NodeId, World};
 use crate::{Disk, Merge, VectorClocks};
+use lesson::kit::words::pluralize;
+use sim::{NodeId, World};
 use std::fmt;
 
 /// A sentence leaves a clock with more entries than this to the picture.

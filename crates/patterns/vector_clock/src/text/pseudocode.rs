@@ -2,10 +2,10 @@
 //! switched off are in `engine/algorithm.rs`.
 
 use crate::engine::algorithm::{Line, RULES, switched_off};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
-use crate::sim::Lines;
 use crate::{Disk, Merge, Topology, VectorClocks};
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
+use sim::Lines;
 
 /// The event handlers of the listing. The text starts in the middle of the state section, because
 /// `listing` prepends the state variables that depend on the merge rule.

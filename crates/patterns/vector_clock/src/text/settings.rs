@@ -1,7 +1,7 @@
 //! The labels and help texts of the settings and their options. The shorter names that appear above
 //! the scene are in `story/chapters.rs`.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("servers", "Servers", "How many servers keep a copy of the post and its likes"),

@@ -2,7 +2,7 @@
 //! defaults of **Compare settings** and **Many runs**. A sweep plots metrics over the values of one
 //! setting.
 
-use crate::lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed

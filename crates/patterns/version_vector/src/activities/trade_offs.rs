@@ -3,12 +3,12 @@
 //! timer, so nothing is random.
 
 use crate::checks::guarantees::KEEPS;
-use crate::kit::names::letter;
-use crate::kit::trade_offs::{
+use lesson::kit::names::letter;
+use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
     TradeOffs, Unit, breaks, has_fact,
 };
-use crate::lesson::{Value, Values, pluralize};
+use lesson::{Value, Values, pluralize};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

@@ -1,8 +1,8 @@
 //! A set of writes, stored as ranges of consecutive writes at one warehouse. The causal past of a
 //! version is usually one range for each warehouse, however long the run is.
 
-use crate::sim::Dot;
-use crate::sim::sorted::sort_by_key;
+use sim::Dot;
+use sim::sorted::sort_by_key;
 
 /// A set of dots. Its ranges are inclusive, sorted, and neither overlap nor touch, so equal sets
 /// have equal representations.

@@ -12,11 +12,11 @@ use super::violations::{broken, unless};
 use crate::engine::message::ShownStock;
 use crate::engine::record::Record;
 use crate::engine::warehouse::Warehouse;
-use crate::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
-use crate::sim::When::{Always, Sometimes};
-use crate::sim::{NodeId, World};
 use crate::{CausalContext, Resolve, Scheme, VersionVectors};
+use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
+use sim::When::{Always, Sometimes};
+use sim::{NodeId, World};
 
 /// No lost updates: a write is replaced only by a write whose author had read it.
 pub const KEEPS: &str = "keeps";

@@ -24,7 +24,7 @@ use crate::engine::message::{
     Comparison, Note, Read, RecordSummary, ShownStock, StoredWrite, WriteKind,
 };
 use crate::engine::version::Vector;
-use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
+use sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
 
 /// A set of writes.
 pub type Dots = SortedSet<Dot>;

@@ -7,7 +7,7 @@ use crate::VersionVectors;
 use crate::engine::algorithm::Line;
 use crate::engine::record::Record;
 use crate::engine::vectors::{Compare, by_sum, causal_order};
-use crate::sim::{LocalTime, World};
+use sim::{LocalTime, World};
 
 /// Checks the three laws on all pairs and triples of the distinct records, with the same merge,
 /// vector comparison and pruning that the warehouses use.

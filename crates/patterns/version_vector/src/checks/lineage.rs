@@ -2,7 +2,7 @@
 //! lost writes and false conflicts in a record. `history.rs` defines these terms.
 
 use super::dot_ranges::DotRanges;
-use crate::sim::{Dot, NodeId, SortedMap};
+use sim::{Dot, NodeId, SortedMap};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

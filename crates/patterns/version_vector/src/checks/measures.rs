@@ -3,11 +3,11 @@
 
 use super::guarantees::all_warehouses;
 use crate::engine::message::{Message, ShownStock};
-use crate::lesson::statement::Unit::Count;
-use crate::lesson::statement::{Quantity, quantity};
-use crate::lesson::{Metric, Run, Theory};
-use crate::sim::{NodeId, Status, World};
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
+use lesson::statement::Unit::Count;
+use lesson::statement::{Quantity, quantity};
+use lesson::{Metric, Run, Theory};
+use sim::{NodeId, Status, World};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
 pub(crate) const QUANTITIES: &[Quantity] = &[

@@ -4,8 +4,8 @@
 use super::guarantees::{
     CONVERGED, COUNTED, GROWS, KEEPS, LAWS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS,
 };
-use crate::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
-use crate::lesson::Bounds;
+use lesson::Bounds;
+use lesson::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
 use pieces::{ModelChecks, model_checks};
 
 const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };

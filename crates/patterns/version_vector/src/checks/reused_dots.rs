@@ -7,7 +7,7 @@
 use super::dot_ranges::DotRanges;
 use super::lineage::{Anomalies, Lineage};
 use crate::engine::message::{Comparison, StoredWrite};
-use crate::sim::{Dot, NodeId, SortedMap};
+use sim::{Dot, NodeId, SortedMap};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ReusedDots {

@@ -10,7 +10,7 @@
 //! the merge gives 54.
 
 use crate::engine::message::{ShownStock, StoredWrite, WriteKind};
-use crate::sim::{Dot, OpId, SortedMap, SortedSet};
+use sim::{Dot, OpId, SortedMap, SortedSet};
 
 /// A physical count of the items on the shelves.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

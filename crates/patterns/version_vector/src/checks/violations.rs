@@ -35,8 +35,8 @@ pub mod broken {
     use crate::engine::message::ShownStock;
     use crate::engine::record::Record;
     use crate::engine::version::{Vector, dots, dotted, number, warehouse};
-    use crate::sim::{Dot, NodeId};
     use crate::text::names::{counted_twice, describe_correct_stock, vector_suffix};
+    use sim::{Dot, NodeId};
 
     /// Formats a record's write ids and its vector, such as "A.2 and B.1 at [2, 1, 0]".
     fn describe_record(record: &Record) -> String {

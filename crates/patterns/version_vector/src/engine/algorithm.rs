@@ -10,12 +10,12 @@
 use crate::checks::guarantees::{
     CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes,
 };
-use crate::kit::tables::{TWICE, shortest};
-use crate::lesson::algorithm::rule_options;
-use crate::lesson::{Bounds, Rule, lines};
-use crate::sim::Lines;
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors};
+use lesson::algorithm::rule_options;
+use lesson::kit::tables::{TWICE, shortest};
+use lesson::{Bounds, Rule, lines};
 use pieces::rule;
+use sim::Lines;
 
 lines! {
     /// The named lines of the listing, in the order that exports and links use.

@@ -10,7 +10,7 @@ use super::message::{Command, Message, Note, RecordSummary, ShownStock};
 use super::version::{Value, Vector};
 use super::writes::reject_shortage;
 use crate::VersionVectors;
-use crate::sim::{Context, Dot, Input, NodeId, OpId};
+use sim::{Context, Dot, Input, NodeId, OpId};
 
 /// The state of a clerk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -4,9 +4,9 @@
 
 use super::message::Command;
 use super::version;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
-use crate::sim::{NodeId, World};
 use crate::{VersionVectors, text};
+use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
+use sim::{NodeId, World};
 
 /// Returns the command argument for the number of items to receive or ship. The command's form
 /// offers `suggested` as the default.

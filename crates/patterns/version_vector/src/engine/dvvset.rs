@@ -39,7 +39,7 @@
 //! The names follow the authors' `dvvset.erl`, with two exceptions: `size` is [`DvvSet::len`], and
 //! the `update` that takes a server's set is [`DvvSet::update_at`].
 
-use crate::sim::VectorClock;
+use sim::VectorClock;
 use std::cmp::Ordering;
 
 /// The entry of one replica.
@@ -254,7 +254,7 @@ impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
             Some(Ordering::Greater) => self.anonymous.clone(),
             _ => {
                 let mut both = [self.anonymous.clone(), other.anonymous.clone()].concat();
-                crate::sim::sorted::sort_by(&mut both, Ord::cmp);
+                sim::sorted::sort_by(&mut both, Ord::cmp);
                 both.dedup();
                 both
             }

@@ -11,7 +11,7 @@ use super::record::{Kind, Record, Stamped};
 use super::vectors::Sibling;
 use super::version::{Value, Vector, Version, Writer};
 use super::warehouse::{Node, Round, Warehouse};
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Warehouse(warehouse), Clerk(clerk) }

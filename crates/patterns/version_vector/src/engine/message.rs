@@ -8,8 +8,8 @@
 use super::record::{Record, Tag};
 use super::vectors::CausalOrder;
 use super::version::{Value, Vector, Version, Writer};
-use crate::lesson::{MessageRole, Milestone};
-use crate::sim::{Dot, NodeId, OpId};
+use lesson::{MessageRole, Milestone};
+use sim::{Dot, NodeId, OpId};
 
 /// Identifies one state of a warehouse by its restart count and its change count.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -10,8 +10,8 @@ use super::warehouse::{Node, Round, Warehouse};
 use crate::VersionVectors;
 use crate::checks::guarantees;
 use crate::checks::history::History;
-use crate::sim::fingerprint::fingerprint;
-use crate::sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Time};
+use sim::fingerprint::fingerprint;
+use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, SortedMap, Time};
 
 impl Protocol for VersionVectors {
     type Node = Node;

@@ -16,8 +16,8 @@ use super::dvvset::DvvSet;
 use super::vectors::{self, Compare, Pruning, Sibling};
 use super::version::{Value, Vector, Version, dotted};
 use crate::Scheme;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, VectorClock};
+use sim::sorted::sort_by_key;
+use sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, VectorClock};
 use std::fmt;
 
 /// A version with a timestamp from the clock of the warehouse that coordinated the write.

@@ -18,8 +18,8 @@
 
 use super::algorithm::Line;
 use super::version::{Value, Version};
-use crate::sim::{Dot, NodeId, SortedMap};
 use crate::{Resolve, VersionVectors};
+use sim::{Dot, NodeId, SortedMap};
 use std::cmp::Reverse;
 
 impl VersionVectors {

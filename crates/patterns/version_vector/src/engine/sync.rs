@@ -7,8 +7,8 @@ use super::message::{CompareBy, Comparison, Message, Note, Revision, Timer};
 use super::record::{Kind, Record, Stamped, Tag};
 use super::vectors::{CausalOrder, Compare, by_sum, causal_order};
 use super::warehouse::{Round, Warehouse};
-use crate::sim::{Context, NodeId, Span};
 use crate::{Scheme, VersionVectors};
+use sim::{Context, NodeId, Span};
 use std::cmp::Ordering;
 
 impl VersionVectors {

@@ -14,8 +14,8 @@
 //! client never saw the earlier write.
 
 use super::version::Version;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, Span, VectorClock};
+use sim::sorted::sort_by_key;
+use sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, Span, VectorClock};
 use std::cmp::Ordering;
 
 /// The causal relation of one version vector to another.

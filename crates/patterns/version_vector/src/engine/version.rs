@@ -9,11 +9,11 @@
 //! accepted (coordinated). A movement is stored under the dot of the write that recorded it. This
 //! lets a merge count each movement exactly once, even if two versions contain it.
 
-use crate::kit::names;
-pub use crate::kit::words::listed;
-use crate::kit::words::pluralize;
-use crate::sim::vector::{row, short_row};
-use crate::sim::{Dot, NodeId, OrderedClock, SortedMap, VectorClock};
+use lesson::kit::names;
+pub use lesson::kit::words::listed;
+use lesson::kit::words::pluralize;
+use sim::vector::{row, short_row};
+use sim::{Dot, NodeId, OrderedClock, SortedMap, VectorClock};
 use std::fmt;
 
 /// The stock of the item, and the movements that produced it.

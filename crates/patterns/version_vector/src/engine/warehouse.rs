@@ -12,8 +12,8 @@ use super::clerk::Clerk;
 use super::message::{Command, Message, Note, RecordSummary, Revision, ShownStock, Timer};
 use super::record::Record;
 use super::version::Writer;
-use crate::sim::{Context, Dot, Input, NodeId, OpId, SortedMap};
 use crate::{Resolve, VersionVectors};
+use sim::{Context, Dot, Input, NodeId, OpId, SortedMap};
 
 /// The state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

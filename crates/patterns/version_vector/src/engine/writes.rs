@@ -15,9 +15,9 @@ use super::resolve::merge_movements;
 use super::vectors::Pruning;
 use super::version::{Value, Vector, Version, Writer};
 use super::warehouse::Warehouse;
-use crate::lesson::Moment;
-use crate::sim::{Context, Dot, NodeId, OpId, VectorClock};
 use crate::{Scheme, VersionVectors};
+use lesson::Moment;
+use sim::{Context, Dot, NodeId, OpId, VectorClock};
 
 /// Maximum number of vector entries if the rule `keep-entries` is off and the `prune` setting gives
 /// no limit.

@@ -1,7 +1,7 @@
 //! This pattern's entry in the catalog and the guide: its name and aliases in URLs, its position in
 //! the suggested learning order, and its texts for the guide.
 
-use crate::registry::{Profile, entry_point};
+use lesson::registry::{Profile, entry_point};
 
 entry_point!(super::VersionVectors, crate::activities::free_play::FreePlay);
 

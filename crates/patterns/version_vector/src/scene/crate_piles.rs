@@ -4,8 +4,8 @@
 
 use super::SceneContext;
 use super::labels::caption;
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
-use crate::kit::words::pluralize;
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
+use lesson::kit::words::pluralize;
 
 /// Maximum number of crates in one pile.
 const CAPACITY: u64 = 20;

@@ -12,15 +12,15 @@
 use super::labels::{TextSpans, amount, width};
 use super::{Accuracy, SceneContext, color, cue};
 use crate::Resolve;
-use crate::draw::Color;
-use crate::draw::text::MIN_SIZE;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{CompareBy, Note};
 use crate::engine::record::Tag;
 use crate::engine::resolve::merge_movements;
 use crate::engine::vectors::CausalOrder;
 use crate::engine::version::{Vector, Version, letter, number};
-use crate::sim::{Dot, NodeId};
+use lesson::draw::Color;
+use lesson::draw::text::MIN_SIZE;
+use sim::{Dot, NodeId};
 
 pub(super) enum Finding {
     /// The warehouse holds several versions.

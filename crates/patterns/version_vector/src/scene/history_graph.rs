@@ -8,11 +8,11 @@
 use super::color;
 use super::labels::{self, arrowhead, caption, cells};
 use super::versions::VersionCard;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::record::Tag;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Dot, NodeId};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
+use sim::sorted::sort_by_key;
+use sim::{Dot, NodeId};
 
 /// A version with its place in the graph.
 pub(super) struct PlacedCard {

@@ -10,11 +10,11 @@ use super::labels::{self, caption, cells, letters};
 use super::layout::Arrangement;
 use super::magnify::magnified;
 use super::{Accuracy, INSET, SceneContext, color, cue, inset_notes, versions};
-use crate::draw::things::{self, chip};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
 use crate::engine::record::Tag;
 use crate::engine::version::letter;
-use crate::sim::{NodeId, Status};
+use lesson::draw::things::{self, chip};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
+use sim::{NodeId, Status};
 use std::cmp::Ordering;
 
 const CARD_WIDTH: f64 = 124.0;

@@ -6,8 +6,8 @@
 
 use super::{SceneContext, cue};
 use crate::engine::version::{letter, signed};
-use crate::sim::NodeId;
 use crate::text::names::items;
+use sim::NodeId;
 
 /// Returns a heading and a line of text that introduce the record or its vector. They appear while
 /// the version history is still short, in the space that the history fills later.

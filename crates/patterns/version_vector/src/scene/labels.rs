@@ -4,10 +4,10 @@
 //! Numbers, vectors and lines of text are each fitted to an available width.
 
 use super::color;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::engine::version::{Vector, letter, number};
-use crate::sim::NodeId;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape};
+use sim::NodeId;
 
 /// The spans of one line of text, each with its color.
 pub(super) type TextSpans = Vec<(String, Color)>;

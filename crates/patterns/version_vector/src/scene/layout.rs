@@ -3,8 +3,8 @@
 //! cards instead.
 
 use crate::VersionVectors;
-use crate::draw::{Point, Rect, Room, Track};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// The height of a small warehouse and of a clerk.
 const SMALL_HEIGHT: f64 = 94.0;

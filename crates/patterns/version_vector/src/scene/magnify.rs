@@ -1,6 +1,6 @@
 //! Enlarges a group of items, so that it fills an area of the scene.
 
-use crate::draw::{Geometry, Item, Point, Rect, Shape};
+use lesson::draw::{Geometry, Item, Point, Rect, Shape};
 
 /// Returns `items`, centered in `area` and enlarged as far as it allows, but by at most `max_zoom`.
 /// Never shrinks them, because their text may already have the minimum size.

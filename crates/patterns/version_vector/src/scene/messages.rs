@@ -4,12 +4,12 @@
 
 use super::labels::amount;
 use super::{SceneContext, color};
-use crate::draw::{CapsuleContent, Color, Room};
 use crate::engine::message::Message;
 use crate::engine::record::Tag;
 use crate::engine::version::{Value, Vector, signed};
-use crate::sim::NodeId;
 use crate::text::message_name;
+use lesson::draw::{CapsuleContent, Color, Room};
+use sim::NodeId;
 
 pub(super) fn capsule_content(
     ctx: &SceneContext<'_>,

@@ -29,13 +29,13 @@ pub(super) use poster::poster;
 
 use super::VersionVectors;
 use crate::checks::guarantees::has_seen_all;
-use crate::draw::{Color, Room, Scene};
 use crate::engine::message::{Note, ShownStock, StoredWrite, WriteKind};
 use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Writer, number, warehouse};
-use crate::lesson::Shot;
-use crate::sim::NodeId;
 use layout::Layout;
+use lesson::Shot;
+use lesson::draw::{Color, Room, Scene};
+use sim::NodeId;
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {

@@ -6,10 +6,10 @@ use super::finding::{self, Finding, Relation, VectorComparison};
 use super::history_graph::{Graph, PlacedCard, with_stock};
 use super::labels::{self, TextSpans, amount, arrowhead};
 use super::{Accuracy, INSET, SceneContext, cue, inset_notes, versions};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use crate::engine::version::letter;
-use crate::sim::NodeId;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
+use sim::NodeId;
 
 /// Minimum height of a strip that has room for the history.
 const HISTORY_HEIGHT: f64 = 100.0;

@@ -5,9 +5,9 @@
 use super::layout::Arrangement;
 use super::messages::capsule_content;
 use super::{SceneContext, cue};
-use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
 use crate::engine::message::Message;
-use crate::sim::NodeId;
+use lesson::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
+use sim::NodeId;
 
 /// With more nodes than this, only the tracks that carry a message or are cut are drawn.
 const SPARSE_MAX: u16 = 4;

@@ -5,13 +5,13 @@ use super::crate_piles::Pile;
 use super::labels::{amount, arrowhead, caption, cells};
 use super::layout::Arrangement;
 use super::{Accuracy, SceneContext, color, cue};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::things::{self, Mood, Outfit, Tail};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape};
 use crate::engine::message::{Note, ShownStock, WriteKind};
 use crate::engine::version::{letter, signed};
 use crate::engine::warehouse::Node;
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::things::{self, Mood, Outfit, Tail};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape};
+use sim::{NodeId, Status};
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let mut items: Vec<Item> = ctx.lesson.ids().filter_map(|id| truck(ctx, id)).collect();
@@ -36,7 +36,7 @@ fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
 /// truck waits there otherwise, so that the learner can click it.
 fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (road, stock, own) = (ctx.layout.road(id)?, ctx.stock(id), color(id));
-    let empty = ctx.shot.has_cue(crate::live::CUE).then_some((0, 0));
+    let empty = ctx.shot.has_cue(lesson::live::CUE).then_some((0, 0));
     let (delta, write) = stock.movement().zip(stock.write.map(|it| it.dot.count)).or(empty)?;
     let crates = delta.unsigned_abs().div_ceil(ctx.items_per_crate.unsigned_abs());
     let columns = if crates <= 4 { 4 } else { 8 };

@@ -5,10 +5,10 @@ use super::crate_piles::Pile;
 use super::warehouse::building;
 use super::{SceneContext, color};
 use crate::VersionVectors;
-use crate::draw::{Color, Item, POSTER, Room, Shape};
 use crate::engine::version::number;
-use crate::lesson::Shot;
-use crate::sim::{NodeId, Status};
+use lesson::Shot;
+use lesson::draw::{Color, Item, POSTER, Room, Shape};
+use sim::{NodeId, Status};
 
 pub(crate) fn poster(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Item> {
     const SHIPPER: NodeId = NodeId(1);

@@ -2,8 +2,8 @@
 //! each warehouse's record. If the line gets too long, it summarizes the records.
 
 use super::{Accuracy, SceneContext, labels};
-use crate::draw::Color;
-use crate::kit::words::listed;
+use lesson::draw::Color;
+use lesson::kit::words::listed;
 
 /// Length of the line, in characters, above which the records are summarized instead of listed.
 pub(super) const VERDICT_MAX: usize = 34;

@@ -1,12 +1,13 @@
 //! Checks that the run and the scenes of each chapter match that chapter's text.
 
 use crate::VersionVectors;
-use crate::draw::{Color, Geometry, Item, Room, Scene};
-use crate::lesson::{ArgKind, Direction};
-use crate::link::Link;
 use crate::story::chapters::STORY;
 use course::catalog::{Catalog, CatalogEntry};
-use session::{Action, NodeId, Session};
+use lesson::draw::{Color, Geometry, Item, Room, Scene};
+use lesson::link::Link;
+use lesson::{ArgKind, Direction};
+use session::{Action, Session};
+use sim::NodeId;
 use testing::{experiment, metric, run, scenes};
 use view::stage;
 

@@ -10,7 +10,7 @@ use crate::checks::stock_counts::items_counted;
 use crate::engine::message::{Note, Read, StoredWrite, WriteKind};
 use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Vector, signed};
-use crate::sim::{Dot, NodeId, VectorClock};
+use sim::{Dot, NodeId, VectorClock};
 
 /// Number of recent writes to include. An older write is included only if it is still held.
 const RECENT: usize = 8;

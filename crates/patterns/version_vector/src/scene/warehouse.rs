@@ -5,12 +5,12 @@ use super::crate_piles::{Pile, crate_shapes};
 use super::labels::{self, caption, cells, letters};
 use super::layout::Arrangement;
 use super::{Accuracy, SceneContext, WarehouseState, color, cue};
-use crate::draw::text::{MIN_SIZE, first_fitting};
-use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::engine::message::{Note, WriteKind};
 use crate::engine::record::Tag;
 use crate::engine::version::{letter, number, warehouse};
-use crate::sim::{NodeId, Status};
+use lesson::draw::text::{MIN_SIZE, first_fitting};
+use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
+use sim::{NodeId, Status};
 
 /// Returns the walls and the roof of a building in `frame`. `eaves` is the height of the roof.
 pub(super) fn building(frame: Rect, eaves: f64, color: Color, status: Status) -> [Shape; 2] {

@@ -6,10 +6,10 @@ use super::phrases::{INSET, every_warehouse, rejection, unbroken};
 use crate::VersionVectors;
 use crate::engine::record::Tag;
 use crate::engine::version::letter;
-use crate::kit::words::spelled;
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart, label};
 use crate::scene::cue::{ABSORBED, COPIES, REJECTED};
 use crate::text::names::items;
+use lesson::kit::words::spelled;
+use lesson::telling::{Plot, Question, Telling, ToldPart, label};
 
 pub(super) const PROBLEM: Plot<VersionVectors> = Plot::new(
     "The problem",

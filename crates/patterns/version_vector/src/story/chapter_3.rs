@@ -12,11 +12,11 @@ use super::{Run, chapter_scripts};
 use crate::engine::algorithm::Line;
 use crate::engine::message::CompareBy;
 use crate::engine::version::letter;
-use crate::lesson::telling::{Plot, Question, Telling, ToldPart};
-use crate::run::trace::Ending;
 use crate::scene::cue::{ABSORBED, CUSTOMERS, NO_ACKS, NO_REPLY, SOURCE};
-use crate::sim::{NodeId, Time};
 use crate::{Scheme, VersionVectors};
+use lesson::run::trace::Ending;
+use lesson::telling::{Plot, Question, Telling, ToldPart};
+use sim::{NodeId, Time};
 
 pub(super) const LIMIT: Plot<VersionVectors> = Plot::new(
     "Where it breaks",

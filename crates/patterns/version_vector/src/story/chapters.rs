@@ -8,13 +8,13 @@ use super::meaning::meaning;
 use super::outcomes::outcomes;
 use super::script::conditional_lines;
 use crate::VersionVectors;
-use crate::draw::Color;
-use crate::lesson::storyboard::Word;
-use crate::lesson::telling::Story;
 use crate::scene::cue::{ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED};
 use crate::scene::key_moments::KEY_MOMENTS;
-use crate::split_story;
 use crate::text::rules_off::RULES_OFF;
+use lesson::draw::Color;
+use lesson::split_story;
+use lesson::storyboard::Word;
+use lesson::telling::Story;
 
 pub(crate) static STORY: Story<VersionVectors> =
     split_story!(VersionVectors, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)

@@ -5,8 +5,8 @@ use super::Run;
 use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Comparison, Note, Read, StoredWrite, WriteKind};
-use crate::sim::{Dot, NodeId};
 use crate::{Resolve, Scheme};
+use sim::{Dot, NodeId};
 
 pub(super) const A: NodeId = NodeId(0);
 pub(super) const B: NodeId = NodeId(1);

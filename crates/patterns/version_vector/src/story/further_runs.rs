@@ -5,8 +5,8 @@ use super::Run;
 use super::facts::{A, Movement, has_vectors};
 use super::phrases::{AT_A, with_opening_stock};
 use crate::VersionVectors;
-use crate::lesson::telling::{Further, Telling};
 use crate::scene::cue::{ABSORBED, LEADER, NO_ACKS};
+use lesson::telling::{Further, Telling};
 
 pub(super) const COORDINATE: &str = "coordinate";
 

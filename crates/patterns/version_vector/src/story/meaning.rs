@@ -3,9 +3,9 @@
 use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
-use crate::lesson::telling::Disturbance;
-use crate::run::trace::Ending;
-use crate::sim::{MessageFault, NodeId};
+use lesson::run::trace::Ending;
+use lesson::telling::Disturbance;
+use sim::{MessageFault, NodeId};
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
     let text = match *fault {

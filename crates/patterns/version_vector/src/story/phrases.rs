@@ -3,13 +3,13 @@
 use super::Run;
 use super::facts::Resolution;
 use crate::Resolve;
-use crate::draw::Color;
 use crate::engine::algorithm::Line;
 use crate::engine::version::{letter, number, warehouse};
-use crate::kit::words::spelled;
-use crate::lesson::telling::{ToldPart, labels};
-use crate::sim::NodeId;
 use crate::text::names::warehouses;
+use lesson::draw::Color;
+use lesson::kit::words::spelled;
+use lesson::telling::{ToldPart, labels};
+use sim::NodeId;
 use std::fmt::Display;
 
 pub(super) const AT_A: &[&str] = &["warehouse-A"];

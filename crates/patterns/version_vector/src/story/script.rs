@@ -5,9 +5,9 @@ use super::adaptive::{A, B, Now, compared, stored_write};
 use crate::checks::guarantees::have_same_record;
 use crate::engine::message::Command;
 use crate::engine::version::letter;
-use crate::lesson::Cue;
-use crate::sim::{Intervention, NodeId, Span, Time};
 use crate::{VersionVectors, Workload};
+use lesson::Cue;
+use sim::{Intervention, NodeId, Span, Time};
 
 /// Returns the script for the selected workload.
 pub(crate) fn script(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {

@@ -5,8 +5,8 @@ use crate::checks::guarantees::{COUNTED, KEEPS, LAWS, SAME, STOCK};
 use crate::checks::violations::broken;
 use crate::engine::message::ShownStock;
 use crate::engine::version::Vector;
-use crate::sim::VectorClock;
 use crate::story::adaptive::wording::{self, Resolution};
+use sim::VectorClock;
 use testing::{assert_holds, assert_violated};
 
 #[test]

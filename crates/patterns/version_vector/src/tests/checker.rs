@@ -10,10 +10,10 @@
 use crate::VersionVectors;
 use crate::checks::guarantees;
 use crate::engine::message::Command;
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::checker::Move;
-use crate::sim::{Checker, Dot, Event, NodeId, Protocol, Random, Time, World};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::checker::Move;
+use sim::{Checker, Dot, Event, NodeId, Protocol, Random, Time, World};
 use testing::checker::coded_moves;
 
 const A: NodeId = NodeId(0);

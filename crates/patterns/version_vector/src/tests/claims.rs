@@ -14,11 +14,11 @@ use crate::engine::message::{Note, ShownStock, WriteKind};
 use crate::engine::record::Tag;
 use crate::engine::vectors::CausalOrder::{After, Concurrent};
 use crate::engine::version::Vector;
-use crate::run::trace::PropertyStatus;
-use crate::sim::{LocalTime, Time, VectorClock};
 use crate::story::adaptive::wording::{self, Resolution};
 use crate::text::cards::wording as cards;
 use crate::{Resolve, VersionVectors};
+use lesson::run::trace::PropertyStatus;
+use sim::{LocalTime, Time, VectorClock};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, notes, promised,
     property_status,
@@ -179,7 +179,7 @@ fn claim_7_two_clerks_with_one_context_through_one_warehouse() {
     assert_holds(&dotted, TRUE_CONFLICTS);
     // Plain and dotted version vectors produce the same kinds of events at the same times and
     // nodes. The lost update therefore comes from the scheme, not from the timing.
-    let times = |trace: &crate::run::Trace| -> Vec<_> {
+    let times = |trace: &lesson::run::Trace| -> Vec<_> {
         trace.records.iter().map(|record| (record.time, record.kind, record.node)).collect()
     };
     assert_eq!(times(&vector), times(&dotted));
@@ -318,13 +318,13 @@ fn claim_11_no_vector_prevents_overselling() {
 /// if the conflict is unresolved.
 #[test]
 fn each_unresolved_sibling_has_a_pile_of_crates() {
-    use crate::lesson::Picture;
+    use lesson::Picture;
     for (resolve, piles, badge) in [
         (Resolve::MergeMovements, vec![90], "[2, 1, 0]"),
         (Resolve::Priority, vec![130], "[2, 1, 0]"),
         (Resolve::KeepSiblings, vec![130, 60], "130 | 60"),
     ] {
-        let word = crate::lesson::Choice::word(resolve);
+        let word = lesson::Choice::word(resolve);
         let trace = run(&format!("resolve={word}&skip=6~7~8"));
         for card in trace.stage().cards(trace.last()) {
             assert_eq!(

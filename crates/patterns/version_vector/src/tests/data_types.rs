@@ -8,10 +8,10 @@ use crate::Resolve;
 use crate::engine::dvvset::DvvSet;
 use crate::engine::resolve::resolve;
 use crate::engine::version::{Value, Version, Writer};
-use crate::sim::{Dot, NodeId, VectorClock};
 use effort::property_test::check;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_oneof};
+use sim::{Dot, NodeId, VectorClock};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! Compares the range representation of a set of writes with a plain set.
 
 use crate::checks::dot_ranges::DotRanges;
-use crate::sim::{Dot, NodeId};
+use sim::{Dot, NodeId};
 
 #[test]
 fn ranges_behave_like_sets() {

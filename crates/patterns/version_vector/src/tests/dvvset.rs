@@ -2,7 +2,7 @@
 //! history as an explicit set of writes.
 
 use crate::engine::dvvset::DvvSet;
-use crate::sim::random::below;
+use sim::random::below;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use testing::support::seeded_rng;

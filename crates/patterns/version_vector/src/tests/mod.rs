@@ -25,9 +25,9 @@ use crate::engine::message::{Comparison, Note, StoredWrite};
 use crate::engine::record::Tag;
 use crate::engine::vectors::CausalOrder;
 use crate::engine::version::parse_dot;
-use crate::run::Trace;
-use crate::sim::{Dot, NodeId};
 use crate::text::cards::wording::HAS_READ;
+use lesson::run::Trace;
+use sim::{Dot, NodeId};
 use testing::{experiment, notes};
 
 testing::use_library!(version_vector);

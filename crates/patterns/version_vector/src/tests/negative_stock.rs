@@ -2,7 +2,7 @@
 //! rejected for lack of stock.
 
 use super::{events, run, shown};
-use crate::run::digest::{DigestMatch, compare};
+use lesson::run::digest::{DigestMatch, compare};
 
 /// A link query in which both warehouses ship the same last 10 items, and show −10 after a sync.
 const OVERSOLD: &str =

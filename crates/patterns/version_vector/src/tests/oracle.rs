@@ -12,12 +12,12 @@
 
 use crate::engine::message::{Command, Message};
 use crate::engine::warehouse::Node;
-use crate::lesson::{Lesson, limits};
-use crate::link::Link;
-use crate::sim::random::{Random, Tag, below};
-use crate::sim::simulation::{Priority, Simulation, Step};
-use crate::sim::{Dot, Event, Fault, Intervention, NodeId, OpId, Outcome, Time, World};
 use crate::{CausalContext, Resolve, VersionVectors};
+use lesson::link::Link;
+use lesson::{Lesson, limits};
+use sim::random::{Random, Tag, below};
+use sim::simulation::{Priority, Simulation, Step};
+use sim::{Dot, Event, Fault, Intervention, NodeId, OpId, Outcome, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A set of writes. A dot identifies a write by its warehouse and that warehouse's write count.

@@ -4,8 +4,8 @@
 
 use super::{A, C, dot, events, link, run, stored_writes, versions};
 use crate::engine::vectors::{CausalOrder, Pruning, causal_order, from_increments, newest, prune};
-use crate::run::Trace;
-use crate::sim::{LocalTime, NodeId, SortedMap, Span, VectorClock};
+use lesson::run::Trace;
+use sim::{LocalTime, NodeId, SortedMap, Span, VectorClock};
 use testing::{assert_no_violations, badges};
 
 /// The comparisons from Voldemort's `VectorClockTest`. A clock is written as the list of nodes that

@@ -4,9 +4,9 @@
 
 use super::{events, narration, run, shown};
 use crate::checks::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
-use crate::sim::random::below;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
+use sim::random::below;
 use testing::support::{pick, seeded_rng};
 use testing::wording::assert_only_in;
 use testing::{

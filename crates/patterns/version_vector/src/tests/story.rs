@@ -4,13 +4,13 @@
 use super::{A, C, events, narration, run, shown, stocks};
 use crate::checks::guarantees::LAWS;
 use crate::engine::message::{Note, ShownStock};
-use crate::lesson::{Durability, Lesson};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::Message;
-use crate::sim::NodeId;
 use crate::text::cards::wording as words;
 use crate::{VersionVectors, text};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::Message;
+use lesson::{Durability, Lesson};
+use sim::NodeId;
 use testing::support::stories;
 use testing::{assert_no_violations, badges, check_alternative_answers, metric, notes, promised};
 

@@ -1,10 +1,10 @@
 //! Checks the story of version vectors against the records on the cards.
 
 use crate::checks::guarantees::KEEPS;
-use crate::lesson::Card;
-use crate::run::Trace;
-use crate::run::trace::{Message, StretchKind};
-use crate::sim::NodeId;
+use lesson::Card;
+use lesson::run::Trace;
+use lesson::run::trace::{Message, StretchKind};
+use sim::NodeId;
 use testing::story_oracles::queries::{
     announced, arrivals, first_bar, first_sent, first_stretch, name_of, violation,
 };
@@ -104,7 +104,7 @@ fn vectors(trace: &Trace, at: u32) -> Vec<Vec<u64>> {
     let warehouses = cards.filter(|(_, actor)| actor.kind == "warehouse");
     let vector_rows =
         warehouses.filter_map(|(card, _)| card.rows.into_iter().find(|row| row.name == "vector"));
-    let number = |cell: &crate::lesson::Cell| cell.value.parse().expect("a number");
+    let number = |cell: &lesson::Cell| cell.value.parse().expect("a number");
     vector_rows.map(|row| row.cells.iter().map(number).collect()).collect()
 }
 

@@ -1,8 +1,8 @@
 //! The pattern's title and the text of **About**: the idea, its trade-offs, what the model leaves
 //! out, and the sources.
 
-use crate::kit::tables::{bad, cited, good};
-use crate::lesson::{About, TradeOff};
+use lesson::kit::tables::{bad, cited, good};
+use lesson::{About, TradeOff};
 
 const TITLE: &str = "Version vectors";
 const SCENARIO: &str = "Warehouse stock";

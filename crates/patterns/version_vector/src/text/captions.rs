@@ -5,9 +5,9 @@ use crate::VersionVectors;
 use crate::engine::message::{Command, Message, Note};
 use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
-use crate::lesson::Moment;
-use crate::sim::{Event, NodeId, Outcome};
+use lesson::Moment;
 use pieces::mishap;
+use sim::{Event, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, VersionVectors>;
 

@@ -8,7 +8,7 @@ use crate::engine::message::{Command, CompareBy, Comparison, Message, Note, Time
 use crate::engine::record::{Kind, Record};
 use crate::engine::vectors::CausalOrder;
 use crate::engine::version::{Version, dotted, number, signed, warehouse};
-use crate::lesson::Symbol;
+use lesson::Symbol;
 use std::fmt;
 
 // Flags: the short labels beside events in the diagram.

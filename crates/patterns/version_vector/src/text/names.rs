@@ -9,8 +9,8 @@ use crate::checks::stock_counts::ExpectedStock;
 use crate::engine::message::ShownStock;
 use crate::engine::record::Tag;
 use crate::engine::version::{Vector, dots, dotted, letter, number, signed, versions, warehouse};
-use crate::kit::words::{listed, pluralize};
-use crate::sim::{Dot, NodeId};
+use lesson::kit::words::{listed, pluralize};
+use sim::{Dot, NodeId};
 use std::fmt;
 
 /// Formats an item count, such as "1 item" or "−2 items".

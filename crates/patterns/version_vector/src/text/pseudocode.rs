@@ -5,9 +5,9 @@
 //! lines.
 
 use crate::engine::algorithm::{Line, MINOR_LINES, RULES, switched_off};
-use crate::lesson::Algorithm;
-use crate::lesson::algorithm::Pseudocode;
 use crate::{Scheme, VersionVectors};
+use lesson::Algorithm;
+use lesson::algorithm::Pseudocode;
 
 const WRITE_WITH_VECTOR: &str = "
 ## Warehouse: writes

@@ -1,7 +1,7 @@
 //! The label and help text of each setting and option. The shorter names that appear above the
 //! scene are in `story/chapters.rs`.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("warehouses", "Warehouses", "How many warehouses keep a record of the item's stock"),

@@ -1,10 +1,10 @@
 //! A browser with tabs and histories, which calls [`Tab`] as the page does.
 
-use crate::link::Link;
 use crate::ownership::{Area, Change, Draft, Storage, Tab, lab_link};
 use challenges::{Challenge, challenge_of, opening_link, source_of};
 use course::challenge;
 use course::worksheet::{Answer, Worksheet};
+use lesson::link::Link;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -8,10 +8,10 @@ mod stray_work;
 mod versions;
 
 use super::{Area, Change, PracticeCode, Recorded, Slot, Storage};
-use crate::link::Link;
 use crate::progress::{Attempt, Progress};
 use browser::{CHALLENGE, EXERCISE, Memory, Window, address_with, code_in, sheet};
 use course::worksheet::{Answer, Submission, Worksheet};
+use lesson::link::Link;
 
 fn start() -> (Memory, Worksheet) {
     (Memory::default(), sheet("assessed"))

@@ -2,11 +2,11 @@
 //! entering the other's ID, and nothing that they type is lost.
 
 use super::browser::{CHALLENGE, Memory, Window, address_with, code_in, sheet};
-use crate::link::Link;
-use crate::live::Dice;
 use crate::ownership::{Change, PracticeCode};
 use challenges::source_of;
 use course::worksheet::{Answer, Worksheet};
+use lesson::link::Link;
+use lesson::live::Dice;
 use std::collections::BTreeMap;
 
 /// The IDs are neighbors, and one begins with the other.

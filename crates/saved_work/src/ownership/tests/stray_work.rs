@@ -2,8 +2,8 @@
 
 use super::browser::{Memory, Window};
 use super::{handed_in, start, work_as};
-use crate::link::Link;
 use course::worksheet::{Answer, Worksheet};
+use lesson::link::Link;
 
 fn stale_read() -> Worksheet {
     let file = "worksheet 1\ntitle Lab\nexercise quorum?exercise=stale-read\ntitle Read";

@@ -1,9 +1,9 @@
 //! Finds the places at which a film rests, each with its text. A part's text is shown only in the
 //! run that it is about. The story's questions are left out, because a viewer cannot answer them.
 
-use crate::run::trace::{NarratedPart, RecordKind};
 use crate::{Action, Narrator, Session};
 use course::catalog::Catalog;
+use lesson::run::trace::{NarratedPart, RecordKind};
 use std::iter::successors;
 use std::rc::Rc;
 

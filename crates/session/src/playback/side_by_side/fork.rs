@@ -2,7 +2,7 @@
 //! its picture does not show is no difference.
 
 use super::PlayedRun;
-use crate::run::trace::Record;
+use lesson::run::trace::Record;
 use view::narration::{described, first_sentence};
 
 /// The most unseen events that are passed over. Finding out that one is unseen takes three scenes.

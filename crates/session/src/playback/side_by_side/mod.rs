@@ -14,8 +14,8 @@ use super::clip::{Clip, Kind};
 use super::displayed_run::DisplayedRun;
 use super::groups::Priority;
 use super::plan::{Destination, EventRange, Limit};
-use crate::draw::Scene;
 use fork::SharedEvents;
+use lesson::draw::Scene;
 use std::rc::Rc;
 use view::narration::first_sentence;
 

@@ -1,9 +1,9 @@
 //! Makes the clip with which a second run moves along with a clip of the first.
 
-use crate::draw::Scene;
 use crate::playback::clip::{Clip, Kind, Pictures};
 use crate::playback::displayed_run::DisplayedRun;
 use crate::playback::moves::Novelty;
+use lesson::draw::Scene;
 use std::rc::Rc;
 
 impl DisplayedRun<'_> {

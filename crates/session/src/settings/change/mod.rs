@@ -5,15 +5,15 @@ mod older;
 mod place;
 
 use crate::Session;
-use crate::kit::words::listed;
-use crate::lesson::setting_change::Applied;
-use crate::lesson::storyboard::Storyboard;
-use crate::lesson::{Group, Kind, Param, Value, Values};
-use crate::link::Link;
-use crate::live::{Figure, Score};
-use crate::run::trace::{Source, Trace, Verdict};
-use crate::sim::time::Time;
 use course::catalog::Catalog;
+use lesson::kit::words::listed;
+use lesson::link::Link;
+use lesson::live::{Figure, Score};
+use lesson::run::trace::{Source, Trace, Verdict};
+use lesson::setting_change::Applied;
+use lesson::storyboard::Storyboard;
+use lesson::{Group, Kind, Param, Value, Values};
+use sim::time::Time;
 use std::rc::Rc;
 
 /// In free play, the run before a change reaches this many milliseconds on the screen beyond it.

@@ -1,12 +1,12 @@
 //! Finds the switched-off rules that a found failure needs, by repeating its run with them on.
 
 use super::Failure;
-use crate::lesson::Group;
-use crate::lesson::algorithm::Rule;
-use crate::link::Link;
 use crate::measure::found_run::violation_time;
-use crate::run::Trace;
 use fault_search::rules_off;
+use lesson::Group;
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::run::Trace;
 use what_if::{RULE_SEPARATOR, first_difference};
 
 /// A rule that is to blame.

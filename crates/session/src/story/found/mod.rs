@@ -26,14 +26,14 @@
 mod blame;
 
 use crate::evidence::{self, Evidence, Rule};
-use crate::lesson::AnyLesson;
-use crate::lesson::telling::label;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::{NarratedPart, PropertyStatus, Verdict};
-use crate::sim::sorted::sort_by_key;
 use blame::Culprit;
 use export::narrator::{Cause, counterexample};
+use lesson::AnyLesson;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{NarratedPart, PropertyStatus, Verdict};
+use lesson::telling::label;
+use sim::sorted::sort_by_key;
 
 const CAUSES: &str = include_str!("causes.txt");
 const ALTERNATIVE: &str = "or ";

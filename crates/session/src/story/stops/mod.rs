@@ -13,10 +13,10 @@
 
 mod moment;
 
-use crate::lesson::metric::format_rounded;
-use crate::lesson::telling::label;
-use crate::run::Trace;
-use crate::run::trace::NarratedPart;
+use lesson::metric::format_rounded;
+use lesson::run::Trace;
+use lesson::run::trace::NarratedPart;
+use lesson::telling::label;
 use moment::Moment;
 
 /// Returns the stops that `text` declares for the experiment `id`, if any. `trace` is its run, with

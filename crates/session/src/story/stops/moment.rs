@@ -12,9 +12,9 @@
 //! start, end           the run's opening, and its last event
 //! ```
 
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::run::trace::{NarratedPart, RecordKind, StretchKind};
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use lesson::run::trace::{NarratedPart, RecordKind, StretchKind};
 
 pub(super) struct Moment<'t> {
     kind: &'t str,

@@ -1,8 +1,8 @@
 //! Keeps the result of the **What if** card while the chapter's closing parts play their own runs.
 
-use crate::link::Link;
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::link::Link;
 use std::rc::Rc;
 
 impl Session {

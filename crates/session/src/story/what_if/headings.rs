@@ -1,10 +1,10 @@
 //! The heading lines of the **What if** card: one for each fault, request or switched-off rule.
 
 use crate::Session;
-use crate::link::intervention::Act;
-use crate::run::Trace;
-use crate::run::fault_kinds::FaultKind;
-use crate::sim::fault::MessageFault;
+use lesson::link::intervention::Act;
+use lesson::run::Trace;
+use lesson::run::fault_kinds::FaultKind;
+use sim::fault::MessageFault;
 use what_if::{Addition, Edits, FaultTexts};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

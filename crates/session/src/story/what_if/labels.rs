@@ -1,8 +1,8 @@
 //! The page's labels for the card's columns and buttons. They name the kind of the reader's change.
 
 use super::WhatIf;
-use crate::link::intervention::Act;
-use crate::sim::fault::MessageFault;
+use lesson::link::intervention::Act;
+use sim::fault::MessageFault;
 use what_if::Addition;
 
 impl WhatIf {

@@ -2,14 +2,14 @@
 //! chapter's requests, and opens at the part about its change.
 
 use super::WhatIf;
-use crate::lesson::telling::ADDED_FAULTS;
-use crate::link::Link;
-use crate::link::intervention::{Act, split_time};
-use crate::run::trace::RecordKind;
-use crate::sim::time::Time;
 use crate::story::origin::Origin;
 use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::link::Link;
+use lesson::link::intervention::{Act, split_time};
+use lesson::run::trace::RecordKind;
+use lesson::telling::ADDED_FAULTS;
+use sim::time::Time;
 use what_if::{Addition, Requests, is_request, numbered};
 
 /// The time from a moved fault to the request that it precedes, in µs.

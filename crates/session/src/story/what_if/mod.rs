@@ -20,10 +20,10 @@ pub use rows::{Row, Trend};
 pub use what_if::is_result;
 
 use crate::Session;
-use crate::lesson::algorithm::Rule;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::{NarratedPart, PropertyStatus};
+use lesson::algorithm::Rule;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{NarratedPart, PropertyStatus};
 use std::rc::Rc;
 use what_if::{Comparison, Edits, FaultTexts, broken, first_use, newly_broken};
 

@@ -2,8 +2,8 @@
 
 use super::WhatIf;
 use crate::Session;
-use crate::lesson::telling::{Harm, Outcome, Telling};
-use crate::run::trace::Source;
+use lesson::run::trace::Source;
+use lesson::telling::{Harm, Outcome, Telling};
 use std::cmp::Ordering;
 use what_if::{Comparison, Edits, FaultTexts, is_lasting, row_in, sent_just_before};
 

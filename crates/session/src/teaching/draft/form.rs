@@ -5,11 +5,11 @@
 //! intervention that they may use. Both convert to and from their text in a link.
 
 use crate::Session;
-use crate::lesson::text::capitalize;
-use crate::link::intervention::VERBS;
-use crate::run::trace::{Actor, Trace};
 use course::exercise::goal::verdict;
 use course::exercise::{Allowed, Goal, plural_noun};
+use lesson::link::intervention::VERBS;
+use lesson::run::trace::{Actor, Trace};
+use lesson::text::capitalize;
 use serde::{Deserialize, Serialize};
 
 /// The kind of a goal.
@@ -83,7 +83,7 @@ impl GoalRow {
         let of_kind = |kind: GoalKind| {
             let mut subjects = kind.subjects(trace);
             let rank = |name| verdict(trace, name).and_then(|it| trace.statements().rank(it.name));
-            crate::sim::sorted::sort_by_key(&mut subjects, |(name, _)| rank(name));
+            sim::sorted::sort_by_key(&mut subjects, |(name, _)| rank(name));
             subjects.into_iter().map(move |(name, _)| GoalRow::new(kind, name))
         };
         let mut all = kinds.into_iter().flat_map(of_kind);

@@ -4,7 +4,7 @@
 
 use super::Draft;
 use crate::Session;
-use crate::link::Link;
+use lesson::link::Link;
 
 /// The part that one of the author's interventions plays in an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

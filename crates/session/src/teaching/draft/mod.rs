@@ -19,7 +19,7 @@ mod suggest;
 mod sync;
 
 use crate::Session;
-use crate::link::Link;
+use lesson::link::Link;
 use serde::{Deserialize, Serialize};
 use sync::Recent;
 

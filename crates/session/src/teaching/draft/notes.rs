@@ -6,11 +6,12 @@
 //! note finds its event again by the event's time and caption.
 
 use super::Draft;
-use crate::run::Trace;
-use crate::sim::sorted::sort_by_key;
+use crate::Session;
 use crate::teaching::notes::{CHARS_MAX, NO_STORY, NOTES_MAX, Note};
-use crate::{Session, Time};
+use lesson::run::Trace;
 use serde::{Deserialize, Serialize};
+use sim::Time;
+use sim::sorted::sort_by_key;
 
 /// A note that is being edited.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]

@@ -4,12 +4,12 @@
 
 use super::Draft;
 use crate::Session;
-use crate::lesson::Param;
-use crate::link::{self, LENGTH_MAX, Link};
-use crate::run::Trace;
 use crate::teaching::notes::NOTES_MAX;
 use course::catalog::Catalog;
 use course::exercise::{Exercise, Vocabulary};
+use lesson::Param;
+use lesson::link::{self, LENGTH_MAX, Link};
+use lesson::run::Trace;
 use std::rc::Rc;
 
 /// The traces of [`Draft::start`] and [`Draft::solution`]. The caller can reuse them as long as

@@ -4,10 +4,10 @@
 
 use super::{BudgetRow, Draft, GoalKind, GoalRow, Runs, budget_verbs};
 use crate::Session;
-use crate::link::intervention::split_time;
-use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use course::exercise::goal::verdict;
 use course::exercise::is_repair;
+use lesson::link::intervention::split_time;
+use lesson::run::trace::{PropertyStatus, Trace, Verdict};
 
 impl Draft {
     /// Returns the goals: the author's, or else the suggested ones.

@@ -7,10 +7,10 @@
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::Session;
-use crate::link::{Link, intervention};
 use course::exercise::altered::goal_without_record;
 use course::exercise::{Allowed, Exercise};
 use course::unknown_fields::UnknownFields;
+use lesson::link::{Link, intervention};
 use serde::{Deserialize, Serialize};
 use std::hash::{DefaultHasher, Hash, Hasher};
 

@@ -3,10 +3,10 @@
 //! Adjusting an earlier message delay or clock change costs nothing extra.
 
 use crate::Session;
-use crate::link::Link;
-use crate::link::intervention::Act;
-use crate::sim::fault::MessageFault::Delay;
 use course::exercise::Vocabulary;
+use lesson::link::Link;
+use lesson::link::intervention::Act;
+use sim::fault::MessageFault::Delay;
 
 impl Session {
     /// Returns the reason why the exercise forbids changing this session into `next`, or `None` if

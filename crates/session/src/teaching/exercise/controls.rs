@@ -1,12 +1,13 @@
 //! The controls of an exercise, and the choices that each one offers at the current event. The
 //! page draws them as its action bar, and the tests solve every exercise with them.
 
-use crate::lesson::CommandSpec;
-use crate::link::intervention::Act;
-use crate::run::trace::{Ending, Message};
-use crate::sim::fault::MessageFault;
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::{CrashPoint, Loss, NodeId, Session, Span, Status, Time};
+use crate::{CrashPoint, Session};
+use lesson::CommandSpec;
+use lesson::link::intervention::Act;
+use lesson::run::trace::{Ending, Message};
+use sim::fault::MessageFault;
+use sim::time::TRUE_RATE_PPM;
+use sim::{Loss, NodeId, Span, Status, Time};
 use view::Target;
 
 /// Maximum number of listed messages on each side of the current event.

@@ -9,14 +9,15 @@ pub(crate) mod progress;
 pub(crate) mod setup;
 mod solving;
 
-use crate::lesson::{Param, Value};
-use crate::link::Link;
+use crate::Session;
 use crate::reducer::on_demand;
-use crate::run::trace::PropertyStatus;
-use crate::{NodeId, Session};
 use course::catalog::Catalog;
 use course::exercise::altered::goal_without_record;
 use course::exercise::{Attempt, Exercise, Goal, Vocabulary};
+use lesson::link::Link;
+use lesson::run::trace::PropertyStatus;
+use lesson::{Param, Value};
+use sim::NodeId;
 
 impl Session {
     /// Evaluates the current attempt, if the run belongs to an exercise.

@@ -1,9 +1,9 @@
 //! Selects what to tell about an attempt's run: what the people in the scene got.
 
 use crate::Session;
-use crate::lesson::telling::Outcome;
-use crate::run::Trace;
-use crate::sim::sorted::sort_by_key;
+use lesson::run::Trace;
+use lesson::telling::Outcome;
+use sim::sorted::sort_by_key;
 use what_if::is_lasting;
 
 /// Maximum number of outcomes that are told.

@@ -1,13 +1,15 @@
 //! Finds the event at which a run opens. An exercise opens after its setup: the commands and faults
 //! that come with the exercise, and their effects. A student's variant opens near its action.
 
-use crate::link::intervention::Act;
+use crate::Session;
 use crate::reducer::on_demand;
-use crate::run::trace::{RecordKind, Source};
-use crate::sim::fault::MessageFault::Delay;
-use crate::{Session, Time, parse_us};
 use course::exercise::assignment::{reference_solution, student_of};
 use course::exercise::{Allowed, Exercise};
+use lesson::link::intervention::Act;
+use lesson::run::trace::{RecordKind, Source};
+use sim::Time;
+use sim::fault::MessageFault::Delay;
+use sim::time::parse_us;
 
 impl Session {
     /// Returns the event that is shown first if the link does not name one with `at=`.

@@ -3,11 +3,12 @@
 //! does not depend on any of this.
 
 use super::controls::can_affect;
-use crate::link::intervention::Act;
-use crate::run::trace::{Message, Source, StretchKind};
-use crate::sim::fault::{MessageFault, MessageName};
-use crate::{Action, Session, Time};
+use crate::{Action, Session};
 use course::catalog::Catalog;
+use lesson::link::intervention::Act;
+use lesson::run::trace::{Message, Source, StretchKind};
+use sim::Time;
+use sim::fault::{MessageFault, MessageName};
 
 impl Session {
     pub(crate) fn update_solving(&self, catalog: &Catalog, action: Action) -> Session {

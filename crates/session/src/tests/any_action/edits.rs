@@ -2,9 +2,9 @@
 //! chapter, so they rarely reach the code that keeps it.
 
 use super::{Walk, failure};
-use crate::link::Link;
 use crate::patterns::catalog;
 use crate::{Action, Session};
+use lesson::link::Link;
 use std::mem::{Discriminant, discriminant};
 
 /// Number of kinds of actions for which [`is_edit`] holds.

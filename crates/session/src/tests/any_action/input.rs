@@ -1,13 +1,14 @@
 //! Random input for a session, whose ids may come from another run or be out of any range.
 
-use crate::draw::Room;
-use crate::link::Link;
-use crate::live::{Act, Click, Dice};
-use crate::run::cut::Cut;
 use crate::settings::showing::{Showing, Subject};
-use crate::sim::fault::MessageFault;
 use crate::teaching::notes::Note;
-use crate::{Action, Guess, Kind, NodeId, Session, Span, Time};
+use crate::{Action, Guess, Kind, Session};
+use lesson::draw::Room;
+use lesson::link::Link;
+use lesson::live::{Act, Click, Dice};
+use lesson::run::cut::Cut;
+use sim::fault::MessageFault;
+use sim::{NodeId, Span, Time};
 use view::Target;
 
 /// Returns one value of each listed variant. It does not compile if a variant is missing.
@@ -91,7 +92,7 @@ impl Input<'_> {
             Click::Cue(_, cue) => Action::Cue(cue),
             Click::Rows(_, node, operator) => Action::ShowRows(*node, *operator),
             Click::Slide(_, name) => {
-                let to = crate::draw::Point::new(self.coordinate(), self.coordinate());
+                let to = lesson::draw::Point::new(self.coordinate(), self.coordinate());
                 Action::SetParam(name, self.session.trace.live_slide(name, Room::Wide, to))
             }
         })
@@ -187,7 +188,7 @@ impl Input<'_> {
         let (least, most) = param.range_for(&declared.values);
         let number = self.any(&[least, least + 1, least + 2]).min(most);
         let text = match param.kind {
-            crate::lesson::Kind::Choice(words) => self.any(words).0.to_string(),
+            lesson::Kind::Choice(words) => self.any(words).0.to_string(),
             _ => param.text(param.of(number)),
         };
         (param.name, if self.dice.one_in(8) { "NaN".to_string() } else { text })

@@ -7,15 +7,15 @@ mod input;
 mod render;
 
 use crate::Viewing;
-use crate::draw::Room;
-use crate::link::Link;
-use crate::live::Dice;
 use crate::patterns::catalog;
 use crate::rehearsal::Reducer;
 use crate::{Action, Session, Undo};
 use challenges::Challenge;
 use course::catalog::Catalog;
 use input::Input;
+use lesson::draw::Room;
+use lesson::link::Link;
+use lesson::live::Dice;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use test_catalog::chunks::with_only;
 
@@ -148,7 +148,7 @@ fn check(starts: &[Session]) {
 }
 
 /// Checks the link that `start` gives for each pattern that has one.
-fn check_patterns(start: fn(&dyn crate::lesson::AnyLesson) -> Option<Link>) {
+fn check_patterns(start: fn(&dyn lesson::AnyLesson) -> Option<Link>) {
     let catalog = catalog();
     let open = |link| Session::open(&catalog, link).expect("a session");
     let links = effort::thin(5, catalog.iter().filter_map(start));

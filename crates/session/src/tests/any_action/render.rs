@@ -1,11 +1,11 @@
 //! Reads from a session what the page reads to render it.
 
 use super::input::Input;
-use crate::draw::Room;
 use crate::opening::target_text;
 use crate::reducer::stale_ids::exists;
 use crate::trade_offs::{Playback, Staging};
 use crate::{Guess, Session};
+use lesson::draw::Room;
 use view::{Ghost, Point, SpacetimeOptions, Target, TopologyOptions};
 
 pub(super) fn render(input: &mut Input<'_>) {

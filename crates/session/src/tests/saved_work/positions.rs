@@ -2,9 +2,9 @@
 //! lacks its JSON code.
 
 use super::Memory;
-use crate::link::Link;
 use crate::patterns::catalog;
 use crate::{Action, Session};
+use lesson::link::Link;
 use saved_work::ownership::Tab;
 use saved_work::progress::Progress;
 

@@ -2,11 +2,11 @@
 //! get the calls that the page's worksheet bar makes.
 
 use super::Memory;
-use crate::link::Link;
 use crate::patterns::catalog;
 use crate::tests::send;
 use crate::{Action, Session};
 use course::worksheet::{Item, Kind, Worksheet};
+use lesson::link::Link;
 use saved_work::ownership::Tab;
 
 const STUDENT: &str = "s1";

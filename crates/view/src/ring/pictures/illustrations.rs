@@ -4,11 +4,11 @@
 //! Each illustration shows a node's state, and is scaled to the space available on the node's card.
 
 use crate::labels::{Face, SMALL, fit, text_width};
-use crate::lesson::Picture;
 use crate::ring::Stage;
 use crate::shapes::{Anchor, Dial, Group, Point, Shape, Track};
-use crate::sim::time::NodeId;
 use crate::svg::path::PathData;
+use lesson::Picture;
+use sim::time::NodeId;
 use std::f64::consts::{PI, TAU};
 
 const NOTE_SIZE: f64 = 13.0;

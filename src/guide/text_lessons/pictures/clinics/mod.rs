@@ -5,15 +5,15 @@ mod scene;
 use super::history::{History, Kind, Operation};
 use super::people::Person;
 use super::value::Value;
-use crate::draw::Color;
-use crate::draw::things::Outfit;
-use crate::lesson::{Shot, pluralize};
-use crate::patterns::kit::names::{letter, named};
-use crate::patterns::quorum::message::Note;
-use crate::patterns::quorum::record::Copy;
-use crate::patterns::quorum::{Quorum, guide};
-use crate::sim::NodeId;
+use lesson::draw::Color;
+use lesson::draw::things::Outfit;
+use lesson::kit::names::{letter, named};
+use lesson::{Shot, pluralize};
+use quorum::message::Note;
+use quorum::record::Copy;
+use quorum::{Quorum, guide};
 pub(super) use scene::scene;
+use sim::NodeId;
 
 const CLINICS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 

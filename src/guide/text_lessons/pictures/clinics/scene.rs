@@ -5,15 +5,15 @@ use super::super::history::History;
 use super::super::value::Value;
 use super::super::{SCENE, network};
 use super::{CLINICS, chart, doctor, lost};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{
     CapsuleContent, Color, Flight, Item, Point, Progress, Rect, Room, Scene, Shape, Sign, Track,
 };
-use crate::lesson::{SentMessage, Shot};
-use crate::patterns::quorum::Quorum;
-use crate::patterns::quorum::message::Message;
-use crate::run::Trace;
-use crate::sim::NodeId;
+use lesson::run::Trace;
+use lesson::{SentMessage, Shot};
+use quorum::Quorum;
+use quorum::message::Message;
+use sim::NodeId;
 
 const PITCH: f64 = 120.0;
 const TOP: f64 = 45.0;

@@ -5,16 +5,16 @@ use super::super::history::{History, Kind};
 use super::super::value::Value;
 use super::super::{SCENE, network};
 use super::{FOLLOWER, LEADER, USERS, shopper};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{
+use crate::guide::text_lessons::Part;
+use leader_follower::LeaderFollower;
+use leader_follower::guide::{self, Address, Message, Note};
+use lesson::Shot;
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{
     Anchor, CapsuleContent, Color, Flight, Item, Point, Progress, Rect, Room, Scene, Shape, Sign,
     Track, things,
 };
-use crate::guide::text_lessons::Part;
-use crate::lesson::Shot;
-use crate::patterns::leader_follower::LeaderFollower;
-use crate::patterns::leader_follower::guide::{self, Address, Message, Note};
-use crate::sim::NodeId;
+use sim::NodeId;
 
 const PHONE_BOTTOM: f64 = 104.0;
 const NODE_TOP: f64 = 172.0;

@@ -5,9 +5,9 @@ use crate::exercise::gradebook::{Grade, Gradebook, Grader, Status, Student};
 use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::names::Name;
 use crate::exercise::hand_in::roster::Sender;
-use crate::link::Link;
-use crate::run::digest::{CHAIN_START, chain};
-use crate::sim::sorted::SortedMap;
+use lesson::link::Link;
+use lesson::run::digest::{CHAIN_START, chain};
+use sim::sorted::SortedMap;
 
 /// A student, in terms that do not depend on the order of the list.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,9 +8,9 @@ use super::file::read;
 use super::{Inputs, Marking, Marks};
 use crate::challenge::Tested;
 use crate::exercise::gradebook::Grader;
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
+use lesson::link::Link;
 use serde_json::Value;
+use sim::sorted::SortedMap;
 
 const INPUTS: &str = "patternscope-marking-inputs";
 const MARKS: &str = "patternscope-marking-marks";

@@ -4,10 +4,10 @@
 
 use super::class::{Class, Owner, is_same_answer};
 use crate::exercise::gradebook::{Grade, Gradebook, Grader, Repeats};
-use crate::link::Link;
-use crate::sim::sorted::SortedMap;
 use crate::unknown_fields::UnknownFields;
 use crate::worksheet::Item;
+use lesson::link::Link;
+use sim::sorted::SortedMap;
 
 /// Maximum length of a comment, in characters.
 pub const COMMENT_MAX: usize = 10_000;

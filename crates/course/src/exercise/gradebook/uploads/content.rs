@@ -6,8 +6,8 @@ use crate::challenge;
 use crate::exercise::gradebook::marking::Marking;
 use crate::exercise::hand_in::links::{FoundLink, LINKS_MAX, find_all};
 use crate::exercise::hand_in::wrapped;
-use crate::link::Link;
 use crate::worksheet::{Submission, Worksheet};
+use lesson::link::Link;
 
 /// Maximum size of a student's own file, in bytes.
 pub(super) const FILE_MAX: usize = 1 << 20;

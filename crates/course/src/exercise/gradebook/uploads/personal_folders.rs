@@ -12,7 +12,7 @@ use crate::exercise::hand_in::list::List;
 use crate::exercise::hand_in::names::Name;
 use crate::exercise::hand_in::roster::{Roster, Sender};
 use crate::exercise::hand_in::{LINES_MAX, wrapped};
-use crate::sim::sorted::SortedMap;
+use sim::sorted::SortedMap;
 
 /// A folder with work that has no owner yet.
 struct Folder {

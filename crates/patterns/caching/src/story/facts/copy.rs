@@ -4,8 +4,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::cache::Cache;
 use crate::engine::message::{Note, Price};
 use crate::engine::protocol::cache;
-use crate::sim::Span;
 use crate::story::Run;
+use sim::Span;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(crate) enum Contents {

@@ -3,8 +3,8 @@
 use super::copy::Contents;
 use super::requests::{Page, Read, first_event, visits};
 use crate::engine::message::{Note, Source};
-use crate::sim::{OpId, Span};
 use crate::story::Run;
+use sim::{OpId, Span};
 
 const SIZE: usize = 8;
 

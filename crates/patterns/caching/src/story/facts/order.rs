@@ -4,9 +4,9 @@ use super::requests::{Visit, Write, visits, writes};
 use crate::Caching;
 use crate::engine::commands::Command;
 use crate::engine::protocol::{SERVER_A, SERVER_B};
-use crate::lesson::telling;
-use crate::sim::{NodeId, Time};
 use crate::story::Run;
+use lesson::telling;
+use sim::{NodeId, Time};
 
 pub(crate) struct Order {
     /// Its description and time, which no fault or other request changes.

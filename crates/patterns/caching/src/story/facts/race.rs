@@ -6,8 +6,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::database::FIRST_PRICE;
 use crate::engine::message::Source;
 use crate::engine::protocol::{SERVER_A, SERVER_B};
-use crate::run::trace::Ending;
 use crate::story::Run;
+use lesson::run::trace::Ending;
 
 /// The number of the message from Server A to the cache that the script delays.
 const DELAYED_MESSAGE: u32 = 2;

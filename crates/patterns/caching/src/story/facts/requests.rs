@@ -4,9 +4,9 @@
 use crate::Caching;
 use crate::checks::history::Outcome;
 use crate::engine::message::{Dollars, Message, Note, Price, Source};
-use crate::lesson::Shot;
-use crate::run::trace::{RecordKind, StretchKind};
-use crate::sim::{NodeId, OpId, Span};
+use lesson::Shot;
+use lesson::run::trace::{RecordKind, StretchKind};
+use sim::{NodeId, OpId, Span};
 
 /// The last moment of a run.
 pub(crate) type End<'r> = Shot<'r, Caching>;

@@ -4,10 +4,10 @@ use super::copy::{Contents, is_leased_before};
 use super::requests::{Page, Read, first_event, visits, writes};
 use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
-use crate::run::trace::{Ending, RecordKind};
 use crate::settings::OnWrite;
-use crate::sim::NodeId;
 use crate::story::Run;
+use lesson::run::trace::{Ending, RecordKind};
+use sim::NodeId;
 
 /// Returns the read of the request to `server` with this index. A request that finds the server
 /// down counts too, so that a later one is not mistaken for it.

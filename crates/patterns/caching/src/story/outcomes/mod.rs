@@ -8,7 +8,7 @@ mod shop;
 
 use super::Run;
 use super::facts::order::Order;
-use crate::lesson::telling::Outcome;
+use lesson::telling::Outcome;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let orders = Order::all(run);

@@ -1,12 +1,12 @@
 //! Finds the fault that holds up a request, and words it as a clause: "the cache is down".
 
 use crate::engine::message::Message;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, StretchKind};
-use crate::sim::{NodeId, Span, Time};
 use crate::story::Run;
 use crate::story::facts::order::Order;
+use lesson::run::trace::{self, StretchKind};
+use lesson::telling::Obstacle;
 use pieces::causes::{self, hindrance, messages};
+use sim::{NodeId, Span, Time};
 
 /// The change in a wait above which a shopper notices it.
 pub(super) const NOTICEABLE: Span = Span::ms(100);

@@ -8,13 +8,13 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Source};
 use crate::engine::protocol::{CACHE, DATABASE, cache, database};
 use crate::engine::server::READ_TIMEOUT;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::StretchKind;
 use crate::settings::OnWrite;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::facts::requests::{Page, Read, first_crash, first_event};
+use lesson::kit::words::capitalize;
+use lesson::run::trace::StretchKind;
+use lesson::telling::Obstacle;
 
 /// Whether `message` is a Get of `read`, or the reply to one.
 fn is_lookup(read: &Read, message: Message) -> bool {

@@ -4,15 +4,15 @@ use super::obstacles::{NOTICEABLE, stopped_server};
 use super::page_causes::{has_late_copy, why_served, why_stale, why_timed_out};
 use crate::engine::message::Source;
 use crate::engine::protocol::shopper;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Outcome;
-use crate::live::duration;
 use crate::scene::SLOW;
-use crate::sim::Span;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::facts::requests::{Page, Read, ReadFailure, first_crash};
+use lesson::kit::words::capitalize;
+use lesson::live::duration;
+use lesson::telling::Outcome;
 use pieces::causes::holdups;
+use sim::Span;
 
 pub(super) fn outcome(run: &Run, orders: &[Order], order: &Order) -> Outcome {
     let reads = order.visit.as_ref().map_or(&[][..], |visit| &visit.reads);

@@ -2,11 +2,11 @@
 
 use super::obstacles::{NOTICEABLE, stopped_server, undelivered};
 use crate::engine::message::Message;
-use crate::lesson::telling::Outcome;
-use crate::run::trace::Ending;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::facts::requests::Write;
+use lesson::run::trace::Ending;
+use lesson::telling::Outcome;
 use pieces::causes::timed;
 
 const SUBJECT: &str = "The sale";

@@ -3,10 +3,10 @@
 use super::obstacles::{because_of_slow_fill, outage, undelivered};
 use crate::engine::message::{Message, Note, Price};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, cache, database};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Outcome;
-use crate::sim::NodeId;
 use crate::story::Run;
+use lesson::kit::words::capitalize;
+use lesson::telling::Outcome;
+use sim::NodeId;
 
 /// The pages that a server would show. The worst come last.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]

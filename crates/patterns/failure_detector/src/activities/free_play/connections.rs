@@ -7,10 +7,10 @@ use crate::engine::message;
 use crate::engine::protocol::Node;
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Note, Order, ProbeOutcome, Source};
-use crate::kit::words::pluralize;
-use crate::live::{EntryId, Journal};
-use crate::sim::{Event, Fault, NodeId};
 use crate::text::swim::member;
+use lesson::kit::words::pluralize;
+use lesson::live::{EntryId, Journal};
+use sim::{Event, Fault, NodeId};
 
 /// The roles of the sender and the receiver of the next ping.
 pub(super) const ROLES: [&str; 2] = ["prober", "target"];

@@ -1,8 +1,8 @@
 //! The scoreboard's figures and the tasks, and which of them each combination of settings has.
 
 use crate::engine::swim::Order;
-use crate::live::{ScoreName, Task};
 use crate::{Action, Detector, FailureDetector};
+use lesson::live::{ScoreName, Task};
 
 pub(super) const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Requests answered" };
 pub(super) const DETECTION: ScoreName = ScoreName { id: "detection", label: "Time to detect" };

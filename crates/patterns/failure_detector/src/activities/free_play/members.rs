@@ -8,10 +8,10 @@ use crate::engine::protocol::Node;
 use crate::engine::swim::member::Phase;
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Member, Note, Source};
-use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, Task, duration};
-use crate::sim::{Event, Fault, NodeId, Outcome, Time};
 use crate::text::swim::member;
+use lesson::Tone;
+use lesson::live::{EntryId, Figure, Journal, Task, duration};
+use sim::{Event, Fault, NodeId, Outcome, Time};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Kind {

@@ -7,20 +7,20 @@ mod goals;
 mod members;
 mod services;
 
-use crate::draw::{Point, Room};
 use crate::engine::message::{Command, FIRST, Level, LinkQuality, MONITOR, Site, name};
 use crate::engine::protocol::Node;
 use crate::engine::service::Process;
 use crate::engine::swim::member::Phase;
-use crate::lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
-use crate::live::{
+use crate::scene::{cue, phi_at};
+use crate::settings::PHI_TENTHS;
+use crate::{Action, Detector, FailureDetector};
+use lesson::draw::{Point, Room};
+use lesson::live::{
     Act, Button, Click, Dice, Journal, Play, Request, Setup, Style, Target, Task, duration,
     fault_and_repair,
 };
-use crate::scene::{cue, phi_at};
-use crate::settings::PHI_TENTHS;
-use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
-use crate::{Action, Detector, FailureDetector};
+use lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
+use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 
 type Cluster = World<FailureDetector>;
 type Now<'m> = Moment<'m, FailureDetector>;
@@ -48,7 +48,7 @@ impl Play<FailureDetector> for FreePlay {
         requests: "Time to detect each crash",
     };
 
-    const FAULTS: &'static [(&'static str, crate::live::FaultName)] = &[
+    const FAULTS: &'static [(&'static str, lesson::live::FaultName)] = &[
         ("stop", ("crash", "crashes")),
         ("slow", ("slow connection", "slow connections")),
         ("jitter", ("jittery connection", "jittery connections")),

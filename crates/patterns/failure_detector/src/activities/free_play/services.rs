@@ -7,9 +7,9 @@ use crate::checks::history::{ServiceHistory, Truth};
 use crate::engine::message::{
     FIRST, GATEWAY, Level, LinkQuality, MONITOR, Note, ORCHESTRATOR, Site, name,
 };
-use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, Task, duration};
-use crate::sim::{Event, Fault, NodeId, Outcome, Span, Time};
+use lesson::Tone;
+use lesson::live::{EntryId, Figure, Journal, Task, duration};
+use sim::{Event, Fault, NodeId, Outcome, Span, Time};
 
 /// An action whose outcome is still open.
 #[derive(Clone)]

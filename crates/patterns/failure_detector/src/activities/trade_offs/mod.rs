@@ -10,16 +10,16 @@ mod swim;
 use crate::engine::algorithm::{Line, RULES};
 use crate::engine::gaps::Gaps;
 use crate::engine::phi;
-use crate::kit::trade_offs::{
+use crate::{FailureDetector, Model, scene};
+use lesson::algorithm::off;
+use lesson::kit::trade_offs::{
     Change, Effect, Effects, Figure, Happening, Outcome, Played, Screen, Setting, TradeOffs, Unit,
     has_fact,
 };
-use crate::lesson::algorithm::off;
-use crate::lesson::{Lesson, Value, Values};
-use crate::run::Trace;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Time};
-use crate::{FailureDetector, Model, scene};
+use lesson::run::Trace;
+use lesson::run::trace::StretchKind;
+use lesson::{Lesson, Value, Values};
+use sim::{NodeId, Time};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

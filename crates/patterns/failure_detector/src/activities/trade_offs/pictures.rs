@@ -6,9 +6,9 @@ use super::swim::{
 };
 use super::{STEADY, Silence, WARM_UP, is, is_off, limit, subject_of, time};
 use crate::engine::algorithm::Line;
-use crate::kit::trade_offs::{Column, Figure, Outcome, Picture, Played, Statistic, Unit};
-use crate::lesson::Values;
-use crate::sim::Span;
+use lesson::Values;
+use lesson::kit::trade_offs::{Column, Figure, Outcome, Picture, Played, Statistic, Unit};
+use sim::Span;
 
 /// Number of runs for each value, and of heartbeats in a run with jitter.
 const RUNS: u32 = 60;

@@ -2,9 +2,9 @@
 
 use super::{STEADY, Silence, found, is, is_off, last_fault, missed, time};
 use crate::engine::algorithm::Line;
-use crate::kit::trade_offs::{Change, Effect, Effects, Figure, Outcome, Played, Unit, has_fact};
-use crate::lesson::{Value, Values};
-use crate::run::Trace;
+use lesson::kit::trade_offs::{Change, Effect, Effects, Figure, Outcome, Played, Unit, has_fact};
+use lesson::run::Trace;
+use lesson::{Value, Values};
 
 /// Maximum number of members that the narrow scene draws.
 pub(super) const GROUP_MAX: i64 = 10;

@@ -4,8 +4,8 @@
 use super::guarantees::survivors;
 use crate::FailureDetector;
 use crate::engine::swim::member_status::MemberStatus;
-use crate::sim::sorted::SortedSet;
-use crate::sim::{NodeId, Time, World};
+use sim::sorted::SortedSet;
+use sim::{NodeId, Time, World};
 
 /// The progress of the news about one crashed instance.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -13,9 +13,9 @@ use crate::engine::swim::all_to_all::MAX_SILENT_PERIODS;
 use crate::engine::swim::member::{Member, Phase};
 use crate::engine::swim::member_status::MemberStatus;
 use crate::engine::swim::{Config, Order, suspicion};
-use crate::kit::guarantees::{FinalFinding, Unmet, require};
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Span, Status, World};
+use lesson::kit::guarantees::{FinalFinding, Unmet, require};
+use sim::time::TRUE_RATE_PPM;
+use sim::{NodeId, Span, Status, World};
 
 /// Only a member itself increments its incarnation number.
 pub const OWNER: &str = "owner";

@@ -5,8 +5,8 @@
 use super::dissemination::Dissemination;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Note, ProbeOutcome, Source};
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Fault, NodeId, Span, Time};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Fault, NodeId, Span, Time};
 
 /// The first violation of each guarantee. Some tuples start with two node ids. The first is the
 /// member that violated the guarantee, and the second is the member that it was wrong about.

@@ -5,11 +5,11 @@
 use super::history::Crash;
 use super::theory::{first_probe_random, first_probe_round_robin, unanswered};
 use crate::engine::swim::Order;
-use crate::lesson::{Metric, Run, Theory};
-use crate::sim::{Span, Time};
 use crate::story::swim_script::CRASH_AFTER;
 use crate::text::swim as text;
 use crate::{FailureDetector, Latency, Mistake, Workload};
+use lesson::{Metric, Run, Theory};
+use sim::{Span, Time};
 
 /// Computes the metrics of a run.
 pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {

@@ -84,8 +84,8 @@ fn miss_probability(others: u32, elapsed: u32, j: u32) -> f64 {
 mod tests {
     use super::*;
     use crate::engine::swim::probe_order::Round;
-    use crate::sim::NodeId;
-    use crate::sim::random::{Random, Tag};
+    use sim::NodeId;
+    use sim::random::{Random, Tag};
 
     #[test]
     fn vectors() {

@@ -2,9 +2,9 @@
 //! apply.
 
 use crate::engine::swim::member_status::{Incarnation, MemberStatus};
-use crate::kit::words::pluralize;
-use crate::sim::{NodeId, Span};
 use crate::text::swim::member;
+use lesson::kit::words::pluralize;
+use sim::{NodeId, Span};
 
 /// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
 pub mod unless {

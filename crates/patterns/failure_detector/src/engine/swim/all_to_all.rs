@@ -9,7 +9,7 @@ use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note};
 use super::protocol::Handler;
 use crate::engine::algorithm::Line;
-use crate::sim::NodeId;
+use sim::NodeId;
 use std::rc::Rc;
 
 /// Number of silent periods that are tolerated.

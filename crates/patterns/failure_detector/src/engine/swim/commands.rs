@@ -1,8 +1,8 @@
 //! The commands that make a SWIM member leave or join the group. They are parsed in
 //! `engine/commands.rs`.
 
-use crate::lesson::CommandSpec;
 use crate::text::swim as text;
+use lesson::CommandSpec;
 
 /// Returns the commands that the user can give to a member. Crashes, pauses and the like are not
 /// listed, because the simulator provides them as faults.

@@ -9,7 +9,7 @@ use super::member::{IndirectProbe, Member, Phase, Probe, Route, Suspicion};
 use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::Message;
 use super::probe_order::Round;
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     struct Member {

@@ -9,8 +9,8 @@
 use super::member_status::{MemberStatus, State};
 use super::protocol::Handler;
 use crate::engine::algorithm::Line;
-use crate::sim::NodeId;
-use crate::sim::sorted::{SortedMap, sort_by_key};
+use sim::NodeId;
+use sim::sorted::{SortedMap, sort_by_key};
 
 /// Maximum number of updates piggybacked on one message.
 pub const MAX_PIGGYBACKED: usize = 6;

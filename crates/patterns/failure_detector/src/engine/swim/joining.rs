@@ -29,7 +29,7 @@ use super::message::{Message, Note, Source, Timer};
 use super::probe_order::pick;
 use super::protocol::Handler;
 use crate::engine::algorithm::Line;
-use crate::sim::NodeId;
+use sim::NodeId;
 use std::rc::Rc;
 
 /// Number of members that a leaving member notifies.

@@ -5,8 +5,8 @@ use super::gossip::Gossip;
 use super::member_status::{Incarnation, MemberStatus};
 use super::probe_order::Round;
 use super::suspicion;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{LocalTime, NodeId, Span};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{LocalTime, NodeId, Span};
 use std::rc::Rc;
 
 /// A member's progress in joining the group.

@@ -10,7 +10,7 @@ use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Note, Source, Timer};
 use super::protocol::Handler;
 use crate::engine::algorithm::Line;
-use crate::sim::NodeId;
+use sim::NodeId;
 use std::rc::Rc;
 
 impl Handler<'_, '_> {

@@ -3,8 +3,8 @@
 
 use super::gossip::Update;
 use super::member_status::{Incarnation, MemberStatus};
-use crate::lesson::MessageRole;
-use crate::sim::{NodeId, Span};
+use lesson::MessageRole;
+use sim::{NodeId, Span};
 
 /// A message between members.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -51,7 +51,7 @@ pub(crate) use message::{bytes, fact, message_role};
 pub(crate) use protocol::{boot, cast, step};
 
 use crate::FailureDetector;
-use crate::sim::Span;
+use sim::Span;
 
 /// Returns the time to keep running after the last intervention, so that every member can detect a
 /// crash.

@@ -22,7 +22,7 @@ use super::probe_order::pick;
 use super::protocol::Handler;
 use crate::engine::algorithm::Line;
 use crate::engine::message;
-use crate::sim::{NodeId, Span};
+use sim::{NodeId, Span};
 use std::rc::Rc;
 
 impl Handler<'_, '_> {
@@ -233,6 +233,6 @@ impl Handler<'_, '_> {
     }
 }
 
-pub(super) fn deadline(now: crate::sim::LocalTime, span: Span) -> crate::sim::LocalTime {
-    crate::sim::LocalTime(now.0.saturating_add_unsigned(span.0))
+pub(super) fn deadline(now: sim::LocalTime, span: Span) -> sim::LocalTime {
+    sim::LocalTime(now.0.saturating_add_unsigned(span.0))
 }

@@ -14,8 +14,8 @@
 //! each period gives no such bound (SWIM paper, section 4.3). A joining member is inserted at a
 //! random position in the current round.
 
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 /// The current round of probes.
@@ -89,7 +89,7 @@ pub fn pick(mut all: Vec<NodeId>, count: usize, mut roll: impl FnMut(u32) -> u32
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::random::{Random, Tag};
+    use sim::random::{Random, Tag};
 
     fn ids(range: std::ops::Range<u16>) -> Vec<NodeId> {
         range.map(NodeId).collect()

@@ -7,8 +7,8 @@ use super::{Config, Order};
 use crate::FailureDetector;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{self, Command};
-use crate::sim::{Context, NodeId, Role, Span};
 use crate::text::swim as text;
+use sim::{Context, NodeId, Role, Span};
 
 /// An input to a member.
 #[derive(Clone, Debug, PartialEq, Eq)]

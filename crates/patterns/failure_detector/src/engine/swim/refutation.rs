@@ -13,7 +13,7 @@ use super::member_status::{MemberStatus, State};
 use super::message::Note;
 use super::protocol::Handler;
 use crate::engine::algorithm::Line;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 impl Handler<'_, '_> {
     /// Handles an update about this member itself.

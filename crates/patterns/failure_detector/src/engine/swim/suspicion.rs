@@ -28,8 +28,8 @@ use super::member_status::{MemberStatus, State};
 use super::message::{Note, Source, Timer};
 use super::protocol::Handler;
 use crate::engine::algorithm::Line;
-use crate::sim::sorted::SortedSet;
-use crate::sim::{NodeId, Span};
+use sim::sorted::SortedSet;
+use sim::{NodeId, Span};
 
 /// Ratio of the maximum timeout to the minimum timeout.
 pub const MAX_TIMEOUT_MULTIPLIER: u64 = 6;

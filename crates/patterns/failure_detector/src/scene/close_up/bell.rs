@@ -4,7 +4,6 @@
 
 use super::board::{self, Board, Canvas, arrow};
 use super::is_teaching;
-use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, text};
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{Level, Note, name};
 use crate::scene::cue;
@@ -14,8 +13,9 @@ use crate::scene::inset::ODDS_PHI_MAX;
 use crate::scene::labels::seconds;
 use crate::scene::monitor::{format_threshold, phi_equation};
 use crate::scene::row::{MonitorView, Row};
-use crate::sim::Span;
 use crate::text::odds;
+use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, text};
+use sim::Span;
 
 // The keys of the two thresholds' marks.
 pub(in crate::scene) const FAILOVER: &str = "failover";

@@ -2,14 +2,14 @@
 //! Holds the board of the first part, which says what the monitor is for.
 
 use super::{bell, silence};
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::engine::message::{MONITOR, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::layout::Framing;
 use crate::scene::row::{Row, monitor_status};
-use crate::sim::Status;
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign, things};
+use sim::Status;
 
 /// The content of the monitor.
 pub(super) struct Board {

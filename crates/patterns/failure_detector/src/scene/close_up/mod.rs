@@ -15,12 +15,12 @@ use super::labels::{label, seconds};
 use super::layout::Framing;
 use super::row::Row;
 use super::{DetectorShot, cue, machines, messages, traffic};
-use crate::draw::text::MIN_SIZE;
-use crate::draw::{Anchor, CapsuleContent, Color, Item, Point, Rect, Scene, Shape, things};
 use crate::engine::message::{
     FIRST, GATEWAY, LinkQuality, MONITOR, Message, ORCHESTRATOR, STANDBY, Site, name,
 };
-use crate::sim::{NodeId, Span, Status};
+use lesson::draw::text::MIN_SIZE;
+use lesson::draw::{Anchor, CapsuleContent, Color, Item, Point, Rect, Scene, Shape, things};
+use sim::{NodeId, Span, Status};
 
 /// Maximum height of a node that the part is not about.
 const OUTLINE_HEIGHT: f64 = 26.0;

@@ -3,14 +3,14 @@
 //! be compared.
 
 use super::board::{Board, Canvas, arrow};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
 use crate::engine::message::{MONITOR, Note, ORCHESTRATOR, Site, name};
 use crate::scene::cue;
 use crate::scene::fleet::Fleet;
 use crate::scene::labels::seconds;
 use crate::scene::layout::Framing;
 use crate::scene::row::{MonitorView, Row};
-use crate::sim::{Span, Status};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
+use sim::{Span, Status};
 
 /// The time that a timeline shows before the last heartbeat, in heartbeat intervals.
 const PAST: f64 = 1.2;

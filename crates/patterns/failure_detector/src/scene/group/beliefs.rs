@@ -5,12 +5,12 @@
 //! The code calls member N the *subject*, and each group's box a *lane*.
 
 use super::Group;
-use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
 use crate::engine::swim::member_status::State;
 use crate::scene::INSET;
 use crate::scene::labels::{caption, label, seconds};
-use crate::sim::{NodeId, Span};
 use crate::text::swim::member as member_name;
+use lesson::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
+use sim::{NodeId, Span};
 
 const LANES: [(&str, Color, Sign); 3] = [
     ("alive", Color::Answer, Sign::Check),

@@ -2,9 +2,9 @@
 //! connections that a network fault has cut. Each cut gets a cross, unless there are too many.
 
 use super::{Group, add_chip, swim_note};
-use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign};
 use crate::engine::swim::Note;
-use crate::sim::NodeId;
+use lesson::draw::{Color, Dash, Item, Point, Scene, Shape, Sign};
+use sim::NodeId;
 
 /// Maximum number of cut connections that are drawn individually, each with a cross. If there are
 /// more, all of them are drawn as one shape, with a count instead of crosses.

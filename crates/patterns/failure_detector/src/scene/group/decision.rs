@@ -2,12 +2,12 @@
 //! member.
 
 use super::{Group, add_chip, swim_note};
-use crate::draw::{Color, Point, Rect, Room, Scene, Sign, things};
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Note, Source};
 use crate::scene::cue;
-use crate::sim::{NodeId, Span};
 use crate::text::swim::{member, member_number};
+use lesson::draw::{Color, Point, Rect, Room, Scene, Sign, things};
+use sim::{NodeId, Span};
 
 /// How long the chip stays in free play.
 const LIVE_DECISION_SPAN: Span = Span::ms(600);

@@ -15,19 +15,19 @@ mod status_line;
 use super::labels::label;
 use super::{DetectorShot, Outage, cue, latest_outage};
 use crate::FailureDetector;
-use crate::draw::{
-    Capsule, CapsuleContent, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape,
-    Sign, things,
-};
 use crate::engine::message;
 use crate::engine::protocol::Node;
 use crate::engine::swim::member::Phase;
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Member, Message, Note};
-use crate::sim::{NodeId, Status};
 use crate::text::swim::{message_name, message_title};
+use lesson::draw::{
+    Capsule, CapsuleContent, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape,
+    Sign, things,
+};
 use probe::Probe;
 use ring::Ring;
+use sim::{NodeId, Status};
 
 /// The text, color and optional pictogram of a chip (a small status label).
 type Chip<'w> = (&'w str, Color, Option<Sign>);
@@ -129,7 +129,7 @@ fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, ic
 
 impl<'s> Group<'s> {
     fn is_live(&self) -> bool {
-        self.shot.has_cue(crate::live::CUE)
+        self.shot.has_cue(lesson::live::CUE)
     }
 
     /// Returns the protocol's name and idea, for the top right corner.

@@ -3,11 +3,11 @@
 //! later message to or from a relay gets another arrow.
 
 use super::{Group, swim_note};
-use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};
 use crate::engine::message;
 use crate::engine::swim::{Message, Note};
-use crate::run::trace::Ending;
-use crate::sim::NodeId;
+use lesson::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};
+use lesson::run::trace::Ending;
+use sim::NodeId;
 
 /// Candidate positions for an arrow's label, as fractions of the arrow's length.
 const LABEL_POSITIONS: [f64; 7] = [0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8];

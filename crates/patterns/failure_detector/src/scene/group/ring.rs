@@ -1,8 +1,8 @@
 //! The layout of a SWIM group: the members' discs on an ellipse, and the paths (tracks) of their
 //! messages. The size of the discs and the maximum number of members in each layout are set here.
 
-use crate::draw::{Point, Rect, Room, Track};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// Number of line segments that approximate the ellipse when its arc length is measured.
 const STEPS: u32 = 240;

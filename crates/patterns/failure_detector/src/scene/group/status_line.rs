@@ -3,10 +3,10 @@
 //! it counts those instead.
 
 use super::{Group, beliefs};
-use crate::draw::Color;
 use crate::engine::swim::Order;
-use crate::sim::NodeId;
 use crate::text::swim::member as member_name;
+use lesson::draw::Color;
+use sim::NodeId;
 
 impl Group<'_> {
     pub(super) fn verdict(&self) -> (String, Color) {

@@ -7,10 +7,10 @@ use super::wording::comparison as text;
 use super::{Now, questions, service_history, watch};
 use crate::checks::history::Truth;
 use crate::engine::message::{FIRST, GapHandling, Level, LinkQuality, MONITOR, Note, SilenceStart};
-use crate::kit::story::find_note;
-use crate::lesson::narration::Question;
-use crate::sim::{NodeId, Span};
 use crate::{FailureDetector, Mistake, Model};
+use lesson::kit::story::find_note;
+use lesson::narration::Question;
+use sim::{NodeId, Span};
 
 /// The service that the `probe` workload crashes.
 const SERVICE_1: NodeId = NodeId(FIRST);

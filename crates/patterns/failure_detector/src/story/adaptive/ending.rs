@@ -6,8 +6,8 @@ use crate::FailureDetector;
 use crate::checks::guarantees::ACCURATE;
 use crate::checks::history::{History, Truth};
 use crate::engine::message::Site;
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::{NodeId, Span};
+use lesson::narration::{Epilogue, Finished};
+use sim::{NodeId, Span};
 
 pub(crate) fn ending(run: &Finished<'_, FailureDetector>) -> Epilogue {
     let (history, mut epilogue) = (run.world.history(), Epilogue::default());

@@ -18,11 +18,11 @@ use crate::engine::message::{GapHandling, Level, LinkQuality, MONITOR, Message, 
 use crate::engine::monitor::Recovered;
 use crate::engine::service::Process;
 use crate::engine::watch::Watch;
-use crate::kit::faults::crashed;
-use crate::kit::story::{find_note, part};
-use crate::lesson::narration::Narration;
-use crate::lesson::{Beat, Moment};
-use crate::sim::{NodeId, Span};
+use lesson::kit::faults::crashed;
+use lesson::kit::story::{find_note, part};
+use lesson::narration::Narration;
+use lesson::{Beat, Moment};
+use sim::{NodeId, Span};
 use wording::StartReason;
 
 pub(crate) type Now<'m> = Moment<'m, FailureDetector>;

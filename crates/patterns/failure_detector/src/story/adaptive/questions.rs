@@ -6,13 +6,13 @@ use super::{Now, is_sending_heartbeats, service_history, watch};
 use crate::FailureDetector;
 use crate::checks::history::ServiceHistory;
 use crate::engine::message::{Level, LinkQuality, MONITOR, Note, SilenceStart};
-use crate::kit::faults::{crashed, fault};
-use crate::kit::story::find_note;
-use crate::kit::tables::when;
-use crate::lesson::AlternateAnswer;
-use crate::lesson::narration::Question;
-use crate::sim::{Fault, NodeId};
 use crate::story::adaptive;
+use lesson::AlternateAnswer;
+use lesson::kit::faults::{crashed, fault};
+use lesson::kit::story::find_note;
+use lesson::kit::tables::when;
+use lesson::narration::Question;
+use sim::{Fault, NodeId};
 use std::ops::RangeInclusive;
 
 /// Alternative runs in which a question has a different answer than in the default story. Each

@@ -1,7 +1,7 @@
 //! Joins the tables of the monitor's story with those of SWIM's.
 
 use super::{questions, swim, wording};
-use crate::lesson::{AlternateAnswer, Phrase};
+use lesson::{AlternateAnswer, Phrase};
 
 /// Concatenates a table of the φ monitor and the corresponding table of SWIM at compile time.
 macro_rules! both {

@@ -2,14 +2,14 @@
 //! part weighs the clients' wait against the monitor's reaction to the delay.
 
 use crate::Model;
-use crate::draw::Color;
 use crate::engine::message::{self, GapHandling, Note, Site};
-use crate::lesson::telling::{Obstacle, Telling};
 use crate::scene::cue::{CURVE, OUTAGE, TIMELINE, TRAFFIC};
 use crate::scene::seconds;
 use crate::story::chapters::{MONITOR, THIRD};
 use crate::story::facts::{Alarm, Delay, Facts, Reaction, S3, Takeover};
 use crate::story::phrases::{alert_settings, failover_settings, level};
+use lesson::draw::Color;
+use lesson::telling::{Obstacle, Telling};
 
 pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) -> Option<()> {
     let crash = facts.process_crash().filter(|crash| !facts.is_on_standby(S3, *crash))?;

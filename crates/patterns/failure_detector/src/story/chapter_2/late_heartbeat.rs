@@ -2,18 +2,18 @@
 //! heartbeat arrives. A low failover threshold turns this into a false alarm.
 
 use crate::Model;
-use crate::draw::Color;
-use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::cue::{ENDED_SILENCE, SPARED, TRAFFIC, WIDENED};
 use crate::scene::seconds;
 use crate::settings::PHI_TENTHS;
-use crate::sim::Span;
 use crate::story::chapter_1::{USUAL_DELAY, gap_and_timeout, lateness};
 use crate::story::chapters::MONITOR;
 use crate::story::facts::{Delay, Facts, Reaction, S2};
 use crate::story::false_alarms;
 use crate::story::phrases::{alert_settings, exact, failover_settings, level};
 use crate::text::odds;
+use lesson::draw::Color;
+use lesson::telling::{Question, Telling, ToldPart};
+use sim::Span;
 
 const ALERT: &str = "Send an alert, but move no traffic";
 const FAIL_OVER: &str = "Fail over to the standby";

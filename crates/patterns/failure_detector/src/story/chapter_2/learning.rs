@@ -3,12 +3,12 @@
 use crate::Model;
 use crate::engine::algorithm::Line;
 use crate::engine::gaps::Gaps;
-use crate::lesson::telling::Telling;
 use crate::scene::cue::{LEARNING, SCALE, SERVICE_2};
 use crate::scene::seconds;
 use crate::story::chapters::MONITOR;
 use crate::story::facts::{Facts, S2, gaps_in};
 use crate::story::phrases::{every, exact, is_held_wide};
+use lesson::telling::Telling;
 
 const LEARNS: &str =
     "It learns the usual gap between each service's [[heartbeats]], or “I am alive” messages.";

@@ -11,7 +11,7 @@ mod learning;
 use super::facts::{Alarm, Delay, Facts, NEVER, Run, S3};
 use super::{chapter_1, false_alarms, swim};
 use crate::Detector;
-use crate::lesson::telling::Telling;
+use lesson::telling::Telling;
 
 pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let facts = &Facts::find(run);

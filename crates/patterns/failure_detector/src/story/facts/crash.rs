@@ -2,7 +2,7 @@
 
 use super::{Alarm, Facts, NEVER, S3};
 use crate::engine::message::{Note, STANDBY, Site};
-use crate::sim::Span;
+use sim::Span;
 
 /// The standby has taken over the clients of a crashed service.
 pub(crate) struct Takeover {

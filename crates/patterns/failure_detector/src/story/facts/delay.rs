@@ -3,8 +3,8 @@
 use super::{Alarm, Facts, NEVER, S2, gaps_in, is_close};
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{GapHandling, Level, LinkQuality, Note};
-use crate::run::trace::Ending;
-use crate::sim::Span;
+use lesson::run::trace::Ending;
+use sim::Span;
 
 pub(crate) struct Delay<'r> {
     pub(crate) sent: u32,

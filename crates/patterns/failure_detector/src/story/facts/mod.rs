@@ -13,11 +13,11 @@ pub(super) use pause::PauseEnd;
 
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, GATEWAY, MONITOR, Note, Site};
-use crate::run::trace::{Ending, Message, StretchKind};
-use crate::sim::{NodeId, Span, World};
 use crate::{Action, FailureDetector, Latency, Model};
+use lesson::run::trace::{Ending, Message, StretchKind};
+use sim::{NodeId, Span, World};
 
-pub(super) type Run<'r> = crate::lesson::telling::Run<'r, FailureDetector>;
+pub(super) type Run<'r> = lesson::telling::Run<'r, FailureDetector>;
 
 pub(super) const S2: NodeId = NodeId(FIRST + 1);
 pub(super) const S3: NodeId = NodeId(FIRST + 2);

@@ -2,7 +2,7 @@
 
 use super::{Alarm, Facts, NEVER, Outage, S3, Trouble, gaps_in};
 use crate::engine::message::{GapHandling, Level, Note};
-use crate::sim::Span;
+use sim::Span;
 
 /// The end of the silence that a pause has caused.
 #[derive(Copy, Clone)]

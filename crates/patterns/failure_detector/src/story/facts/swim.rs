@@ -4,7 +4,7 @@ use super::{Facts, NEVER, Outage, Trouble};
 use crate::engine::message;
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Note, Source};
-use crate::sim::{NodeId, Span};
+use sim::{NodeId, Span};
 
 pub(crate) const M2: NodeId = NodeId(1);
 pub(crate) const M3: NodeId = NodeId(2);

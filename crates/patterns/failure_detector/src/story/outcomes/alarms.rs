@@ -4,12 +4,12 @@ use super::orders::{Order, heartbeat_fault, holdup};
 use super::{alarm_row, few, nodes_are};
 use crate::Model;
 use crate::engine::message::{GapHandling, Level, MONITOR, Note, name};
-use crate::kit::words::{capitalize, counted};
-use crate::lesson::telling::Outcome;
 use crate::scene::seconds;
-use crate::sim::NodeId;
 use crate::story::facts::{Alarm, Cause, Facts, NEVER, Trouble};
+use lesson::kit::words::{capitalize, counted};
+use lesson::telling::Outcome;
 use pieces::causes::{because, clause, outage};
+use sim::NodeId;
 
 pub(super) fn outcome(facts: &Facts) -> Outcome {
     let is_false = |alarm: &&Alarm| facts.cause(alarm) != Cause::Outage(Trouble::Crash);

@@ -6,11 +6,11 @@ use super::orders::{Order, heartbeat_fault, holdup, open_alarm};
 use crate::Action;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{GATEWAY, MONITOR, Note, STANDBY, Site, code, name};
-use crate::lesson::telling::Outcome;
 use crate::scene::{MIN_SHOWN_DOWNTIME, seconds};
-use crate::sim::{NodeId, Span};
 use crate::story::facts::{Alarm, Facts, NEVER, Trouble};
+use lesson::telling::Outcome;
 use pieces::causes::clause;
+use sim::{NodeId, Span};
 
 /// A time without answers for the clients of `service`.
 #[derive(Copy, Clone)]

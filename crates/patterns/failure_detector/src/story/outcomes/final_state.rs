@@ -7,14 +7,14 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{
     GATEWAY, GapHandling, Level, MONITOR, Note, ORCHESTRATOR, STANDBY, Site, name,
 };
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Holdup, Obstacle, Outcome};
 use crate::scene::seconds;
-use crate::sim::NodeId;
-use crate::sim::sorted::sort_by_key;
 use crate::story::facts::{Alarm, Facts, NEVER, gaps_in};
 use crate::{Action, Model};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Holdup, Obstacle, Outcome};
 use pieces::causes::{clause, one_way_barrier, outage};
+use sim::NodeId;
+use sim::sorted::sort_by_key;
 
 pub(super) fn in_use(facts: &Facts) -> Outcome {
     let last = facts.run.trace.last();

@@ -3,13 +3,13 @@
 use super::{alarm_row, few, nodes_are};
 use crate::engine::algorithm::Line;
 use crate::engine::swim::{Note, Order};
-use crate::lesson::telling::Outcome;
 use crate::scene::seconds;
-use crate::sim::NodeId;
 use crate::story::adaptive::swim::members;
 use crate::story::facts::swim::{Report, declared_dead};
 use crate::story::facts::{Facts, NEVER, Outage, Trouble};
 use crate::text::swim::member;
+use lesson::telling::Outcome;
+use sim::NodeId;
 
 pub(super) fn outcomes(facts: &Facts) -> Vec<Outcome> {
     vec![false_deaths(facts), crashes(facts), group(facts)]

@@ -9,9 +9,9 @@ mod orders;
 
 use super::facts::{Facts, Run};
 use crate::Detector;
-use crate::kit::words::listed;
-use crate::lesson::telling::Outcome;
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::listed;
+use lesson::telling::Outcome;
+use sim::{NodeId, Span};
 
 /// The shortest difference in a wait that counts as a change.
 const NOTICED: Span = Span::ms(250);

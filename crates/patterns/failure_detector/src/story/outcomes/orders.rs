@@ -2,12 +2,12 @@
 
 use crate::engine::algorithm::Line;
 use crate::engine::message::{MONITOR, Message, Note, Site};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Obstacle;
 use crate::scene::seconds;
-use crate::sim::NodeId;
 use crate::story::facts::{Alarm, Facts, NEVER};
+use lesson::kit::words::capitalize;
+use lesson::telling::Obstacle;
 use pieces::causes::{clause, hindrance, messages, setbacks};
+use sim::NodeId;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Order {

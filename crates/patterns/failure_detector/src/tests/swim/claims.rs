@@ -7,9 +7,9 @@ use crate::checks::swim::guarantees::{FORWARD, LEARN, LIVE, LIVES, OWNER, REFUTE
 use crate::checks::swim::theory::{LIMIT, first_probe_random, first_probe_round_robin};
 use crate::engine::message::{Message as DetectorMessage, Note as DetectorNote};
 use crate::engine::swim::{Message, Note};
-use crate::lesson::Lesson;
-use crate::run::trace::{PropertyStatus, Trace};
 use crate::tests::count;
+use lesson::Lesson;
+use lesson::run::trace::{PropertyStatus, Trace};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, messages, metric,
     notes, promised, property_status, run, samples,
@@ -99,7 +99,7 @@ fn a_crash_is_probed_as_soon_as_theory_says() {
 #[test]
 fn theory_is_shown_only_where_it_applies() {
     let theory = |query: &str| {
-        let link = crate::link::Link::parse(&format!("failure-detector?{query}"));
+        let link = lesson::link::Link::parse(&format!("failure-detector?{query}"));
         L::new(&L::params().resolve(&link.params).0).theory()
     };
     for (query, expected) in [

@@ -2,9 +2,9 @@
 //! name the right member as the source of the confirmation.
 
 use crate::FailureDetector;
-use crate::run::Trace;
-use crate::sim::{NodeId, Span};
 use crate::story::adaptive::swim::wording;
+use lesson::run::Trace;
+use sim::{NodeId, Span};
 use testing::run;
 use testing::wording::common_prefix;
 

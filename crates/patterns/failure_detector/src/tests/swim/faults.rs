@@ -3,12 +3,12 @@
 
 use crate::FailureDetector;
 use crate::checks::swim::guarantees::{LEARN, bound};
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::run::trace::{PropertyStatus, Stretch, StretchKind};
-use crate::sim::random::{Random, Tag, below};
 use crate::tests::count;
+use lesson::Lesson;
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Stretch, StretchKind};
 use rand_pcg::Pcg32;
+use sim::random::{Random, Tag, below};
 use testing::{assert_no_violations, badges, property_status, run};
 
 type L = FailureDetector;

@@ -7,10 +7,10 @@ use crate::engine::swim::gossip::Update;
 use crate::engine::swim::member::Phase;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus};
 use crate::engine::swim::{Input, Member, Message, Note, Timer, boot, step};
-use crate::lesson::Lesson;
-use crate::link::Link;
-use crate::sim::random::{Random, Tag};
-use crate::sim::{Context, Effect, LocalTime, NodeId};
+use lesson::Lesson;
+use lesson::link::Link;
+use sim::random::{Random, Tag};
+use sim::{Context, Effect, LocalTime, NodeId};
 
 const ME: NodeId = NodeId(0);
 const PEER: NodeId = NodeId(1);

@@ -8,9 +8,9 @@ use crate::FailureDetector;
 use crate::engine::message::Note::Swim;
 use crate::engine::swim::Note;
 use crate::engine::swim::member_status::State;
-use crate::run::digest::{DigestMatch, compare, digest};
-use crate::sim::Span;
 use crate::tests::{count, run};
+use lesson::run::digest::{DigestMatch, compare, digest};
+use sim::Span;
 use testing::{assert_no_violations, notes};
 
 const CRASH: &str = "detector=swim&skip=all&members=6&do=2s.crash.M3";

@@ -11,9 +11,9 @@ use crate::engine::monitor::Monitor;
 use crate::engine::protocol::Node;
 use crate::engine::service::{Process, Service};
 use crate::engine::watch::Watch;
-use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
-use crate::sim::{NodeId, Span, Status, World};
 use crate::{FailureDetector, Model};
+use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
+use sim::{NodeId, Span, Status, World};
 
 type Cluster = World<FailureDetector>;
 

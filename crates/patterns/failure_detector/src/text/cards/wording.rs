@@ -5,8 +5,8 @@
 
 pub mod chart {
     use crate::engine::message::name;
-    use crate::sim::{NodeId, Span};
     use crate::{Action, text::format_level};
+    use sim::{NodeId, Span};
 
     /// The chart's title, which also explains φ.
     pub const PHI: &str = "Suspicion φ (φ = 3: only 1 gap in 1,000 should last this long)";
@@ -75,9 +75,9 @@ pub mod card {
     use crate::engine::message::{Level, LinkQuality, SilenceStart, Site, name};
     use crate::engine::monitor::{Confirmed, Incident, Recovered};
     use crate::engine::service::Process;
-    use crate::kit::words::pluralize;
-    use crate::sim::{NodeId, Span};
     use crate::text::format_level;
+    use lesson::kit::words::pluralize;
+    use sim::{NodeId, Span};
 
     pub const GC_PAUSE: &str = "garbage collection";
     pub const ORDERS: &str = "orders given";

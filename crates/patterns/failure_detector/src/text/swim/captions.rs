@@ -7,8 +7,8 @@ use crate::engine::message;
 use crate::engine::protocol::Node;
 use crate::engine::swim::member::Phase;
 use crate::engine::swim::message::{Message, Timer};
-use crate::sim::{Event, NodeId};
 use crate::text::captions::Now;
+use sim::{Event, NodeId};
 
 /// Returns the caption of a delivery, a timer or an fsync, without the full stop.
 pub(crate) fn caption(now: &Now, event: &Event<FailureDetector>) -> Option<String> {

@@ -5,8 +5,8 @@ use super::{code, member, members};
 use crate::engine::swim::gossip::Update;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Message, Note, Source, Timer};
-use crate::kit::words::pluralize;
-use crate::sim::Span;
+use lesson::kit::words::pluralize;
+use sim::Span;
 use std::fmt;
 
 // Commands.

@@ -13,8 +13,8 @@ pub use events::*;
 pub use metrics::*;
 pub use settings::*;
 
-use crate::kit::words::listed;
-use crate::sim::NodeId;
+use lesson::kit::words::listed;
+use sim::NodeId;
 
 /// Returns a member's code, such as "M3".
 pub fn code(id: NodeId) -> String {

@@ -1,6 +1,6 @@
 //! The labels and help texts of the SWIM settings and their options.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("members", "Members", "How many members watch each other"),

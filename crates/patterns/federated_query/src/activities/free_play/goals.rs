@@ -2,8 +2,8 @@
 
 use super::has_copy;
 use crate::Federation;
-use crate::lesson::Switch;
-use crate::live::{ScoreName, Task};
+use lesson::Switch;
+use lesson::live::{ScoreName, Task};
 
 pub(super) const RESULTS: ScoreName = ScoreName { id: "results", label: "Results" };
 pub(super) const PARTIAL: ScoreName = ScoreName { id: "partial", label: "Partial" };

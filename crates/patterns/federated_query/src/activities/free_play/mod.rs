@@ -9,13 +9,13 @@ mod sources;
 use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::manager::Manager;
 use crate::engine::message::Command;
-use crate::lesson::{Arg, Moment, Shot, Switch};
-use crate::live::{
+use crate::scene::tree::operator_of_step;
+use crate::{Federation, text};
+use lesson::live::{
     Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
-use crate::scene::tree::operator_of_step;
-use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
-use crate::{Federation, text};
+use lesson::{Arg, Moment, Shot, Switch};
+use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 
 type Cluster = World<Federation>;
 type Now<'m> = Moment<'m, Federation>;
@@ -47,7 +47,7 @@ impl Play<Federation> for FreePlay {
         requests: "Wait for each result",
     };
 
-    const FAULTS: &'static [(&'static str, crate::live::FaultName)] =
+    const FAULTS: &'static [(&'static str, lesson::live::FaultName)] =
         &[("slow", ("slow source", "slow sources")), ("speed", ("slow source", "slow sources"))];
 
     fn setup(lesson: &Federation) -> Setup {

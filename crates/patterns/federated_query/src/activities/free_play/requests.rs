@@ -8,12 +8,12 @@ use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::central_copy::COPY_EVERY;
 use crate::engine::message::{Command, Message, Note, Why};
 use crate::engine::query_engine::Stage;
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, Request, duration};
-use crate::sim::{MessageFault, Outcome, SortedMap, Span, Time};
 use crate::text::{age_verb, are, formats, money};
 use crate::{Federation, Moment};
+use lesson::Tone;
+use lesson::kit::words::{listed, pluralize};
+use lesson::live::{EntryId, Figure, Journal, Request, duration};
+use sim::{MessageFault, Outcome, SortedMap, Span, Time};
 
 /// The manager's open queries and sell orders, each by its number.
 #[derive(Clone, Default)]

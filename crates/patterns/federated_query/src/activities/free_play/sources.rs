@@ -7,12 +7,12 @@ use super::{Now, goals, is_down, is_served, is_slow, manager, name, stalled_repl
 use crate::Execution;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::{Command, Note};
-use crate::kit::words::listed;
-use crate::lesson::Tone;
-use crate::lesson::text::capitalize;
-use crate::live::{EntryId, Figure, Journal, Style, duration};
-use crate::sim::{Event, Fault, NodeId, Outcome, Span, Time};
 use crate::text::money;
+use lesson::Tone;
+use lesson::kit::words::listed;
+use lesson::live::{EntryId, Figure, Journal, Style, duration};
+use lesson::text::capitalize;
+use sim::{Event, Fault, NodeId, Outcome, Span, Time};
 
 /// The entries that still get a sentence.
 #[derive(Clone, Default)]

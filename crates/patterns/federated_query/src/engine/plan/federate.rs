@@ -12,8 +12,8 @@ use super::placement::{Placer, PushdownMode};
 use super::rules::predicate_pushdown::PredicatePushdown;
 use super::rules::projection_pushdown::{labels, prune_columns};
 use crate::engine::relation::Error;
-use crate::lesson::Switch;
 use crate::text::plan as words;
+use lesson::Switch;
 
 /// Plans a query over the sources in the catalog. The plan returns the same rows as
 /// [`evaluate`](super::evaluate) on a single database, unless `options.mistake` enables a

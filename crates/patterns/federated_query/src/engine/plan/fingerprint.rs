@@ -5,7 +5,7 @@
 //! the end of its list.
 
 use super::logical::{Direction, Join, JoinKind, Nulls, Plan, Scan, SortKey, Window};
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Plan {

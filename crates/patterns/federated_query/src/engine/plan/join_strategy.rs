@@ -22,8 +22,8 @@ use super::placement::{Branch, Placement, Placer, PushdownMode, have_disjoint_ra
 use super::rules::partition_pruning::range_predicate;
 use super::rules::predicate_pushdown::PredicatePushdown;
 use crate::engine::relation::{Error, Expr, Name, Schema};
-use crate::lesson::Switch;
 use crate::text::plan as words;
+use lesson::Switch;
 use std::rc::Rc;
 
 /// A candidate bind join. The expression `keys` is evaluated on one side of the join. Its values

@@ -1,7 +1,7 @@
 //! The planner's options: pushdown, join strategy, parallel or sequential sub-queries, maximum
 //! replica lag and deliberate mistakes. The lab's defaults are in the pattern's `settings/mod.rs`.
 
-use crate::lesson::Switch;
+use lesson::Switch;
 
 /// Planner options.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -10,8 +10,8 @@ use super::logical::{Plan, Scan};
 use super::physical::{Bind, Rule, SubQuery, part_table, renumbered};
 use super::placement::{Branch, Placement, Placer};
 use crate::engine::relation::{Error, Name, Schema};
-use crate::sim::sorted::sort_by_key;
 use crate::text::plan as words;
+use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 /// Whether parts are created only to estimate their cost.

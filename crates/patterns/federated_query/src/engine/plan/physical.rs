@@ -31,7 +31,7 @@ use super::logical::Plan;
 use crate::engine::relation::{
     Error, Expr, Name, Nullable, Relation, Schema, Snapshot, Tables, Value,
 };
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 use std::fmt;
 
 /// The physical plan of a federated query.

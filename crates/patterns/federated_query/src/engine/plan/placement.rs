@@ -25,8 +25,8 @@ use super::physical::{Bind, Decision, Rule, SubQuery};
 use super::rules::partition_pruning::{are_disjoint, excludes};
 use super::rules::predicate_pushdown::partition;
 use crate::engine::relation::{Comparison, Error, Expr, Name, Named, Schema, unqualified};
-use crate::lesson::Switch;
 use crate::text::plan as words;
+use lesson::Switch;
 use std::rc::Rc;
 
 /// The state of operator placement: the decisions and parts so far.

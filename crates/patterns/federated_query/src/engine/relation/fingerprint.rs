@@ -11,7 +11,7 @@ use super::expr::{Arithmetic, Comparison, Expr, Named, Nullable};
 use super::rows::Relation;
 use super::schema::{Column, Schema};
 use super::value::{Type, Value};
-use crate::sim::fingerprint::fingerprints;
+use sim::fingerprint::fingerprints;
 
 fingerprints! {
     struct Schema { 0 }

@@ -5,8 +5,8 @@ use super::error::Error;
 use super::eval::cast;
 use super::schema::Schema;
 use super::value::{Name, Type, Value};
-use crate::sim::SortedMap;
-use crate::sim::sorted::sort_by_key;
+use sim::SortedMap;
+use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 /// One row: a value for each column. Cheap to clone.

@@ -7,7 +7,7 @@ use super::error::Error;
 use super::expr::{Arithmetic, Expr, Nullable};
 use super::schema::Schema;
 use super::value::{Type, Value};
-use crate::sim::sorted::sort_by_key;
+use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 impl Expr {

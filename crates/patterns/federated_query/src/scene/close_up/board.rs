@@ -2,10 +2,10 @@
 //! If a chart takes the middle of the scene, the engine shrinks to its title and one line.
 
 use super::{CloseUp, plan};
-use crate::draw::{Anchor, Color, Item, Rect, Shape, text, things};
 use crate::engine::cast::ENGINE;
 use crate::scene::{cue, format};
 use crate::text::short_duration;
+use lesson::draw::{Anchor, Color, Item, Rect, Shape, text, things};
 
 /// A headline of at most two lines, and the picture that supports it.
 pub(super) type Board = (String, Item);

@@ -3,7 +3,6 @@
 //! neither the live price nor that age.
 
 use super::board::headline;
-use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::engine::cast::MANAGER;
 use crate::engine::message::Note;
 use crate::scene::price_chart::PriceChart;
@@ -11,6 +10,7 @@ use crate::scene::result::ShownResult;
 use crate::scene::timeline::Outcome;
 use crate::scene::{INSET, SceneContext, cue, format};
 use crate::text::short_duration;
+use lesson::draw::{Color, Dash, Item, Point, Rect, Shape};
 
 /// The height of a panel's headline.
 const HEADLINE: f64 = 56.0;

@@ -2,12 +2,12 @@
 //! silent, unless the part is about the result or her laptop has stopped.
 
 use super::CloseUp;
-use crate::draw::things::{self, Mood, Tail};
-use crate::draw::{Anchor, Color, Item, Rect, Shape, text};
 use crate::engine::cast::MANAGER;
 use crate::scene::result::ShownResult;
 use crate::scene::shapes::{self, plain};
 use crate::scene::{cue, format, manager, screen};
+use lesson::draw::things::{self, Mood, Tail};
+use lesson::draw::{Anchor, Color, Item, Rect, Shape, text};
 
 pub(super) fn items(view: &CloseUp<'_, '_>) -> Vec<Item> {
     let (ctx, seats) = (view.ctx, &view.seats);

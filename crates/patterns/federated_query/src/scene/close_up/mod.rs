@@ -13,13 +13,13 @@ mod source_cards;
 use super::result::ShownResult;
 use super::timeline::{Attempt, Outcome};
 use super::{SceneContext, cue, messages};
-use crate::draw::{CapsuleContent, Color, Point, Scene, Track};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::formats::Formats;
 use crate::engine::message::{Message, Why};
-use crate::sim::{NodeId, Span};
 use crate::text;
+use lesson::draw::{CapsuleContent, Color, Point, Scene, Track};
 use seats::Seats;
+use sim::{NodeId, Span};
 
 /// The most rows that the picture of a table has cells for.
 const TABLE_ROWS_MAX: u32 = 400;

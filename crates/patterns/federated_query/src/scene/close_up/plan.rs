@@ -5,16 +5,16 @@ use super::CloseUp;
 use super::board::Board;
 use super::source_cards::data_name;
 use crate::Execution;
-use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
 use crate::engine::central_copy::COPY_EVERY;
 use crate::engine::message::Why;
 use crate::scene::engine::{self, StepState};
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
 use crate::scene::timeline::{Attempt, Outcome, Timeline};
 use crate::scene::{cue, format};
-use crate::sim::Span;
 use crate::text::{rounded_rest, short_duration};
+use lesson::draw::text::{self, MIN_SIZE};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Track};
+use sim::Span;
 
 /// Number of rows of the result that the board of the join shows.
 const JOINED_ROWS: usize = 3;

@@ -2,9 +2,9 @@
 //! and each source has a row on the right. One row may be enlarged at the expense of the others.
 
 use crate::Federation;
-use crate::draw::{Point, Rect, Room, Track};
 use crate::engine::cast::{ENGINE, MANAGER};
-use crate::sim::NodeId;
+use lesson::draw::{Point, Rect, Room, Track};
+use sim::NodeId;
 
 /// The height of an engine that makes room for a panel: its title bar and one line.
 const SHORT_ENGINE: f64 = 66.0;

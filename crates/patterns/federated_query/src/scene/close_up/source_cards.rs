@@ -2,12 +2,12 @@
 //! an enlarged source shows its data, and the sources beside it shrink to their names.
 
 use super::CloseUp;
-use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
 use crate::engine::cast::ENGINE;
 use crate::engine::queries::Question;
 use crate::engine::relation::Tables;
 use crate::scene::shapes::{self, CylinderStyle, Line, plain};
 use crate::scene::{cue, format};
+use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, text, things};
 
 /// Number of cells in one line of the picture of a table.
 const TABLE_COLUMNS: usize = 25;

@@ -8,12 +8,12 @@ use crate::engine::plan::{Lineage, Site};
 use crate::engine::query_engine::{Stage, SubQueryRun};
 use crate::engine::relation::{Row, Schema, Value};
 use crate::engine::sql::sql;
-use crate::kit::words::listed;
-use crate::lesson::Switch;
-use crate::lesson::tree::{Detail, Table};
-use crate::sim::{Time, World};
 use crate::text::plan::{self as words, SubQueryStatus};
 use crate::text::{NO_NAME, short_duration};
+use lesson::Switch;
+use lesson::kit::words::listed;
+use lesson::tree::{Detail, Table};
+use sim::{Time, World};
 
 /// Maximum number of rows shown for an operator.
 const ROWS_MAX: usize = 12;

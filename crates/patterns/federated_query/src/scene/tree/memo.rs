@@ -8,7 +8,7 @@ use super::{FlatOperator, alternatives, flatten};
 use crate::Federation;
 use crate::engine::relation::{Relation, Row, Value};
 use crate::engine::split::SplitQuery;
-use crate::lesson::tree::Alternative;
+use lesson::tree::Alternative;
 use std::cell::RefCell;
 use std::rc::Rc;
 

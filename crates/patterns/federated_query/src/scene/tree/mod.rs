@@ -12,11 +12,11 @@ use crate::engine::evaluation_cache;
 use crate::engine::formats::Format;
 use crate::engine::plan::{Node, Plan, Rule, Site};
 use crate::engine::query_engine::{Engine, Reply, Stage, SubQueryRun};
-use crate::lesson::tree::{Alternative, Operator, Progress, Reading, Tree};
-use crate::lesson::{Tone, format_number};
-use crate::sim::{LocalTime, NodeId, Span, Time, World};
 use crate::text::{self, plan as words, short_duration};
+use lesson::tree::{Alternative, Operator, Progress, Reading, Tree};
+use lesson::{Tone, format_number};
 use memo::OperatorOutputs;
+use sim::{LocalTime, NodeId, Span, Time, World};
 use std::rc::Rc;
 
 pub(crate) use detail::operator;

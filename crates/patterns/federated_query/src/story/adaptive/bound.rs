@@ -7,8 +7,8 @@ use super::wording::{self, Aging};
 use super::{Now, computed_result};
 use crate::engine::algorithm::Line;
 use crate::engine::answer::Read;
-use crate::lesson::Switch;
 use crate::{Federation, Moment};
+use lesson::Switch;
 
 /// Whether sources reject a sub-query if their data is older than the bound.
 fn is_enforced(it: &Federation) -> bool {

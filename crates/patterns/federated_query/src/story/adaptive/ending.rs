@@ -6,8 +6,8 @@ use crate::Federation;
 use crate::checks::guarantees::EQUAL;
 use crate::engine::answer::Answer;
 use crate::engine::message::Note;
-use crate::lesson::narration::{Epilogue, Finished};
 use crate::text::{age_verb, formats};
+use lesson::narration::{Epilogue, Finished};
 
 pub(super) fn ending(run: &Finished<'_, Federation>) -> Epilogue {
     let (it, stats) = (run.protocol, &run.world.history().stats);

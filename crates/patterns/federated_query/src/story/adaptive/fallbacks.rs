@@ -7,7 +7,7 @@
 use super::{Now, note, wording};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
-use crate::sim::Span;
+use sim::Span;
 
 pub(super) fn uses_cache(now: &Now) -> Option<String> {
     let found = |(_, note)| match note {

@@ -6,10 +6,10 @@ use super::{Now, computed_result, note};
 use crate::engine::cast::ENGINE;
 use crate::engine::formats::Conversion;
 use crate::engine::message::{Message, Note, SubId};
-use crate::lesson::Switch;
-use crate::lesson::narration::Question;
 use crate::text::formats as text;
 use crate::{Asked, Federation};
+use lesson::Switch;
+use lesson::narration::Question;
 
 /// Whether `id` fetches positions from a CSV file. A story about a misread unit leaves files out.
 fn is_for_file(it: &Federation, id: SubId) -> bool {

@@ -8,8 +8,8 @@ use super::{Now, computed_result, note, received_result};
 use crate::engine::algorithm::{Line, broken_rules};
 use crate::engine::answer::{Answer, Read};
 use crate::engine::message::{Command, Message, Note};
-use crate::sim::{DeliveryStatus, Lines, Span, Status};
 use crate::{Moment, text};
+use sim::{DeliveryStatus, Lines, Span, Status};
 
 /// Narrates a lost price update.
 pub(super) fn update_lost(now: &Now) -> Option<String> {

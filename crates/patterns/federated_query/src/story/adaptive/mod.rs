@@ -20,17 +20,17 @@ pub(crate) use questions::ALTERNATE_ANSWERS;
 use crate::engine::algorithm::{Line, broken_rules};
 use crate::engine::answer::Answer;
 use crate::engine::message::{Note, Why};
-use crate::kit::story::part;
-use crate::lesson::narration::Narration;
-use crate::lesson::{Beat, Switch};
-use crate::sim::NodeId;
 use crate::{Federation, Hedge, Moment, Workload};
 use fallbacks::{counted_twice, hedges, late_reply, missing, next_replica, rejects, uses_cache};
+use lesson::kit::story::part;
+use lesson::narration::Narration;
+use lesson::{Beat, Switch};
 use market::{catches_up, jump, old_prices, pays, result_after_sale, sells, update_lost};
 use planning::{copied, from_copy, query, queue, split};
 use results::{all_results, result, rule_off};
+use sim::NodeId;
 
-pub(crate) type Now<'m> = crate::lesson::Moment<'m, Federation>;
+pub(crate) type Now<'m> = lesson::Moment<'m, Federation>;
 
 /// Returns the story parts that can occur under these settings.
 pub(crate) fn parts(it: &Federation) -> Vec<Beat<Federation>> {

@@ -8,8 +8,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::ENGINE;
 use crate::engine::message::Note;
 use crate::engine::relation::Name;
-use crate::lesson::Switch;
 use crate::{Known, text};
+use lesson::Switch;
 
 pub(super) fn copied(now: &Now) -> Option<String> {
     note(now, |_, note| match note {

@@ -9,11 +9,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::answer::Read;
 use crate::engine::cast::ENGINE;
 use crate::engine::message::{Message, Note, Why};
-use crate::kit::tables::when;
-use crate::lesson::narration::Question;
-use crate::lesson::{AlternateAnswer, Switch};
-use crate::sim::NodeId;
 use crate::{Execution, Federation};
+use lesson::kit::tables::when;
+use lesson::narration::Question;
+use lesson::{AlternateAnswer, Switch};
+use sim::NodeId;
 use std::cmp::Ordering;
 
 /// Runs in which a prediction question has a different answer than in the default story. Each link

@@ -11,9 +11,9 @@ use crate::engine::answer::{Answer, Consistency};
 use crate::engine::cast::ENGINE;
 use crate::engine::formats::Formats;
 use crate::engine::query_engine::FinishedQuery;
-use crate::lesson::Switch;
-use crate::sim::Span;
 use crate::{Execution, Workload, text};
+use lesson::Switch;
+use sim::Span;
 
 /// Returns the caption for a result: its rows, latency and age, what it reports as missing or
 /// stale, and whether its prices are really from one moment.

@@ -2,11 +2,11 @@
 
 use super::query::{Origin, Query};
 use super::{Run, first_note, is_central};
-use crate::draw::Color;
 use crate::engine::cast::ENGINE;
 use crate::engine::message::Note;
-use crate::lesson::telling::labels;
-use crate::sim::{Span, Status};
+use lesson::draw::Color;
+use lesson::telling::labels;
+use sim::{Span, Status};
 
 pub(in crate::story) struct Feed<'r> {
     pub source: u8,

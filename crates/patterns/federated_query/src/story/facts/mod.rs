@@ -5,9 +5,9 @@ pub(super) mod query;
 
 use super::Run;
 use crate::engine::message::Note;
-use crate::lesson::Switch;
-use crate::lesson::telling::Obstacle;
-use crate::sim::NodeId;
+use lesson::Switch;
+use lesson::telling::Obstacle;
+use sim::NodeId;
 
 pub(super) fn is_central(run: &Run) -> bool {
     run.settings.centralised == Switch::On

@@ -4,8 +4,8 @@ use super::{Run, first_note, interruption};
 use crate::engine::answer::{Answer, Read};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::{Note, Why};
-use crate::sim::{NodeId, Span};
 use crate::{Execution, Moment};
+use sim::{NodeId, Span};
 
 pub(in crate::story) struct Query<'r> {
     pub asked: u32,

@@ -4,12 +4,12 @@ use super::Told;
 use crate::Moment;
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::{Harm, Obstacle};
-use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
 use crate::story::facts::is_central;
+use lesson::kit::words::{capitalize, listed};
+use lesson::telling::{Harm, Obstacle};
 use pieces::causes::{barrier, clause, one_way_barrier};
+use sim::sorted::sort_by_key;
 
 const ALL_WELL: &str = "At the end, an up-to-date machine of every source can be reached.";
 

@@ -11,13 +11,13 @@ use super::facts::first_note;
 use crate::Workload;
 use crate::engine::cast::MANAGER;
 use crate::engine::message::{Command, Note};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Harm, Outcome};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Span, Time};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Harm, Outcome};
 use pieces::causes::because;
+use sim::sorted::sort_by_key;
+use sim::{Span, Time};
 
-type Order<'r> = crate::lesson::telling::Order<'r, crate::Federation>;
+type Order<'r> = lesson::telling::Order<'r, crate::Federation>;
 
 /// The shortest added wait or age that the manager notices.
 const NOTICED: Span = Span::ms(300);

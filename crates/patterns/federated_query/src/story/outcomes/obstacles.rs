@@ -2,13 +2,13 @@
 //! clauses in lower case.
 
 use crate::engine::message::{Message, Note, SubId};
-use crate::kit::words::{listed, spelled};
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::Ending;
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::query::{Query, SubQuery};
+use lesson::kit::words::{listed, spelled};
+use lesson::run::trace::Ending;
+use lesson::telling::Obstacle;
 use pieces::causes::{clause, clauses, hindrance, messages, noun, one_way_barrier, outage};
+use sim::NodeId;
 
 /// The reason why an attempt brings no rows in time.
 #[derive(Copy, Clone, PartialEq, Eq)]

@@ -7,16 +7,16 @@ use crate::engine::algorithm::Line;
 use crate::engine::answer::{Consistency, Read};
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::{Command, Message, Note};
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{Stretch, StretchKind};
-use crate::sim::{Span, Time};
 use crate::story::Run;
 use crate::story::facts::feed::Feed;
 use crate::story::facts::query::{Origin, Query, sent_by};
 use crate::story::facts::{interruption, is_central};
 use crate::story::script::FALL;
+use lesson::kit::words::{capitalize, listed};
+use lesson::run::trace::{Stretch, StretchKind};
+use lesson::telling::Obstacle;
 use pieces::causes::{self, clause, outage};
+use sim::{Span, Time};
 
 pub(super) fn no_result(event: u32, cause: &str) -> Told {
     Told::new(event, "returns no result", "No result", cause)

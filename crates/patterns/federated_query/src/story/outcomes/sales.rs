@@ -6,15 +6,15 @@ use super::queries::no_fall;
 use crate::engine::answer::Answer;
 use crate::engine::cast::{ENGINE, MANAGER, Node};
 use crate::engine::message::{Message, Note};
-use crate::kit::words::{capitalize, dollars};
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending, StretchKind};
 use crate::scene::format::price;
-use crate::sim::{NodeId, Time};
 use crate::story::Run;
 use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
+use lesson::kit::words::{capitalize, dollars};
+use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::telling::Obstacle;
 use pieces::causes::{self, barrier, because, clause, messages, noun, outage};
+use sim::{NodeId, Time};
 
 pub(super) fn no_sale(event: u32, cause: &str) -> Told {
     Told::new(event, "does not take place", "No sale", cause)

@@ -13,7 +13,7 @@ use crate::engine::plan::{
 use crate::engine::queries::Question;
 use crate::engine::relation::{Relation, Snapshot, Tables};
 use crate::engine::sql::sql;
-use crate::lesson::Switch;
+use lesson::Switch;
 
 pub fn options(rng: &mut Rng) -> Options {
     Options {

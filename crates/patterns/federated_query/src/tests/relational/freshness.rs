@@ -1,8 +1,8 @@
 //! Tests data age and answer completeness for every freshness bound, kind of source and replica
 //! state.
 
-use crate::link::Link;
-use crate::run::trace::{PropertyStatus, Trace};
+use lesson::link::Link;
+use lesson::run::trace::{PropertyStatus, Trace};
 
 fn run(query: &str) -> Trace {
     let lesson = crate::tests::lesson();

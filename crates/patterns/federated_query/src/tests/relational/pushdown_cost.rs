@@ -1,8 +1,8 @@
 //! Tests that pushing work down to the sources costs no more than fetching whole tables, within a
 //! tolerance, and that the planner picks the cheaper join.
 
-use crate::lesson::AnyLesson;
-use crate::link::Link;
+use lesson::AnyLesson;
+use lesson::link::Link;
 
 /// Tolerated ratio of latency with pushdown to latency without. Cost estimates use row counts and
 /// value frequencies. They cannot predict how many rows belong to a few clients, or that a source

@@ -2,9 +2,9 @@
 //! centralized answer on the versions that were read, and must report any missing data.
 
 use super::random::Rng;
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::PropertyStatus;
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::PropertyStatus;
 
 const RUNS: u64 = 1_200;
 

@@ -10,10 +10,10 @@ use crate::engine::formats::{Format, Formats};
 use crate::engine::manager::Manager;
 use crate::engine::query_engine::{Engine, RunningQuery, Stage, SubQueryRun};
 use crate::engine::source::Source;
-use crate::kit::words::listed;
-use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Switch, Tone};
-use crate::sim::{NodeId, Span, Status, World};
 use crate::{Federation, Workload};
+use lesson::kit::words::listed;
+use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Switch, Tone};
+use sim::{NodeId, Span, Status, World};
 
 type Cluster = World<Federation>;
 

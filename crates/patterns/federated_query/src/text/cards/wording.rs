@@ -2,11 +2,11 @@
 
 use crate::engine::answer::Answer;
 use crate::engine::message::SubId;
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::Picture;
-use crate::sim::Span;
 use crate::text::sub_queries_are;
 use crate::text::{money, short_duration};
+use lesson::Picture;
+use lesson::kit::words::{listed, pluralize};
+use sim::Span;
 
 // The manager.
 

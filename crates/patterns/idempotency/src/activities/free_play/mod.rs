@@ -8,17 +8,17 @@ mod rush;
 use crate::Idempotency;
 use crate::engine::message::{PRICE, Pay, RUSH};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone};
-use crate::lesson::{Moment, Shot};
-use crate::live::fault_and_repair;
-use crate::live::{Act, Button, Click, Dice, Journal, Outcome, Play, Setup, Style};
-use crate::run::trace::Ending;
-use crate::sim::{Fault, Intervention, MessageFault, MessageName, NodeId};
-use crate::sim::{Span, Time, World};
+use lesson::live::{
+    Act, Button, Click, Dice, Journal, Outcome, Play, Setup, Style, fault_and_repair,
+};
+use lesson::run::trace::Ending;
+use lesson::{Moment, Shot};
 use observer::{
     CHARGE_TWICE, CHARGES, NEXT_REPLY, Observer, PAID, PARCELS, PAY_THROUGH_CRASH, REQUESTS, RETRY,
     WAIT,
 };
 use pieces::free_play::unless_down;
+use sim::{Fault, Intervention, MessageFault, MessageName, NodeId, Span, Time, World};
 
 /// Number of Traffic's turns, one a second on the screen, from the end of a purchase to the next.
 const TURNS_BETWEEN_PURCHASES: u32 = 3;

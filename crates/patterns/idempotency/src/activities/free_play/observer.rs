@@ -10,11 +10,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, PRICE};
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone, phones, service, warehouse};
-use crate::kit::words::{dollars, pluralize};
-use crate::lesson::{Moment, Tone};
-use crate::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
-use crate::sim::{MessageName, NodeId, OpId, SortedMap, Status, Time};
+use lesson::kit::words::{dollars, pluralize};
+use lesson::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
+use lesson::{Moment, Tone};
 use pieces::free_play::{MessageFaults, Outages};
+use sim::{MessageName, NodeId, OpId, SortedMap, Status, Time};
 
 pub(super) const RETRY: Task = Task {
     id: "retry",

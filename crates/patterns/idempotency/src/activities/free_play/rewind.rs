@@ -3,10 +3,10 @@
 use crate::Idempotency;
 use crate::engine::message::{ChargeId, Note};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone, service};
-use crate::lesson::Shot;
-use crate::live::Click;
 use crate::scene::PARCELS_MAX;
-use crate::sim::NodeId;
+use lesson::Shot;
+use lesson::live::Click;
+use sim::NodeId;
 
 type Now<'s> = Shot<'s, Idempotency>;
 /// The event that saved a charge or shipped its parcel, and that charge.

@@ -4,10 +4,10 @@ use super::observer::Now;
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{ANA, phone};
 use crate::engine::service::WORKERS;
-use crate::kit::words::pluralize;
-use crate::live::{EntryId, Journal, duration};
 use crate::settings::Backoff;
-use crate::sim::Time;
+use lesson::kit::words::pluralize;
+use lesson::live::{EntryId, Journal, duration};
+use sim::Time;
 use std::ops::Range;
 
 #[derive(Clone)]

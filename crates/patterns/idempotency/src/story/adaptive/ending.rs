@@ -8,8 +8,8 @@ use crate::checks::guarantees::{ONCE, PAID, SHIPPED, unconfirmed, unshipped};
 use crate::engine::message::Message;
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{service, warehouse};
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::{OpId, World};
+use lesson::narration::{Epilogue, Finished};
+use sim::{OpId, World};
 
 /// Returns how often `purchase` has been charged.
 pub(crate) fn charges(world: &World<Idempotency>, purchase: OpId) -> usize {

@@ -9,12 +9,12 @@ use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message, Note};
 use crate::engine::protocol::{ANA, SERVICE, phone, service, warehouse};
-use crate::kit::faults::crashed;
-use crate::kit::story::{find_note, part};
-use crate::lesson::narration::Narration;
-use crate::lesson::{Beat, Moment};
 use crate::settings::{Backoff, DEFAULT_ATTEMPTS};
-use crate::sim::{DeliveryStatus, Event, Fault, OpId, Span, World};
+use lesson::kit::faults::crashed;
+use lesson::kit::story::{find_note, part};
+use lesson::narration::Narration;
+use lesson::{Beat, Moment};
+use sim::{DeliveryStatus, Event, Fault, OpId, Span, World};
 use wording as text;
 
 pub(crate) type Now<'m> = Moment<'m, Idempotency>;

@@ -7,8 +7,8 @@ use super::wording::questions as text;
 use crate::Idempotency;
 use crate::engine::message::Note;
 use crate::engine::protocol::ANA;
-use crate::kit::story::find_note;
-use crate::lesson::narration::Question;
+use lesson::kit::story::find_note;
+use lesson::narration::Question;
 
 /// Asks what the service does with a retry of a purchase that it has charged once.
 pub(crate) fn repeated_request(now: &Now<'_>) -> Option<Question<Idempotency>> {

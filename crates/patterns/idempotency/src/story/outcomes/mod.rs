@@ -9,12 +9,12 @@ use crate::Idempotency;
 use crate::engine::message::{Note, Pay, RUSH};
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD, SERVICE, WAREHOUSE};
-use crate::kit::words::{capitalize, listed, pluralize};
-use crate::lesson::telling::{Order, Outcome};
-use crate::sim::{NodeId, OpId};
+use lesson::kit::words::{capitalize, listed, pluralize};
+use lesson::telling::{Order, Outcome};
 use pieces::causes::{clause, one_way_barrier};
 use purchase::PurchaseRows;
 use setbacks::stopped;
+use sim::{NodeId, OpId};
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut all = Vec::new();

@@ -4,14 +4,14 @@ use super::setbacks::{of_order, of_requests, stopped};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{ANA, SERVICE};
-use crate::kit::words::{counted, pluralize};
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::live::duration;
-use crate::run::trace::Ending;
-use crate::sim::{Span, Time};
 use crate::story::facts::{Charge, Payment, Repeat, has_missed_restart, messages, unshipped};
 use crate::story::{Run, second_charge};
+use lesson::kit::words::{counted, pluralize};
+use lesson::live::duration;
+use lesson::run::trace::Ending;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::holdups;
+use sim::{Span, Time};
 
 /// The largest change in a wait that Ana does not notice.
 const TOLERANCE: Span = Span::ms(400);

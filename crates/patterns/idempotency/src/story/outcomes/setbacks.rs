@@ -2,13 +2,13 @@
 
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::SERVICE;
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending, StretchKind};
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Charge, Payment, messages};
+use lesson::kit::words::{capitalize, listed};
+use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::telling::Obstacle;
 use pieces::causes::{clause, hindrance, is_one_way, noun};
+use sim::NodeId;
 
 /// The most setbacks that a sentence lists.
 const LISTED_MAX: usize = 3;

@@ -11,14 +11,12 @@ use crate::engine::message::{Message, Timer};
 use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, replicas, user};
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::Tone;
-use crate::live::{Act, EntryId, Figure, Journal, Request, ScoreName, duration};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{
-    Event, Fault, MessageFault, NodeId, OpId, Outcome, SortedMap, Span, Status, Time,
-};
 use crate::story::adaptive::Now;
+use lesson::Tone;
+use lesson::kit::words::{listed, pluralize};
+use lesson::live::{Act, EntryId, Figure, Journal, Request, ScoreName, duration};
+use sim::sorted::sort_by_key;
+use sim::{Event, Fault, MessageFault, NodeId, OpId, Outcome, SortedMap, Span, Status, Time};
 
 const SAVED: ScoreName = ScoreName { id: "saved", label: "Saved" };
 const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated reloads" };

@@ -10,13 +10,13 @@ use crate::engine::cast::{ANA, BEN, USERS, name};
 use crate::engine::manager::Phase;
 use crate::engine::message::Command;
 use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, replicas, user};
-use crate::lesson::{Arg, Moment, Shot};
-use crate::live::{
+use crate::settings::{Reads, Replication};
+use feed::Feed;
+use lesson::live::{
     Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
-use crate::settings::{Reads, Replication};
-use crate::sim::{Fault, Intervention, NodeId, Span, Time};
-use feed::Feed;
+use lesson::{Arg, Moment, Shot};
+use sim::{Fault, Intervention, NodeId, Span, Time};
 
 const LEADER: Target = Target::role("leader");
 

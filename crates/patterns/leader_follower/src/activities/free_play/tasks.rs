@@ -2,8 +2,8 @@
 //! them.
 
 use crate::LeaderFollower;
-use crate::live::Task;
 use crate::settings::{Reads, Replication};
+use lesson::live::Task;
 
 pub(crate) const OLD_ADDRESS: Task = Task {
     id: "old-address",

@@ -9,9 +9,9 @@ use crate::checks::guarantees::{DURABLE, FRESH, MONOTONIC, OWN_WRITES};
 use crate::engine::manager::Phase;
 use crate::engine::note::Note;
 use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, replicas};
-use crate::lesson::Milestone;
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::{NodeId, Status};
+use lesson::Milestone;
+use lesson::narration::{Epilogue, Finished};
+use sim::{NodeId, Status};
 
 pub(crate) fn ending(run: &Finished<'_, LeaderFollower>) -> Epilogue {
     let mut epilogue = Epilogue::default();

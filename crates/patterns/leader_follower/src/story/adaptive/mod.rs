@@ -12,12 +12,12 @@ use crate::engine::cast::{ANA, USERS, name};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::protocol::{newest_leader, replicas, user};
-use crate::kit::story::{find_note, part};
-use crate::lesson::narration::Narration;
-use crate::lesson::{Beat, Moment};
 use crate::settings::{Reads, Replication};
-use crate::sim::NodeId;
 use crate::{HOP, LeaderFollower};
+use lesson::kit::story::{find_note, part};
+use lesson::narration::Narration;
+use lesson::{Beat, Moment};
+use sim::NodeId;
 
 pub(crate) type Now<'m> = Moment<'m, LeaderFollower>;
 

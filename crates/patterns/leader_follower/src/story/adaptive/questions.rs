@@ -6,9 +6,9 @@ use super::{Now, loaded, reads};
 use crate::LeaderFollower;
 use crate::engine::note::Note;
 use crate::engine::protocol::replicas;
-use crate::kit::story::find_note;
-use crate::lesson::narration::Question;
 use crate::settings::Reads;
+use lesson::kit::story::find_note;
+use lesson::narration::Question;
 
 /// Asks whether a user is sure to see the change that has just been confirmed. The answer follows
 /// from the settings, and not from the node that the reload happens to reach.

@@ -6,8 +6,8 @@ use crate::engine::cast::FIRST_LEADER;
 use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::position::Position;
-use crate::run::trace::RecordKind;
-use crate::sim::{NodeId, Status};
+use lesson::run::trace::RecordKind;
+use sim::{NodeId, Status};
 
 pub(crate) struct Failover {
     pub leader: NodeId,

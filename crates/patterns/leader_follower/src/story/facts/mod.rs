@@ -9,9 +9,9 @@ use crate::engine::algorithm::{Line, switched_off};
 use crate::engine::cast::FIRST_LEADER;
 use crate::engine::message::{Attempt, Message};
 use crate::engine::note::Note;
-use crate::run::trace::Ending;
 use crate::settings::Reads;
-use crate::sim::{NodeId, Status};
+use lesson::run::trace::Ending;
+use sim::{NodeId, Status};
 
 pub(super) fn is_on(run: &Run, rule: Line) -> bool {
     !switched_off(run.settings).meets(rule.into())

@@ -7,8 +7,8 @@ use crate::engine::address::Address;
 use crate::engine::cast::ANA;
 use crate::engine::message::Message;
 use crate::engine::note::Note;
-use crate::run::trace::Ending;
-use crate::sim::{NodeId, OpId, Span};
+use lesson::run::trace::Ending;
+use sim::{NodeId, OpId, Span};
 
 /// The shortest wait that annoys a user.
 const LONG_WAIT: Span = Span::ms(700);

@@ -7,10 +7,10 @@ use crate::engine::cast::{FIRST_LEADER, USERS, name};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::protocol::{newest_leader, replicas, user};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Outcome};
 use crate::story::Run;
 use crate::story::facts::{is_on, leader_waits};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{barrier, because, clause, one_way_barrier, timed};
 
 pub(super) fn failover(run: &Run, order: &Order) -> Outcome {

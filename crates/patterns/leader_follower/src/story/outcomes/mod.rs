@@ -8,13 +8,13 @@ use crate::engine::cast::USERS;
 use crate::engine::message::{Command, Message};
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
-use crate::kit::words::listed;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::listed;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{clauses, setbacks};
+use sim::sorted::sort_by_key;
+use sim::{NodeId, Span};
 
-type Order<'r> = crate::lesson::telling::Order<'r, crate::LeaderFollower>;
+type Order<'r> = lesson::telling::Order<'r, crate::LeaderFollower>;
 
 /// More saves than this are told as one outcome.
 const SAVES_MAX: usize = 3;

@@ -9,12 +9,12 @@ use crate::engine::cast::{FIRST_LEADER, name};
 use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::StretchKind;
 use crate::story::Run;
 use crate::story::facts::leader_waits;
 use crate::story::facts::requests::{End, Request, requests};
 use crate::story::phrases::{confirmation_rule, session_gap};
+use lesson::run::trace::StretchKind;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{because, clause, outage, timed};
 
 /// Returns the outcome of `order`, which is one of `orders`.

@@ -4,10 +4,10 @@
 use crate::Lease;
 use crate::engine::message::{Command, Loss, Note};
 use crate::engine::safety_margin::true_span;
-use crate::lesson::{Moment, Tone};
-use crate::live::{EntryId, Figure, Journal, duration};
-use crate::sim::{Event, Fault, NodeId, Outcome, Span, Status, Time};
 use crate::text::node;
+use lesson::live::{EntryId, Figure, Journal, duration};
+use lesson::{Moment, Tone};
+use sim::{Event, Fault, NodeId, Outcome, Span, Status, Time};
 
 const NO_HOLDER: &str = "No running holder";
 

@@ -8,13 +8,13 @@ use crate::Lease;
 use crate::checks::history::Trades;
 use crate::engine::message::{Command, Note, SHARES, Tenure};
 use crate::engine::roles::FIRST_PRICE;
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{
+use crate::text::{node, price, role};
+use lesson::live::{
     Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
     fault_and_repair,
 };
-use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
-use crate::text::{node, price, role};
+use lesson::{Arg, Moment, Shot, Tone};
+use sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
 
 const HOLDER: Target = Target::role("holder");
 

@@ -3,10 +3,10 @@
 use crate::Lease;
 use crate::engine::client::Stage;
 use crate::engine::message::Note;
-use crate::lesson::Moment;
-use crate::live::{EntryId, Journal, Request, duration};
-use crate::sim::{Event, Fault, NodeId, OpId, Status, Time};
 use crate::text::{node, price, role};
+use lesson::Moment;
+use lesson::live::{EntryId, Journal, Request, duration};
+use sim::{Event, Fault, NodeId, OpId, Status, Time};
 
 const WRITE_FAILED: &str = "A new price was not set.";
 const OVERWRITTEN: &str = "An old price overwrote a new one.";

@@ -11,9 +11,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Loss, Message, Note, Tenure, Timer, Why};
 use crate::engine::roles::{A, Boot};
 use crate::engine::safety_margin::Window;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, LocalTime, NodeId, Span};
 use crate::{Keeping, Lease, Workload};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, LocalTime, NodeId, Span};
 
 impl Lease {
     /// Sends or schedules the first request. Nodes are staggered so that Node A gets the lease

@@ -24,9 +24,9 @@ use super::algorithm::Line;
 use super::message::{Loss, Message, Note, Timer};
 use super::roles::Boot;
 use super::safety_margin::Window;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use crate::{Coordination, Lease};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, Input, LocalTime, NodeId, Span};
 
 /// A request to acquire or renew the lease that has not yet been granted or rejected by enough
 /// coordinators.

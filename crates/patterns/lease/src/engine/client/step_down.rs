@@ -6,8 +6,8 @@ use super::{Client, Holding, Leaving, Stage};
 use crate::Lease;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Loss, Note, Timer};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Context, OpId};
+use sim::sorted::SortedMap;
+use sim::{Context, OpId};
 
 impl Lease {
     /// Handles a command to release the lease. The node first finishes its pending updates, so that

@@ -8,9 +8,9 @@ use crate::Lease;
 use crate::checks::guarantees::{FRESH, HIGHEST, ORDER};
 use crate::checks::ledger::Entry;
 use crate::engine::message::Note;
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{NodeId, OpId, Status};
+use lesson::narration::{Epilogue, Finished};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{NodeId, OpId, Status};
 
 pub(crate) fn ending(run: &Finished<'_, Lease>) -> Epilogue {
     let (mut ending, history) = (Epilogue::default(), run.world.history());

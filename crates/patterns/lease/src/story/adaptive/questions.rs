@@ -10,13 +10,13 @@ use crate::checks::guarantees::holders;
 use crate::engine::coordinator::LeaseRecord;
 use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::roles::B;
-use crate::kit::faults::crashed;
-use crate::kit::story::find_note;
-use crate::kit::tables::when;
-use crate::lesson::AlternateAnswer;
-use crate::lesson::narration::Question;
-use crate::sim::{Event, NodeId, OpId, Time};
 use crate::{Lease, Line};
+use lesson::AlternateAnswer;
+use lesson::kit::faults::crashed;
+use lesson::kit::story::find_note;
+use lesson::kit::tables::when;
+use lesson::narration::Question;
+use sim::{Event, NodeId, OpId, Time};
 
 /// The runs that are offered after a wrong answer. Each entry has the story part that asks, the
 /// answer that is right in that run, and a link that opens at the question.

@@ -7,9 +7,9 @@ use crate::Lease;
 use crate::checks::guarantees::holders;
 use crate::checks::ledger::Update;
 use crate::engine::message::{Message, Note};
-use crate::kit::story::{find_note, part};
-use crate::lesson::narration::{Narration, Question};
-use crate::sim::{DeliveryStatus, Envelope, NodeId, OpId, Span, World};
+use lesson::kit::story::{find_note, part};
+use lesson::narration::{Narration, Question};
+use sim::{DeliveryStatus, Envelope, NodeId, OpId, Span, World};
 
 /// Two requests that are at most this far apart come "at almost the same time".
 const ALMOST_AT_ONCE: Span = Span::ms(100);

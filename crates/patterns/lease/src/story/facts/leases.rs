@@ -6,9 +6,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Tenure};
 use crate::engine::roles::A;
 use crate::engine::safety_margin::true_span;
-use crate::sim::time::TRUE_RATE_PPM;
-use crate::sim::{NodeId, Span};
 use pieces::causes::messages;
+use sim::time::TRUE_RATE_PPM;
+use sim::{NodeId, Span};
 use std::cmp::Ordering;
 
 /// The moment at which a node starts to use a new lease.

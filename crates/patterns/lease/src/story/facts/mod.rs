@@ -5,8 +5,8 @@ pub(super) mod requests;
 
 use super::Run;
 use crate::engine::message::Note;
-use crate::run::trace::{Stretch, StretchKind};
-use crate::sim::NodeId;
+use lesson::run::trace::{Stretch, StretchKind};
+use sim::NodeId;
 
 /// Returns the first event from `from` on that has a wanted note.
 pub(super) fn first_event(

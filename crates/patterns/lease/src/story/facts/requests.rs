@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::engine::message::Note;
-use crate::sim::{NodeId, OpId};
+use sim::{NodeId, OpId};
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(crate) enum Fate {

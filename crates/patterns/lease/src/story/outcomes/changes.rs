@@ -5,14 +5,14 @@ use super::{Order, TOLERANCE, ordered_price, overwritten, setback, why_not_begun
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
 use crate::engine::roles::A;
-use crate::kit::words::listed;
-use crate::lesson::telling::Outcome;
-use crate::run::trace::Ending;
 use crate::story::Run;
 use crate::story::facts::leases::time_left;
 use crate::story::facts::requests::{Fate, Update};
 use crate::story::wording::without_fencing;
 use crate::text::{node, price};
+use lesson::kit::words::listed;
+use lesson::run::trace::Ending;
+use lesson::telling::Outcome;
 use pieces::causes::{because, clauses, one_way_barrier, outage, timed};
 
 /// Returns the outcome of `order`, if it sets the price.

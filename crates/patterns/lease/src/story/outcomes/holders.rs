@@ -4,16 +4,16 @@ use super::{TOLERANCE, setback};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::roles::A;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::StretchKind;
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::first_event;
 use crate::story::facts::leases::{Margin, time_left};
 use crate::story::wording::drift;
 use crate::text::node;
+use lesson::kit::words::capitalize;
+use lesson::run::trace::StretchKind;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{barrier, because, clause, holdups, one_way_barrier, outage};
+use sim::NodeId;
 
 /// Returns a fault that keeps the node from a majority of the coordinators at `event`.
 fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {

@@ -10,10 +10,10 @@ use super::facts::requests::{Fate, Update};
 use crate::Lease;
 use crate::engine::message::Command;
 use crate::engine::roles::B;
-use crate::lesson::telling::{self, Obstacle, Outcome};
-use crate::sim::{NodeId, Span};
 use crate::text::price;
+use lesson::telling::{self, Obstacle, Outcome};
 use pieces::causes::{because, setbacks};
+use sim::{NodeId, Span};
 
 /// The largest change in a wait that a trader does not notice.
 const TOLERANCE: Span = Span::ms(100);

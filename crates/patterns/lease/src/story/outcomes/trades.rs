@@ -3,13 +3,13 @@
 use super::holders::lease_obstacle;
 use super::{Order, TOLERANCE, ordered_price, overwritten, setback, stored_before, why_not_begun};
 use crate::engine::algorithm::Line;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::Outcome;
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::requests::{Fate, Trade, Update};
 use crate::text::{node, price};
+use lesson::kit::words::capitalize;
+use lesson::telling::Outcome;
 use pieces::causes::{barrier, because, clause, outage, timed};
+use sim::NodeId;
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Update]) -> Outcome {

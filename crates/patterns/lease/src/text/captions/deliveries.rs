@@ -5,8 +5,8 @@ use super::{Now, first_sent, requests_lease};
 use crate::engine::client::Client;
 use crate::engine::coordinator::Coordinator;
 use crate::engine::message::Message;
-use crate::sim::NodeId;
 use crate::text::price;
+use sim::NodeId;
 
 /// Returns the words after the receiver's name.
 pub(super) fn predicate(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> String {

@@ -8,10 +8,10 @@ mod timers;
 
 use crate::Lease;
 use crate::engine::message::{Command, Message, SHARES};
-use crate::kit::words::capitalize;
-use crate::lesson::Moment;
-use crate::sim::{Event, Fault, NodeId, Outcome};
+use lesson::Moment;
+use lesson::kit::words::capitalize;
 use nouns::name;
+use sim::{Event, Fault, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, Lease>;
 

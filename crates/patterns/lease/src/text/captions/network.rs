@@ -2,7 +2,7 @@
 
 use super::Now;
 use super::nouns::{name, noun};
-use crate::kit::words::capitalize;
+use lesson::kit::words::capitalize;
 
 pub(super) fn caption(now: &Now<'_>) -> Option<String> {
     let (envelope, fate) = pieces::mishap(now)?;

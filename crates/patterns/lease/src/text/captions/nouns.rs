@@ -2,8 +2,8 @@
 
 use crate::Lease;
 use crate::engine::message::Message;
-use crate::sim::NodeId;
 use crate::text::{message_name, node, price, role};
+use sim::NodeId;
 
 /// Names any participant: "Node A", "the store".
 pub(super) fn name(lease: &Lease, id: NodeId) -> String {

@@ -13,9 +13,9 @@ use crate::engine::roles::{FIRST_PRICE, Node};
 use crate::engine::safety_margin::Window;
 use crate::engine::store::Store;
 use crate::engine::trader::Trader;
-use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
-use crate::sim::{Clock, LocalTime, NodeId, Status, World};
 use crate::{Coordination, Lease};
+use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
+use sim::{Clock, LocalTime, NodeId, Status, World};
 
 type Cluster = World<Lease>;
 

@@ -4,9 +4,9 @@
 use crate::engine::client::{PendingWrite, Stage};
 use crate::engine::message::SHARES;
 use crate::engine::store::TokenPolicy;
-use crate::kit::names::letter;
-use crate::sim::{LocalTime, NodeId};
 use crate::text::names::{comparison, node, price};
+use lesson::kit::names::letter;
+use sim::{LocalTime, NodeId};
 
 pub const OWN_COPY: &str = "own copy";
 pub const ASKS_THE_STORE: &str = "none: it asks the store";

@@ -3,9 +3,9 @@
 use crate::Paxos;
 use crate::engine::ballot::{Ballot, Paint};
 use crate::engine::message::Note;
-use crate::lesson::Shot;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, OpId};
+use lesson::Shot;
+use lesson::run::trace::StretchKind;
+use sim::{NodeId, OpId};
 
 /// A command that a robot has begun to work on.
 #[derive(Copy, Clone)]

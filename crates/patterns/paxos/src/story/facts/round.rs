@@ -3,8 +3,8 @@
 use crate::Paxos;
 use crate::engine::ballot::{Ballot, Car, FIRST_CAR, Paint, Vote};
 use crate::engine::message::{Message, Note, Reply};
-use crate::lesson::Shot;
-use crate::sim::{NodeId, SortedSet};
+use lesson::Shot;
+use sim::{NodeId, SortedSet};
 
 /// The acceptors that took one kind of step, each with the event of its first, in order.
 #[derive(Default)]

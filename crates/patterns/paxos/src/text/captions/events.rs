@@ -6,8 +6,8 @@ use crate::Paxos;
 use crate::engine::ballot::for_car;
 use crate::engine::cast::{code, is_robot, person};
 use crate::engine::message::{Message, Note, Timer};
-use crate::lesson::Moment;
-use crate::sim::{Event, Fault, NodeId, Outcome};
+use lesson::Moment;
+use sim::{Event, Fault, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, Paxos>;
 

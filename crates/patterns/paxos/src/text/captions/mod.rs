@@ -10,10 +10,10 @@ use crate::engine::ballot::{Vote, for_car};
 use crate::engine::cast::acceptors;
 use crate::engine::message::{Message, Note, Reply};
 use crate::engine::protocol::slot;
-use crate::kit::words::pluralize;
-use crate::lesson::{Phrase, phrase};
 use crate::settings::Settings;
-use crate::sim::World;
+use lesson::kit::words::pluralize;
+use lesson::{Phrase, phrase};
+use sim::World;
 
 pub(crate) use events::caption;
 

@@ -1,7 +1,7 @@
 //! The captions of messages that are lost, delayed, held or duplicated.
 
 use super::events::{Now, name, noun};
-use crate::kit::words::capitalize;
+use lesson::kit::words::capitalize;
 
 pub(super) fn caption(now: &Now<'_>) -> Option<String> {
     let (envelope, fate) = pieces::mishap(now)?;

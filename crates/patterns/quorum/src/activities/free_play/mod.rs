@@ -10,16 +10,16 @@ use crate::engine::algorithm::Line;
 use crate::engine::chart::{self, ChartEntry, KINDS};
 use crate::engine::message::{Command, Message, Note, OpKind};
 use crate::engine::record::{Copy, INITIAL_VALUE, Version, clinic, letter};
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{
+use crate::text::{ENTRIES, chart_is_full};
+use lesson::live::{
     Act, Button, Click, Dice, EntryId, Figure, Journal, Play, Request, ScoreName, Setup, Style,
     Target, Task, fault_and_repair, split_off,
 };
-use crate::sim::{
+use lesson::{Arg, Moment, Shot, Tone};
+use sim::{
     Event, Fault, Intervention, NodeId, OpId, Outcome, SortedMap, SortedSet, Span, Status, Time,
     World,
 };
-use crate::text::{ENTRIES, chart_is_full};
 use std::ops::Range;
 
 /// The allergies with which Traffic replaces the chart, in turn, until an entry is added.

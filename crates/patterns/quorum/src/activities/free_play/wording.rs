@@ -6,12 +6,12 @@ use crate::checks::history::Entry;
 use crate::engine::chart::is_chart;
 use crate::engine::message::{Note, OpKind};
 use crate::engine::record::{Copy, clinic, letter};
-use crate::kit::words::{listed, pluralize};
-use crate::live::duration;
-use crate::sim::{NodeId, SortedMap, SortedSet, Span, World};
 use crate::story::adaptive::wording::adds::why_lost;
 use crate::text::names::{change_text, read_result, version_label};
 use crate::{Handoff, Quorum};
+use lesson::kit::words::{listed, pluralize};
+use lesson::live::duration;
+use sim::{NodeId, SortedMap, SortedSet, Span, World};
 
 fn replies(count: u16) -> String {
     if count == 1 { "1 reply".to_string() } else { format!("{count} replies") }

@@ -5,11 +5,11 @@ mod pictures;
 
 use crate::engine::algorithm::OFF_VALUES;
 use crate::engine::record::letter;
-use crate::kit::trade_offs::{
+use lesson::kit::trade_offs::{
     Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
 };
-use crate::lesson::{Value, Values};
-use crate::run::trace::{Ending, Record, RecordKind, Trace};
+use lesson::run::trace::{Ending, Record, RecordKind, Trace};
+use lesson::{Value, Values};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

@@ -1,8 +1,8 @@
 //! The pictures of **All values**: one grid for R and W, and two curves for N.
 
 use super::{CALM, CRASHES, Design, READ, Request, START, WRITE, count, tell_chart, tell_request};
-use crate::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
-use crate::lesson::Values;
+use lesson::Values;
+use lesson::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
 
 const PROBE: &str = "workload=probe&writes=1&after=0&latency=exponential";
 const DELAYS: &[(&str, &str)] =

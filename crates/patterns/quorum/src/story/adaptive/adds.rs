@@ -9,10 +9,10 @@ use crate::checks::history::{Entry, Outcome};
 use crate::engine::chart::{self, ChartEntry};
 use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::Copy;
-use crate::kit::story::{find_note, part};
-use crate::lesson::narration::{Narration, Question};
-use crate::sim::OpId;
 use crate::story::adaptive;
+use lesson::kit::story::{find_note, part};
+use lesson::narration::{Narration, Question};
+use sim::OpId;
 
 pub(crate) fn extend(narration: Narration<Quorum>) -> Narration<Quorum> {
     narration

@@ -7,11 +7,11 @@ use super::{common_copy, copy_at, newer_result_before};
 use crate::checks::completeness;
 use crate::checks::guarantees::{COMPLETE, CONVERGED, FRESH, LINEARIZABLE};
 use crate::checks::history::{Entry, Outcome};
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::NodeId;
 use crate::text::chart_is_full;
 use crate::text::names::change_text;
 use crate::{Handoff, Quorum};
+use lesson::narration::{Epilogue, Finished};
+use sim::NodeId;
 
 type End<'r> = Finished<'r, Quorum>;
 

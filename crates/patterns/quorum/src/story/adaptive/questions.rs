@@ -8,13 +8,13 @@ use crate::Quorum;
 use crate::checks::history::Outcome;
 use crate::engine::message::{Message, Note};
 use crate::engine::record::Version;
-use crate::kit::story::find_note;
-use crate::kit::tables::when;
-use crate::lesson::AlternateAnswer;
-use crate::lesson::narration::Question;
-use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{NodeId, OpId, Status};
 use crate::story::adaptive;
+use lesson::AlternateAnswer;
+use lesson::kit::story::find_note;
+use lesson::kit::tables::when;
+use lesson::narration::Question;
+use sim::simulation::DeliveryStatus;
+use sim::{NodeId, OpId, Status};
 
 /// For each question, runs in which the correct answer differs from that of the default run. Each
 /// link opens at the moment of the question.

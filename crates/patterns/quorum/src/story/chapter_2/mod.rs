@@ -12,9 +12,9 @@ use super::facts::{Request, is_original, waits_for_quorums};
 use super::phrases::{all_clinics, counted, form, replies, spelled};
 use super::{Run, chapter_scripts, further_runs};
 use crate::engine::message::OpKind;
-use crate::lesson::telling::{Further, Plot, Telling, label};
 use crate::scene::cue::{NO_OVERLAP, SETUP};
 use crate::{Handoff, Quorum};
+use lesson::telling::{Further, Plot, Telling, label};
 
 pub(super) const CHOOSE_QUORUMS: &str = "choose-quorums";
 

@@ -2,8 +2,6 @@
 //! answer, and read repair.
 
 use crate::engine::message::OpKind;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Question, Telling, ToldPart, label};
 use crate::scene::cue::{APART, NO_OVERLAP, NO_REPAIR, REPAIR};
 use crate::story::Run;
 use crate::story::chapter_scripts::stale_read_query;
@@ -13,6 +11,8 @@ use crate::story::phrases::{
     letters, moved_reader, named, ordinal, replies, setting, spelled, subject,
 };
 use crate::{Handoff, Quorum};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Question, Telling, ToldPart, label};
 
 const COMPARED: &str = "The quorums are compared";
 const STALE_WITH_STAND_INS: &str = "handoff=sloppy&do=0.split.A,F,G~100ms.heal&note=chapter.2";

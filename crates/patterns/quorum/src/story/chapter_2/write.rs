@@ -1,14 +1,14 @@
 //! The parts of chapter 2 about Doctor 1's write.
 
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Telling, label};
-use crate::run::trace::{Source, StretchKind};
 use crate::story::Run;
 use crate::story::choices::majority;
 use crate::story::facts::{Clinics, Cluster, Request};
 use crate::story::phrases::{
     all_clinics, counted, focus_on, form, setting, spelled, subject, why_too_few,
 };
+use lesson::kit::words::capitalize;
+use lesson::run::trace::{Source, StretchKind};
+use lesson::telling::{Telling, label};
 
 pub(super) fn begins(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {
     let (sent, _) = write.sent?;

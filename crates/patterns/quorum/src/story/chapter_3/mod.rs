@@ -13,9 +13,9 @@ use super::{Run, chapter_scripts, further_runs};
 use crate::Quorum;
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Further, Plot, Telling, label};
 use crate::scene::cue::{RESTARTS, SETUP};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Further, Plot, Telling, label};
 
 pub(super) const WRITE_BACK_FIRST: &str = "write-back-first";
 pub(super) const TWO_WRITES: &str = "two-writers";

@@ -3,7 +3,6 @@
 use super::{PLAY_WRITE_BACK, WRITE_BACK_FIRST, WRITE_BACK_QUERY, reply_first};
 use crate::engine::message::Message;
 use crate::engine::record::Copy;
-use crate::lesson::telling::{Question, Telling, ToldPart, label};
 use crate::story::Run;
 use crate::story::chapter_scripts::write_back_query;
 use crate::story::choices::{NEEDS_CLINICS, overlapping_r, survive};
@@ -14,6 +13,7 @@ use crate::story::phrases::{
     why_no_old_quorum,
 };
 use crate::{Handoff, Quorum};
+use lesson::telling::{Question, Telling, ToldPart, label};
 
 /// The reason for the second read's answer.
 #[derive(Copy, Clone, PartialEq, Eq)]

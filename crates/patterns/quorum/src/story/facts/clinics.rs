@@ -1,8 +1,8 @@
 //! Sets of clinics, and the state of all clinics at one event.
 
 use crate::engine::record::Copy;
-use crate::sim::{NodeId, Status};
 use crate::story::Run;
+use sim::{NodeId, Status};
 
 /// A set of clinics, with one bit for each.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]

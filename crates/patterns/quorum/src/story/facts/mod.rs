@@ -16,7 +16,7 @@ use super::Run;
 use crate::Quorum;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
-use crate::run::trace::StretchKind;
+use lesson::run::trace::StretchKind;
 
 /// Whether N, R and W are those that the chapters open with.
 pub(super) fn is_original(quorum: &Quorum) -> bool {

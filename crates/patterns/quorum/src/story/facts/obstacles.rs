@@ -2,11 +2,11 @@
 
 use super::Clinics;
 use crate::engine::message::Message;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{self, Ending};
-use crate::sim::NodeId;
 use crate::story::Run;
+use lesson::run::trace::{self, Ending};
+use lesson::telling::Obstacle;
 use pieces::causes::{barrier, hindrance, messages};
+use sim::NodeId;
 
 /// Clinics, grouped by the fate of their latest message to or from a coordinator.
 #[derive(Default)]

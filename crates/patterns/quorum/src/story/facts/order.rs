@@ -3,9 +3,9 @@
 use super::Request;
 use crate::Quorum;
 use crate::engine::message::{Command, OpKind};
-use crate::lesson::telling;
-use crate::sim::{NodeId, Time};
 use crate::story::Run;
+use lesson::telling;
+use sim::{NodeId, Time};
 
 pub(crate) struct Order<'r> {
     /// Its description and its number among equal ones, which no fault or later addition changes.

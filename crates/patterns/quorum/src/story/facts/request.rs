@@ -4,8 +4,8 @@ use super::{Clinics, Cluster, Obstacles};
 use crate::engine::chart;
 use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::{Copy, Version};
-use crate::sim::{NodeId, OpId};
 use crate::story::Run;
+use sim::{NodeId, OpId};
 
 /// The state of a request at the end of its run.
 #[derive(Clone, PartialEq, Eq)]

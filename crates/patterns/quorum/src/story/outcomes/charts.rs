@@ -3,16 +3,16 @@
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::Copy;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::{Ending, Source, StretchKind};
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Clinics, Obstacles, Order, Request, Status, largest_group};
 use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
+use lesson::kit::words::capitalize;
+use lesson::run::trace::{Ending, Source, StretchKind};
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{because, messages};
+use sim::NodeId;
 
 pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outcome {
     let n = run.settings.n;
@@ -65,7 +65,7 @@ fn up_to_date(run: &Run) -> Clinics {
         newest.merge(&world.node(id).copy, run.settings.conflict);
     }
     let is_durable = run.settings.is_enabled(Line::SaveFirst);
-    let is_kept = |id| is_durable || world.slot(id).status != crate::sim::Status::Down;
+    let is_kept = |id| is_durable || world.slot(id).status != sim::Status::Down;
     let has_write = newest != Copy::default();
     Clinics::matching(run, &|id| has_write && world.node(id).copy == newest && is_kept(id))
 }

@@ -7,8 +7,8 @@ mod requests;
 use super::Run;
 use super::facts::{Order, Request, Status};
 use super::phrases::{counted, form, spelled};
-use crate::lesson::telling::Outcome;
-use crate::sim::sorted::sort_by_key;
+use lesson::telling::Outcome;
+use sim::sorted::sort_by_key;
 
 /// The most requests that are told one by one.
 const LISTED_MAX: usize = 5;

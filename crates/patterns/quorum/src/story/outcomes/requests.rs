@@ -5,8 +5,6 @@ use crate::Contact;
 use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::engine::record::Copy;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::StretchKind;
 use crate::story::Run;
 use crate::story::facts::{
     Clinics, Order, Request, Status, follows_write, largest_group, takes_newest,
@@ -16,6 +14,8 @@ use crate::story::phrases::{
     why_silent, why_too_few,
 };
 use crate::text::names::change_text;
+use lesson::run::trace::StretchKind;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{outage, timed};
 
 /// The change in a wait that a doctor notices, in mean message delays.

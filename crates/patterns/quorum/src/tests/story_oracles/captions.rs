@@ -1,7 +1,7 @@
 //! Compares the quorum pattern's captions with the events and cards of runs under the nemesis.
 
-use crate::run::Trace;
-use crate::sim::Status;
+use lesson::run::Trace;
+use sim::Status;
 use std::collections::BTreeMap;
 use testing::story_oracles::phrases::UnseenPhrases;
 use testing::story_oracles::queries::announced;

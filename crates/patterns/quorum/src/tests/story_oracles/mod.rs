@@ -2,8 +2,8 @@
 
 mod captions;
 
-use crate::run::Trace;
-use crate::run::trace::{RecordKind, StretchKind};
+use lesson::run::Trace;
+use lesson::run::trace::{RecordKind, StretchKind};
 use testing::story_oracles::queries::{announced, downtimes, first_stretch, of_kind};
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 

@@ -8,10 +8,10 @@ use crate::engine::chart;
 use crate::engine::coordinator::{Op, Phase};
 use crate::engine::record::{Copy, Version, letter};
 use crate::engine::replica::Clinic;
-use crate::lesson::{Card, Durability, MessageRole, Outline, Row, Tone};
-use crate::sim::{NodeId, Status, World};
 use crate::text::names;
 use crate::{Line, Quorum};
+use lesson::{Card, Durability, MessageRole, Outline, Row, Tone};
+use sim::{NodeId, Status, World};
 
 /// Whether this node's copy lacks a confirmed write.
 fn is_stale(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> bool {

@@ -4,10 +4,10 @@
 use crate::engine::chart::has_chart;
 use crate::engine::message::OpKind;
 use crate::engine::record::Copy;
-use crate::kit::names::letter;
-use crate::lesson::Picture;
-use crate::lesson::text::capitalize;
-use crate::sim::NodeId;
+use lesson::Picture;
+use lesson::kit::names::letter;
+use lesson::text::capitalize;
+use sim::NodeId;
 
 pub const VERSION: &str = "version";
 pub const ALLERGIES: &str = "allergies";

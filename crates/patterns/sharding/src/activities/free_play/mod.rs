@@ -7,13 +7,13 @@ use crate::Sharding;
 use crate::engine::message::{Change, Command};
 use crate::engine::placement::{APP, COORDINATOR, Key, NodeSet, letter, name};
 use crate::engine::protocol::coordinator;
-use crate::lesson::{Arg, Moment, Shot};
-use crate::live::{
+use crate::scene::cart_on_phone;
+use lesson::live::{
     Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
-use crate::scene::cart_on_phone;
-use crate::sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
+use lesson::{Arg, Moment, Shot};
 use observer::Observer;
+use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
 
 /// The items that shoppers add, in order.
 const ITEMS: [&str; 6] = ["tea", "socks", "lamp", "mug", "pen", "soap"];

@@ -9,11 +9,11 @@ use crate::engine::message::{Items, Message, Note, Request};
 use crate::engine::placement::{APP, COORDINATOR, Key, Map, name};
 use crate::engine::protocol::{coordinator, shards};
 use crate::engine::shard::Shard;
-use crate::kit::words::{capitalize, listed, pluralize};
-use crate::lesson::{Moment, Tone};
-use crate::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
 use crate::settings::{Hashes, Placement};
-use crate::sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, Status, Time};
+use lesson::kit::words::{capitalize, listed, pluralize};
+use lesson::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
+use lesson::{Moment, Tone};
+use sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, Status, Time};
 use std::collections::VecDeque;
 
 const ADD_NODE: Task = Task {

@@ -7,8 +7,8 @@ use crate::checks::guarantees::{FRESH, KEPT, MINIMAL, SETTLED, lost_item, missin
 use crate::checks::history::History;
 use crate::engine::message::{Note, Request};
 use crate::engine::protocol::{coordinator, is_open, misplaced_carts, shards};
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::{NodeId, SortedMap, Status};
+use lesson::narration::{Epilogue, Finished};
+use sim::{NodeId, SortedMap, Status};
 
 type End<'r> = Finished<'r, Sharding>;
 

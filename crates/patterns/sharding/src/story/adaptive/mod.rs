@@ -11,11 +11,11 @@ use crate::checks::history::AnsweredView;
 use crate::engine::message::{Message, Note, Origin, Request};
 use crate::engine::placement::{Key, Map};
 use crate::engine::protocol::{app, coordinator, misplaced_carts, moving_carts, shards};
-use crate::kit::story::{find_note, part};
-use crate::lesson::narration::Narration;
-use crate::lesson::{Beat, Moment};
 use crate::settings::Placement;
-use crate::sim::NodeId;
+use lesson::kit::story::{find_note, part};
+use lesson::narration::Narration;
+use lesson::{Beat, Moment};
+use sim::NodeId;
 
 pub(crate) fn parts() -> Vec<Beat<Sharding>> {
     vec![

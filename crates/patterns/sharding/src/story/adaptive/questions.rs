@@ -5,8 +5,8 @@ use super::wording::questions as text;
 use super::{Now, published};
 use crate::Sharding;
 use crate::engine::protocol::coordinator;
-use crate::lesson::narration::Question;
 use crate::settings::Placement;
+use lesson::narration::Question;
 
 /// Asks which carts the first change of the map can move. How many it does move is luck.
 pub(crate) fn moving_carts(now: &Now<'_>) -> Option<Question<Sharding>> {

@@ -3,8 +3,8 @@
 use super::{Run, first_message};
 use crate::engine::message::{Message, Note};
 use crate::engine::placement::Key;
-use crate::run::trace::Ending;
-use crate::sim::{NodeId, SortedSet};
+use lesson::run::trace::Ending;
+use sim::{NodeId, SortedSet};
 
 pub(crate) struct Join {
     /// The event in which the coordinator publishes the map.

@@ -9,8 +9,8 @@ use super::Run;
 use crate::engine::message::Message;
 use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
-use crate::run::trace::{self, StretchKind};
-use crate::sim::NodeId;
+use lesson::run::trace::{self, StretchKind};
+use sim::NodeId;
 
 /// Returns the first message that is wanted.
 pub(super) fn first_message<'r>(

@@ -3,8 +3,8 @@
 use super::Run;
 use crate::engine::message::Command;
 use crate::engine::placement::Key;
-use crate::lesson::telling;
-use crate::sim::{NodeId, Span, Time};
+use lesson::telling;
+use sim::{NodeId, Span, Time};
 
 pub(crate) struct Order<'r> {
     pub key: String,

@@ -5,10 +5,10 @@ use super::visits::{Visit, visits};
 use crate::engine::message::Origin;
 use crate::engine::placement::{APP, NodeSet};
 use crate::engine::protocol::app;
-use crate::run::trace::Ending;
 use crate::scene::Load;
-use crate::sim::simulation::Loss;
-use crate::sim::{NodeId, Span};
+use lesson::run::trace::Ending;
+use sim::simulation::Loss;
+use sim::{NodeId, Span};
 
 /// The traffic at one event.
 pub(crate) struct Traffic {

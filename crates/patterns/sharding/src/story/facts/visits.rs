@@ -3,9 +3,9 @@
 use super::{Run, first_crash, first_message};
 use crate::engine::message::{BOOK, Items, Message, Note, Origin, Request};
 use crate::engine::placement::APP;
-use crate::run::trace::Ending;
-use crate::sim::NodeId;
-use crate::sim::simulation::Loss;
+use lesson::run::trace::Ending;
+use sim::NodeId;
+use sim::simulation::Loss;
 
 /// One request that the app server has sent.
 pub(crate) struct Visit<'r> {

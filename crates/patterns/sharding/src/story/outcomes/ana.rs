@@ -4,8 +4,6 @@ use super::{stopped, with_row};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, contents};
 use crate::engine::placement::{APP, COORDINATOR, name};
-use crate::kit::words::{capitalize, pluralize};
-use crate::lesson::telling::Outcome;
 use crate::story::Run;
 use crate::story::causes::{last_asked, why_missing, why_old_map, why_slow, why_unanswered};
 use crate::story::facts::join::{Move, Progress};
@@ -13,6 +11,8 @@ use crate::story::facts::order::Order;
 use crate::story::facts::visits::{Answer, Visit, anas_visits};
 use crate::story::obstacles::reasons;
 use crate::story::phrases::the_items;
+use lesson::kit::words::{capitalize, pluralize};
+use lesson::telling::Outcome;
 use pieces::causes::{barrier, outage, setbacks};
 
 pub(super) const APPS_ROLE: &str = "every request has to go through it";

@@ -5,11 +5,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Change, Command, Note};
 use crate::engine::placement::{APP, COORDINATOR, Map, name};
 use crate::engine::protocol::{coordinator, shards};
-use crate::lesson::telling::{Obstacle, Outcome};
 use crate::story::Run;
 use crate::story::facts::join::Progress;
 use crate::story::facts::order::Order;
 use crate::story::obstacles::{named, reasons};
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{barrier, setbacks};
 
 pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {

@@ -4,14 +4,14 @@ use super::ana::APPS_ROLE;
 use super::{NOTICED, first_causes, stopped};
 use crate::engine::message::{Note, Origin};
 use crate::engine::placement::{APP, name};
-use crate::lesson::telling::Outcome;
-use crate::sim::Span;
 use crate::story::Run;
 use crate::story::causes::{why_missing, why_slow, why_unanswered};
 use crate::story::facts::visits::{Visit, visits};
 use crate::story::obstacles::{named, reasons};
 use crate::story::phrases::shoppers_get;
+use lesson::telling::Outcome;
 use pieces::causes::{barrier, because, outage, setbacks};
+use sim::Span;
 
 /// The number of requests whose causes stand for all.
 const SAMPLE: usize = 8;

@@ -11,9 +11,9 @@ use super::facts::order::Order;
 use super::obstacles::clause;
 use crate::engine::message::Command;
 use crate::engine::placement::COORDINATOR;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Obstacle, Outcome};
+use sim::{NodeId, Span};
 
 /// The change in a wait that a shopper notices.
 const NOTICED: Span = Span::ms(100);

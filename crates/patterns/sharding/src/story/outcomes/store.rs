@@ -7,14 +7,14 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::BOOK;
 use crate::engine::placement::{APP, COORDINATOR, Key, Map};
 use crate::engine::protocol::{app, coordinator, shards};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::sim::sorted::sort_by_key;
 use crate::story::Run;
 use crate::story::causes::why_old_map;
 use crate::story::obstacles::{clause, cut_off_from, reasons};
 use crate::story::phrases::of_the_carts;
+use lesson::kit::words::capitalize;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::barrier;
+use sim::sorted::sort_by_key;
 
 /// The reason why a view of a cart would fail.
 enum Flaw {

@@ -3,10 +3,10 @@
 use super::{LEADER, NEIGHBOR, has_room_for_two, neighbor, reading, running_sensor};
 use crate::engine::commands::SEPARATOR;
 use crate::engine::run_end::connected;
-use crate::lesson::{Arg, Shot};
-use crate::live::{Act, Button, Style, Target, split_off};
-use crate::sim::{NodeId, World};
 use crate::{Raft, Replication, text};
+use lesson::live::{Act, Button, Style, Target, split_off};
+use lesson::{Arg, Shot};
+use sim::{NodeId, World};
 
 pub(super) fn all(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Button> {
     let world = shot.world;

@@ -14,15 +14,15 @@ use crate::engine::message::{Command, Note};
 use crate::engine::run_end::connected;
 use crate::engine::state::{Health, Role, Server};
 use crate::engine::voters::Change;
-use crate::lesson::{Arg, Moment, Shot, Tone};
-use crate::live::{
+use crate::text::{self, names};
+use crate::{Raft, Replication};
+use lesson::live::{
     Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
     fault_and_repair,
 };
-use crate::sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
-use crate::text::{self, names};
-use crate::{Raft, Replication};
+use lesson::{Arg, Moment, Shot, Tone};
 use requests::Requests;
+use sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
 use watches::Watches;
 
 pub(crate) use buttons::adapt;
@@ -97,7 +97,7 @@ impl Play<Raft> for FreePlay {
         requests: "Wait for each request",
     };
 
-    const FAULTS: &'static [(&'static str, crate::live::FaultName)] =
+    const FAULTS: &'static [(&'static str, lesson::live::FaultName)] =
         &[("damage", ("damaged disk", "damaged disks"))];
 
     fn setup(raft: &Raft) -> Setup {

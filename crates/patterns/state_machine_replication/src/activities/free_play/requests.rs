@@ -5,11 +5,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::{self, Action, Status, View};
 use crate::engine::message::{Command, Note};
-use crate::lesson::{Moment, Tone};
-use crate::live::{EntryId, Journal, Request, duration};
-use crate::sim::{self, NodeId, OpId, Span, Time};
 use crate::text::{self, Cluster, names};
 use crate::{Raft, Replication};
+use lesson::live::{EntryId, Journal, Request, duration};
+use lesson::{Moment, Tone};
+use sim::{NodeId, OpId, Span, Time};
 
 const NO_ANSWER: &str = "No answer";
 

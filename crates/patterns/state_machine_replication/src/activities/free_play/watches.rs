@@ -8,13 +8,13 @@ use crate::engine::rules::{Answer, Round};
 use crate::engine::run_end::{connected, working_server};
 use crate::engine::state::{Node, Role, Server};
 use crate::engine::voters::{Change, Voters};
-use crate::lesson::Moment;
-use crate::live::{EntryId, Journal, Play, duration};
-use crate::sim::simulation::DeliveryStatus;
-use crate::sim::world::{Event, Outcome};
-use crate::sim::{Fault, NodeId, Status, Time, World};
 use crate::text::{self, Cluster, names};
 use crate::{Raft, Replication};
+use lesson::Moment;
+use lesson::live::{EntryId, Journal, Play, duration};
+use sim::simulation::DeliveryStatus;
+use sim::world::{Event, Outcome};
+use sim::{Fault, NodeId, Status, Time, World};
 
 const CHECK_QUORUM: &str = " This rule, CheckQuorum, is an addition to basic Raft.";
 

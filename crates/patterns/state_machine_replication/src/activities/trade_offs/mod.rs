@@ -3,14 +3,14 @@
 
 mod pictures;
 
-use crate::kit::trade_offs::{
+use lesson::kit::trade_offs::{
     Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
 };
-use crate::lesson::text::pluralize;
-use crate::lesson::{Value, Values};
-use crate::run::trace::{Record, StretchKind, Trace};
-use crate::sim::Span;
+use lesson::run::trace::{Record, StretchKind, Trace};
+use lesson::text::pluralize;
+use lesson::{Value, Values};
 use pictures::{replication_picture, size_picture, timeout_picture};
+use sim::Span;
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

@@ -3,9 +3,9 @@
 use super::{
     NODES, QUIET, alert_query, code, crashes, settled_us, tell_alert, tell_pause, tolerated, voters,
 };
-use crate::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
-use crate::lesson::Values;
-use crate::lesson::text::pluralize;
+use lesson::Values;
+use lesson::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
+use lesson::text::pluralize;
 
 /// The pause that the picture of the timeout tries, in milliseconds.
 const TRIED_PAUSE_MS: u64 = 500;

@@ -3,7 +3,7 @@
 
 use super::majority;
 use crate::engine::log::Position;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// A response to a vote request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

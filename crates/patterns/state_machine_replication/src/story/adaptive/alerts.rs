@@ -8,9 +8,9 @@ use crate::checks::alerts::ColdReading;
 use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Request, Status};
 use crate::engine::message::Note;
-use crate::kit::story::find_note;
-use crate::lesson::narration::{Finished, Question};
-use crate::sim::{NodeId, Protocol};
+use lesson::kit::story::find_note;
+use lesson::narration::{Finished, Question};
+use sim::{NodeId, Protocol};
 
 /// Returns the leader that has just appended a contradicted alert, the alert and the reading.
 fn appended(now: &Now<'_>) -> Option<(NodeId, Request, ColdReading)> {

@@ -15,13 +15,13 @@ use crate::engine::machine::{Occurrence, Request};
 use crate::engine::message::{Item, Message, Note, Source};
 use crate::engine::run_end::{reaches_majority, working_server};
 use crate::engine::state::{Health, Server};
-use crate::kit::faults::crashed;
-use crate::kit::story::part;
-use crate::lesson::Beat;
-use crate::lesson::phrase::phrase_by_id;
-use crate::sim::{DeliveryStatus, Envelope, Loss, NodeId, Scope, Status, When};
 use crate::text::rule_off_effect;
 use crate::{Mistake, Raft, Replication};
+use lesson::Beat;
+use lesson::kit::faults::crashed;
+use lesson::kit::story::part;
+use lesson::phrase::phrase_by_id;
+use sim::{DeliveryStatus, Envelope, Loss, NodeId, Scope, Status, When};
 
 /// Maximum number of messages that `recent_messages_to` examines, starting with the run's newest.
 const RECENT_MESSAGES: usize = 5_000;

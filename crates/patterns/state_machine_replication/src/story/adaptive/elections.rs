@@ -12,10 +12,10 @@ use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::rules::{Refusal, Round};
 use crate::engine::state::Role;
 use crate::engine::voters::Voters;
-use crate::kit::story::part;
-use crate::lesson::Beat;
-use crate::sim::{Effect, NodeId, Status};
 use crate::{Raft, Replication};
+use lesson::Beat;
+use lesson::kit::story::part;
+use sim::{Effect, NodeId, Status};
 
 pub(super) fn parts() -> [Beat<Raft>; 2] {
     [part("stands", campaigns), part("leads", leads)]

@@ -6,10 +6,10 @@ use crate::checks::guarantees::{ELECTED, LINEARIZABLE, SAME};
 use crate::engine::machine::Status;
 use crate::engine::message::{ChangeStatus, Note};
 use crate::engine::run_end::working_server;
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::{NodeId, Protocol};
 use crate::text::Cluster;
 use crate::{Raft, Replication};
+use lesson::narration::{Epilogue, Finished};
+use sim::{NodeId, Protocol};
 
 pub(super) fn ending(run: &Finished<'_, Raft>) -> Epilogue {
     let (raft, world) = (run.protocol, run.world);

@@ -12,11 +12,11 @@ use crate::engine::log::{Entry, Position};
 use crate::engine::message::{Message, Note};
 use crate::engine::rules::{Refusal, majority};
 use crate::engine::state::Server;
-use crate::kit::faults::crashed;
-use crate::kit::story::part;
-use crate::lesson::Beat;
-use crate::sim::NodeId;
 use crate::{Raft, Workload};
+use lesson::Beat;
+use lesson::kit::faults::crashed;
+use lesson::kit::story::part;
+use sim::NodeId;
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

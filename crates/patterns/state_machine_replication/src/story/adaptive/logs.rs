@@ -14,9 +14,9 @@ use crate::engine::log::{Entry, Payload, Position};
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::state::Server;
 use crate::engine::voters::Voters;
-use crate::kit::story::part;
-use crate::lesson::Beat;
-use crate::sim::{DeliveryStatus, Event, NodeId};
+use lesson::Beat;
+use lesson::kit::story::part;
+use sim::{DeliveryStatus, Event, NodeId};
 
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     let mut all = vec![part("appends", appends), part("commits", commits)];

@@ -11,9 +11,9 @@ use crate::Raft;
 use crate::engine::log::Payload;
 use crate::engine::message::{ChangeStatus, Note};
 use crate::engine::voters::{Change, Voters};
-use crate::kit::story::part;
-use crate::lesson::Beat;
-use crate::sim::NodeId;
+use lesson::Beat;
+use lesson::kit::story::part;
+use sim::NodeId;
 
 pub(super) fn parts() -> [Beat<Raft>; 3] {
     [part("copies", catch_up), part("voters", voters), part("removed", removed)]

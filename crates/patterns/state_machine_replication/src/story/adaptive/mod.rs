@@ -24,17 +24,17 @@ pub(crate) mod wording;
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Status;
 use crate::engine::voters::Voters;
-use crate::kit::story::part;
-use crate::kit::tables::when;
-use crate::lesson::narration::Narration;
-use crate::lesson::{AlternateAnswer, Beat, Moment};
-use crate::sim::{NodeId, Protocol};
 use crate::text::Cluster;
 use crate::{Raft, Replication};
+use lesson::kit::story::part;
+use lesson::kit::tables::when;
+use lesson::narration::Narration;
+use lesson::{AlternateAnswer, Beat, Moment};
 use requests::{
     alert, all_stopped, consumed, diverged, factory, late_lease, lease, published, read, reading,
     stops, two_answers,
 };
+use sim::{NodeId, Protocol};
 
 pub(crate) type Now<'m> = Moment<'m, Raft>;
 

@@ -7,9 +7,9 @@ use super::{Now, cluster, name};
 use crate::Replication;
 use crate::engine::message::Note;
 use crate::engine::run_end::{connected, working_server};
-use crate::kit::faults::fault;
-use crate::kit::story::find_note;
-use crate::sim::{Fault, NodeId};
+use lesson::kit::faults::fault;
+use lesson::kit::story::find_note;
+use sim::{Fault, NodeId};
 
 /// Returns the working voters with which `who` can exchange messages, including itself.
 pub(super) fn reached(now: &Now<'_>, who: NodeId) -> Vec<NodeId> {

@@ -12,9 +12,9 @@ use crate::engine::log::Entry;
 use crate::engine::machine::{Action, Request};
 use crate::engine::message::Note;
 use crate::engine::state::{Role, Server};
-use crate::kit::story::find_note;
-use crate::lesson::narration::Question;
-use crate::sim::{NodeId, OpId, Status};
+use lesson::kit::story::find_note;
+use lesson::narration::Question;
+use sim::{NodeId, OpId, Status};
 use std::ops::RangeInclusive;
 
 /// Asks who wins the term of the first campaign.

@@ -9,9 +9,9 @@ use crate::Replication;
 use crate::engine::algorithm::Line;
 use crate::engine::machine::{Action, Status};
 use crate::engine::message::{Item, Note};
-use crate::sim::NodeId;
 use crate::text::captions::is_unheard;
 use crate::text::cards::wall_time;
+use sim::NodeId;
 
 pub(super) fn factory(now: &Now<'_>) -> Option<String> {
     (now.step.index == 0).then(|| text::factory(now.protocol))

@@ -6,9 +6,9 @@ use crate::engine::rules::Round;
 use crate::engine::run_end::connected;
 use crate::engine::state::Server;
 use crate::engine::voters::{Change, Voters};
-use crate::run::trace::StretchKind;
-use crate::sim::NodeId;
 use crate::story::Run;
+use lesson::run::trace::StretchKind;
+use sim::NodeId;
 
 /// The event of a note, and the node that made it.
 #[derive(Copy, Clone)]

@@ -5,8 +5,8 @@ use super::requests::{Append, Request};
 use crate::engine::machine::Action;
 use crate::engine::message::{Note, Why};
 use crate::engine::voters::{Change, Voters};
-use crate::run::trace::{Stretch, StretchKind};
 use crate::story::Run;
+use lesson::run::trace::{Stretch, StretchKind};
 
 /// The partition during which a sensor raises the alert.
 pub(crate) struct Partition {

@@ -5,9 +5,9 @@ use crate::engine::log::{Entry, Payload};
 use crate::engine::machine::{self, Action, Status, View};
 use crate::engine::message::{Message, Note};
 use crate::engine::voters::Voters;
-use crate::run::trace::Ending;
-use crate::sim::{NodeId, OpId, Span};
 use crate::story::Run;
+use lesson::run::trace::Ending;
+use sim::{NodeId, OpId, Span};
 
 #[derive(Copy, Clone)]
 pub(crate) struct Request {
@@ -33,7 +33,7 @@ pub(crate) fn requests(run: &Run) -> Vec<Request> {
     all.collect()
 }
 
-pub(crate) type Order<'r> = crate::lesson::telling::Order<'r, crate::Raft>;
+pub(crate) type Order<'r> = lesson::telling::Order<'r, crate::Raft>;
 
 /// Returns the request that `order` tells a client to send.
 pub(crate) fn action_of(order: &Order) -> Option<Action> {

@@ -5,14 +5,14 @@ use super::{Task, is_replicated};
 use crate::checks::leaderless::Obstacle::{Chance, Unanswered};
 use crate::engine::algorithm::Line;
 use crate::engine::machine::Action;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Holdup, Obstacle, Outcome};
-use crate::sim::{NodeId, Span};
 use crate::story::Run;
 use crate::story::facts::cluster::{candidacies, wins};
 use crate::story::facts::requests::{Order, Request, requests};
 use crate::text;
+use lesson::kit::words::capitalize;
+use lesson::telling::{Holdup, Obstacle, Outcome};
 use pieces::causes::{barrier, because, noun, outage, timed};
+use sim::{NodeId, Span};
 
 /// The largest change of a wait that makes no difference to the factory.
 const TOLERANCE: Span = Span::ms(100);

@@ -9,14 +9,14 @@ use crate::checks::guarantees::{CAN_COMMIT, COMPLETE, DURABLE, ONCE, SAME};
 use crate::engine::algorithm::{Line, disabled_rule_names};
 use crate::engine::machine::Status;
 use crate::engine::message::{Item, Note};
-use crate::kit::words::{capitalize, counted};
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace::{PropertyStatus, Verdict};
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::cluster::{nodes_where, running_where, steps};
 use crate::text::{self, names};
+use lesson::kit::words::{capitalize, counted};
+use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{barrier, one_way_barrier};
+use sim::NodeId;
 
 fn final_leader(run: &Run) -> Option<NodeId> {
     Some(run.settings.working_leader(run.end.world)?.0)

@@ -10,7 +10,7 @@ use super::Run;
 use super::facts::requests::{Order, Request, action_of, requests};
 use crate::Replication;
 use crate::engine::machine::Action;
-use crate::lesson::telling::{Obstacle, Outcome};
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::outage;
 
 /// An order, and its request if the client has sent one.

@@ -1,14 +1,14 @@
 //! Finds the faults that hit a request or the cluster, and lists them.
 
 use crate::engine::message::Message;
-use crate::kit::words::listed;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace;
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::cluster::running;
 use crate::story::facts::requests::Request;
+use lesson::kit::words::listed;
+use lesson::run::trace;
+use lesson::telling::Obstacle;
 use pieces::causes::{barrier, clauses, hindrance, is_one_way, messages};
+use sim::NodeId;
 
 /// The most clauses in one sentence.
 const CLAUSES_MAX: usize = 3;

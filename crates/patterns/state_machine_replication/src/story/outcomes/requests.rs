@@ -4,11 +4,11 @@ use super::causes::{open_request, why_failed, with_course};
 use super::obstacles::{self, told};
 use super::{Task, asks_for, is_replicated};
 use crate::engine::machine::{Action, Status};
-use crate::lesson::telling::Outcome;
 use crate::story::Run;
 use crate::story::facts::cluster::{Crash, Step, crashes, holders, until, wins};
 use crate::story::facts::requests::{Order, Replies, Request};
 use crate::text::{self, names};
+use lesson::telling::Outcome;
 use pieces::causes::outage;
 
 /// Returns the place of `order` among the equal commands, if there are several.

@@ -6,10 +6,10 @@ use super::{Clauses, Now, elections, has_note, has_notes, replication};
 use crate::Raft;
 use crate::engine::message::{Message, Note};
 use crate::engine::state::{Role, Server};
-use crate::kit::words::{listed, pluralize};
-use crate::sim::{Envelope, NodeId};
 use crate::story::adaptive::requests::applied_by;
 use crate::text::{letter, node};
+use lesson::kit::words::{listed, pluralize};
+use sim::{Envelope, NodeId};
 
 /// A message's arrival at a Raft node.
 pub(super) struct Arrival<'a> {

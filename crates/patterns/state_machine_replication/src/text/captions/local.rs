@@ -4,9 +4,9 @@ use super::nouns::{name, request};
 use super::{Clauses, Now, has_note, has_notes};
 use crate::engine::message::{Command, Message, Note, Timer};
 use crate::engine::rules::{Answer, Round};
-use crate::kit::words::pluralize;
-use crate::sim::{NodeId, Outcome};
 use crate::text::{command_caption, needs_no_repair, node};
+use lesson::kit::words::pluralize;
+use sim::{NodeId, Outcome};
 
 pub(super) fn command(now: &Now<'_>, id: NodeId, command: &Command) -> Option<String> {
     let who = name(now.protocol, id);

@@ -14,11 +14,11 @@ mod replication;
 use super::{Forgotten, crashes_and_forgets, forgets_in_step};
 use crate::Raft;
 use crate::engine::message::Note;
-use crate::kit::faults::crashed;
-use crate::kit::words::capitalize;
-use crate::lesson::Moment;
-use crate::sim::machines::machine_name;
-use crate::sim::{Event, NodeId, Outcome, Protocol};
+use lesson::Moment;
+use lesson::kit::faults::crashed;
+use lesson::kit::words::capitalize;
+use sim::machines::machine_name;
+use sim::{Event, NodeId, Outcome, Protocol};
 
 pub(crate) use notes::{is_unheard, note};
 pub(super) use nouns::{range, request};

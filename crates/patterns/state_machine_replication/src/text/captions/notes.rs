@@ -3,10 +3,10 @@
 use super::nouns::{name, request};
 use crate::engine::message::{Note, Source};
 use crate::engine::state::Health;
-use crate::kit::words::pluralize;
-use crate::sim::{NodeId, World};
 use crate::text::{node, unheard_request};
 use crate::{Raft, Replication};
+use lesson::kit::words::pluralize;
+use sim::{NodeId, World};
 
 /// Returns the sentence for a note.
 pub(crate) fn note(raft: &Raft, world: &World<Raft>, note: &Note) -> String {

@@ -6,8 +6,8 @@ use crate::engine::lost_entries::is_recheck;
 use crate::engine::machine::Action;
 use crate::engine::message::Message;
 use crate::engine::rules::{Answer, Round};
-use crate::sim::NodeId;
 use crate::text::{self, names};
+use sim::NodeId;
 
 /// Names any participant: "Node A", "the operator".
 pub(super) fn name(raft: &Raft, id: NodeId) -> String {

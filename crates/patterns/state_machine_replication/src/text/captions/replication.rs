@@ -6,8 +6,8 @@ use super::{Clauses, Now, has_note, has_notes};
 use crate::engine::log::Entry;
 use crate::engine::lost_entries::is_recheck;
 use crate::engine::message::{Message, Note};
-use crate::sim::DeliveryStatus;
 use crate::text::{self, node};
+use sim::DeliveryStatus;
 
 /// Number of messages before a reply among which its heartbeat is looked for.
 const SEARCHED_MESSAGES: usize = 64;

@@ -13,9 +13,9 @@ use crate::engine::state::{
     Client, Disk, Health, Node, Role, Server, Stream, Subscriber, Subscription, Votes,
 };
 use crate::engine::voters::Voters;
-use crate::lesson::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone};
-use crate::sim::{Clock, LocalTime, NodeId, Protocol, World};
 use crate::{Raft, Replication};
+use lesson::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone};
+use sim::{Clock, LocalTime, NodeId, Protocol, World};
 
 /// Returns a node's short label for the scene and the diagram.
 pub(crate) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, Tone) {

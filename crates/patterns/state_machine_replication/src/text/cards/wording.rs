@@ -5,10 +5,10 @@ use crate::engine::log::{Entry, Log, Payload, Position};
 use crate::engine::machine::{QUANTITIES, Quantity, Status, View};
 use crate::engine::state::{Client, Subscriber};
 use crate::engine::voters::MembershipStatus;
-use crate::kit::words::pluralize;
-use crate::lesson::{Cell, Durability, Picture};
-use crate::sim::{LocalTime, NodeId};
 use crate::text::{entries, letter, letters, names, node};
+use lesson::kit::words::pluralize;
+use lesson::{Cell, Durability, Picture};
+use sim::{LocalTime, NodeId};
 
 // Row names.
 

@@ -8,12 +8,12 @@ use crate::engine::message::Note;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Since;
 use crate::engine::record::{Tx, node};
-use crate::kit::words::{listed, pluralize};
-use crate::lesson::text::capitalize;
-use crate::live::{EntryId, Journal, duration};
-use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
 use crate::story::meaning::outage;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::words::{listed, pluralize};
+use lesson::live::{EntryId, Journal, duration};
+use lesson::text::capitalize;
+use sim::{Event, Fault, NodeId, Outcome, Status, Time};
 
 /// A locked account's bank, and the transaction that holds the lock.
 type Lock = (NodeId, Tx);

@@ -13,13 +13,13 @@ use crate::checks::transit;
 use crate::engine::message::Command;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Task, account, money, node};
-use crate::lesson::{Moment, Shot, Tone};
-use crate::live::{
+use crate::{TwoPhaseCommit, Variant};
+use lesson::live::{
     Act, Button, Click, Dice, Figure, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
-use crate::sim::{Effect, Fault, Intervention, NodeId, Span, Status, Time, World};
-use crate::{TwoPhaseCommit, Variant};
+use lesson::{Moment, Shot, Tone};
 use payments::{PAYER, others, pay_others, route, transfer};
+use sim::{Effect, Fault, Intervention, NodeId, Span, Status, Time, World};
 
 type Cluster = World<TwoPhaseCommit>;
 type Now<'m> = Moment<'m, TwoPhaseCommit>;

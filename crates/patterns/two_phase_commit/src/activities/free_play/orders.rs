@@ -12,9 +12,9 @@ use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Bank;
 use crate::engine::record::{Decision, Task, Tx, account, money, node};
-use crate::live::{EntryId, Journal, Request, duration};
-use crate::sim::{Event, Fault, NodeId, Outcome, Status, Time};
 use crate::text::{Names, took_over};
+use lesson::live::{EntryId, Journal, Request, duration};
+use sim::{Event, Fault, NodeId, Outcome, Status, Time};
 
 /// The open orders, and the numbers of decided transfers.
 #[derive(Clone, Default)]

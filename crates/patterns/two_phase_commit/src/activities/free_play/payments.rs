@@ -4,9 +4,9 @@
 use crate::TwoPhaseCommit;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{account, money};
-use crate::lesson::Arg;
-use crate::live::Act;
-use crate::sim::NodeId;
+use lesson::Arg;
+use lesson::live::Act;
+use sim::NodeId;
 
 /// The bank of account A, from which the customer pays.
 pub(crate) const PAYER: NodeId = NodeId(1);

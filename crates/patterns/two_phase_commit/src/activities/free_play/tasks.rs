@@ -2,7 +2,7 @@
 //! weakness, and a protocol without locks has another figure in their place.
 
 use crate::Variant;
-use crate::live::{ScoreName, Task};
+use lesson::live::{ScoreName, Task};
 
 pub(super) const ABORT: Task = Task {
     id: "abort",

@@ -6,8 +6,8 @@ use crate::checks::history::TxHistory;
 use crate::checks::lock_waits::{LockWait, deadlock};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Tx, account, node};
-use crate::sim::{NodeId, Status};
 use crate::text::Names;
+use sim::{NodeId, Status};
 
 /// The main reason why a transaction has not finished.
 #[derive(Copy, Clone, PartialEq, Eq)]

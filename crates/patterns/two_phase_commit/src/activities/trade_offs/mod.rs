@@ -8,13 +8,13 @@ mod pictures;
 use super::free_play::payments::PAYER;
 use crate::TwoPhaseCommit;
 use crate::checks::balances::bank_state;
-use crate::kit::trade_offs::{
+use lesson::kit::trade_offs::{
     Change, Effect, Effects, Figure, Happening, Setting, Tell, TradeOffs, Unit, has_fact,
 };
-use crate::kit::words::dollars;
-use crate::lesson::{Value, Values};
-use crate::run::Trace;
-use crate::sim::{Span, Time};
+use lesson::kit::words::dollars;
+use lesson::run::Trace;
+use lesson::{Value, Values};
+use sim::{Span, Time};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[

@@ -1,10 +1,10 @@
 //! Reads from a demonstration's run how it ends: the event that shows it, and a sentence.
 
 use super::{ABORTS, ACCOUNTS, Transfer, has_locks, initial_total};
-use crate::kit::trade_offs::{Figure, Outcome, Played, Unit, has_fact};
-use crate::kit::words::dollars;
-use crate::lesson::Picture;
-use crate::run::Trace;
+use lesson::Picture;
+use lesson::kit::trade_offs::{Figure, Outcome, Played, Unit, has_fact};
+use lesson::kit::words::dollars;
+use lesson::run::Trace;
 
 /// Counts accounts in a run.
 pub(super) type Count = fn(&Trace) -> Option<f64>;

@@ -1,10 +1,10 @@
 //! The pictures of **All values**: a row for each protocol, and two curves for each number.
 
 use super::{ACCOUNTS, Transfer, has_locks, initial_total, outcomes, sharing, slowed};
-use crate::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
-use crate::kit::words::dollars;
-use crate::lesson::Values;
-use crate::sim::Span;
+use lesson::Values;
+use lesson::kit::trade_offs::{Column, Figure, Picture, Statistic, Unit};
+use lesson::kit::words::dollars;
+use sim::Span;
 
 /// Number of runs of a figure that depends on random delays.
 const RUNS: u64 = 100;

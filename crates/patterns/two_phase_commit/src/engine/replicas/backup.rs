@@ -17,7 +17,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::nodes::{Boot, COORDINATOR};
 use crate::engine::record::{Decision, Record, Tx};
-use crate::sim::{Context, Input, NodeId, Span};
+use sim::{Context, Input, NodeId, Span};
 
 impl TwoPhaseCommit {
     pub(crate) fn step_backup(

@@ -8,7 +8,7 @@ use crate::engine::coordinator::{Coordinator, Phase};
 use crate::engine::message::{Message, Timer};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Log, Record, Tx};
-use crate::sim::{Context, NodeId};
+use sim::{Context, NodeId};
 
 /// The coordinator's ballot. It is the lowest, so nothing can have been accepted under an earlier
 /// ballot, and the coordinator can skip Paxos phase 1.

@@ -40,8 +40,8 @@ use super::message::Message;
 use super::nodes::{Boot, COORDINATOR};
 use super::record::{Decision, Log, Record, Tx};
 use crate::TwoPhaseCommit;
-use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Context, NodeId, World};
+use sim::sorted::{SortedMap, SortedSet};
+use sim::{Context, NodeId, World};
 
 /// The state of a backup coordinator, which replicates the coordinator's decisions and can take
 /// over.

@@ -8,8 +8,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::coordinator::{Coordinator, Phase, Transaction};
 use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::record::{Decision, Record, Tx};
-use crate::lesson::algorithm::SECOND_OCCURRENCE;
-use crate::sim::{Context, NodeId};
+use lesson::algorithm::SECOND_OCCURRENCE;
+use sim::{Context, NodeId};
 
 impl Transaction {
     /// Returns the steps of a saga with their changes, debits first.

@@ -9,9 +9,9 @@ use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Bank;
 use crate::engine::record::{Decision, Log, Record, Tx};
-use crate::sim::Context;
-use crate::sim::sorted::SortedMap;
 use crate::{TwoPhaseCommit, Variant};
+use sim::Context;
+use sim::sorted::SortedMap;
 
 /// Returns another transaction that has used the account since `tx` did its step here.
 fn dirty_reader(log: &Log, tx: Tx) -> Option<Tx> {

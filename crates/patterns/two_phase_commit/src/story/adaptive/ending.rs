@@ -11,10 +11,10 @@ use crate::checks::transit;
 use crate::engine::message::{Note, Why};
 use crate::engine::participant::Since;
 use crate::engine::record::{Decision, Task, Tx};
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::NodeId;
-use crate::sim::sorted::SortedSet;
 use crate::text::{Names, reason, took_over, tx_name};
+use lesson::narration::{Epilogue, Finished};
+use sim::NodeId;
+use sim::sorted::SortedSet;
 
 type Run<'r> = Finished<'r, TwoPhaseCommit>;
 

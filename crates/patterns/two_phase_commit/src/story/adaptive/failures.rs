@@ -11,8 +11,8 @@ use crate::checks::decisions::is_committed;
 use crate::engine::algorithm::first_skipped_line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;
-use crate::kit::faults::crashed;
-use crate::sim::{Event, Fault};
+use lesson::kit::faults::crashed;
+use sim::{Event, Fault};
 
 /// Narrates a step in which a node skips a line of the algorithm because that line is disabled.
 pub(super) fn broken_rule(now: &Now) -> Option<String> {

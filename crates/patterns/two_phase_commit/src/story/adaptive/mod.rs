@@ -24,17 +24,17 @@ use crate::engine::message::{Message, Note};
 use crate::engine::nodes::Node;
 use crate::engine::participant::PreparedTx;
 use crate::engine::record::{Record, Tx};
-use crate::kit::faults::{crashed, restarted};
-use crate::kit::story::part;
-use crate::kit::tables::when;
-use crate::lesson::narration::Narration;
-use crate::lesson::{AlternateAnswer, Beat, Moment};
-use crate::sim::{Event, NodeId, Outcome};
 use crate::{TwoPhaseCommit, Variant, text};
 use failures::{
     all_in_doubt, back_in_doubt, broken_rule, crash, doubt, lock_free, peer_knows, restart,
     takes_over, waits,
 };
+use lesson::kit::faults::{crashed, restarted};
+use lesson::kit::story::part;
+use lesson::kit::tables::when;
+use lesson::narration::Narration;
+use lesson::{AlternateAnswer, Beat, Moment};
+use sim::{Event, NodeId, Outcome};
 use transfer::{
     abort, accounts, audit, commit_point, debit, decision_applied, end, no, order, prepare,
     votes_are_in, yes,

@@ -7,8 +7,8 @@ use super::Now;
 use crate::TwoPhaseCommit;
 use crate::engine::message::Message;
 use crate::engine::record::{Log, Record, Tx};
-use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{Event, NodeId};
+use sim::simulation::DeliveryStatus;
+use sim::{Event, NodeId};
 
 /// The reason why a participant wrote REFUSED.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

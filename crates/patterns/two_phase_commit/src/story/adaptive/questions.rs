@@ -10,10 +10,10 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::{Message, Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, Tx};
-use crate::kit::faults::{crashed, restarted};
-use crate::lesson::narration::Question;
-use crate::sim::NodeId;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::faults::{crashed, restarted};
+use lesson::narration::Question;
+use sim::NodeId;
 
 type Asked = Option<Question<TwoPhaseCommit>>;
 

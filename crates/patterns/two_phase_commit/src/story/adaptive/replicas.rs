@@ -11,8 +11,8 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::replicas::is_chosen;
-use crate::kit::faults::crashed;
-use crate::sim::Event;
+use lesson::kit::faults::crashed;
+use sim::Event;
 
 /// Narrates the coordinator's proposal.
 pub(crate) fn proposal(now: &Now) -> Option<String> {

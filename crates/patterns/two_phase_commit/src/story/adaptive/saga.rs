@@ -12,7 +12,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Tx};
-use crate::sim::{NodeId, Status};
+use sim::{NodeId, Status};
 
 /// Narrates the first debit: money has left an account, and nothing is locked.
 pub(crate) fn step(now: &Now) -> Option<String> {

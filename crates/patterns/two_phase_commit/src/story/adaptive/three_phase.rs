@@ -7,7 +7,7 @@ use crate::checks::balances::bank_state;
 use crate::engine::algorithm::Line;
 use crate::engine::participant::{Since, Stage};
 use crate::engine::record::{Decision, Tx};
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// Returns the participants that have PRECOMMIT for `tx` and no decision. A node that is down
 /// counts only if the record is on its disk.

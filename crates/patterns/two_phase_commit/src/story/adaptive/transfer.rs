@@ -18,9 +18,9 @@ use crate::engine::message::{Command, Message, Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Task, Tx};
 use crate::engine::replicas::is_chosen;
-use crate::kit::faults::crashed;
-use crate::sim::{NodeId, Outcome, Status, Time};
 use crate::{Variant, text};
+use lesson::kit::faults::crashed;
+use sim::{NodeId, Outcome, Status, Time};
 
 pub(super) fn accounts(now: &Now) -> Option<String> {
     let text = || wording::accounts(now.protocol.participants, now.protocol.balance);

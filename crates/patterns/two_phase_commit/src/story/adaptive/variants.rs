@@ -6,9 +6,9 @@ use super::{Now, find_note, name, three_phase, tx_history};
 use crate::engine::algorithm::switched_off;
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::record::{Decision, Task};
-use crate::kit::story::part;
-use crate::lesson::Beat;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::Beat;
+use lesson::kit::story::part;
 
 /// Returns the parts for these settings. They describe the intact protocol with one coordinator, so
 /// other settings get none.

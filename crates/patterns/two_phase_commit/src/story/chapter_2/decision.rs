@@ -5,14 +5,14 @@ use crate::checks::balances::initial_total;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::record::{Decision, money};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Question, Telling, ToldPart, label, labels};
 use crate::scene::step_card::{COMMIT_POINT, PHASE_TWO};
-use crate::sim::Span;
 use crate::story::facts::votes::{Count, Votes, applied, verdict};
 use crate::story::facts::{PAYEE, PAYER, Transfer};
 use crate::story::phrases::{all, by_count, focus_on, nodes, payees};
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use sim::Span;
 
 const ON_DISK: &str = "When COMMIT is on the coordinator’s disk";
 /// The rules without which a failure can still undo a commit.

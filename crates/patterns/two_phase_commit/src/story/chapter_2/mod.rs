@@ -12,10 +12,10 @@ use crate::checks::balances::initial_total;
 use crate::engine::algorithm::{Line, switched_off};
 use crate::engine::message::Note;
 use crate::engine::record::money;
-use crate::lesson::telling::{Plot, Telling, ToldPart, label};
-use crate::live::duration;
 use crate::scene::GOAL;
 use crate::{TwoPhaseCommit, Variant};
+use lesson::live::duration;
+use lesson::telling::{Plot, Telling, ToldPart, label};
 
 pub(super) const PATTERN: Plot<TwoPhaseCommit> = Plot::new("The pattern", "", pattern);
 

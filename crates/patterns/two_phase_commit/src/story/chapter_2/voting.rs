@@ -2,15 +2,15 @@
 
 use super::decision;
 use crate::engine::algorithm::Line;
-use crate::kit::words::{capitalize, counted};
-use crate::lesson::telling::{Question, Telling};
-use crate::live::duration;
 use crate::scene::step_card::{ALL_VOTES, CHECK, PHASE_ONE, PROMISE, TOO_LITTLE};
-use crate::sim::NodeId;
 use crate::story::facts::votes::{Count, Tally, Votes};
 use crate::story::facts::{NEVER, PAYEE, PAYER, Transfer};
 use crate::story::phrases::{all, focus_on, nodes, order, shortage};
 use crate::{TwoPhaseCommit, Variant};
+use lesson::kit::words::{capitalize, counted};
+use lesson::live::duration;
+use lesson::telling::{Question, Telling};
+use sim::NodeId;
 
 const ACCOUNT_B: Question = Question {
     text: "Node 1 has voted no, and Node 2 yes. What happens to account B?",

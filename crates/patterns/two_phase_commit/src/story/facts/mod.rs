@@ -10,10 +10,10 @@ use crate::checks::balances::{bank_state, initial_total};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Tx};
-use crate::run::trace::{self, Ending, StretchKind};
-use crate::sim::NodeId;
+use lesson::run::trace::{self, Ending, StretchKind};
+use sim::NodeId;
 
-pub(crate) type Run<'r> = crate::lesson::telling::Run<'r, TwoPhaseCommit>;
+pub(crate) type Run<'r> = lesson::telling::Run<'r, TwoPhaseCommit>;
 
 /// The scripted transfer, which is the first transaction.
 pub(crate) const TX: Tx = Tx(1);

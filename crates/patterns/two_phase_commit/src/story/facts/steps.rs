@@ -4,8 +4,8 @@ use super::{Outage, PAYER, TX, Transfer, can_pay};
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
 use crate::engine::record::Record;
-use crate::sim::Span;
 use crate::{TwoPhaseCommit, Variant};
+use sim::Span;
 
 /// Whether the coordinator has the transfer on its disk before the first step.
 pub(crate) fn saves_plan(lesson: &TwoPhaseCommit) -> bool {

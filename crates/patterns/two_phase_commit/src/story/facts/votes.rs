@@ -6,7 +6,7 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::{Message, Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision;
-use crate::sim::{NodeId, World};
+use sim::{NodeId, World};
 
 /// At least one node has locked its account, saved PREPARED and then voted yes.
 pub(crate) struct Votes {

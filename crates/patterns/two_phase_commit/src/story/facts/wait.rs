@@ -6,8 +6,8 @@ use super::{Outage, PAYER, TX, Transfer, loss};
 use crate::engine::message::{Message, Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision;
-use crate::run::trace::Ending;
-use crate::sim::NodeId;
+use lesson::run::trace::Ending;
+use sim::NodeId;
 
 /// How far the coordinator had got when it crashed.
 #[derive(Copy, Clone, PartialEq, Eq)]

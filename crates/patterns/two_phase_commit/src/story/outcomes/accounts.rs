@@ -8,12 +8,12 @@ use crate::checks::lock_time::LockTime;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Note, Why};
 use crate::engine::record::{Task, account, money, node};
-use crate::kit::words::{capitalize, pluralize};
-use crate::lesson::telling::Outcome;
-use crate::live::duration;
-use crate::sim::NodeId;
 use crate::story::facts::Run;
 use crate::story::phrases::{accounts, by_count};
+use lesson::kit::words::{capitalize, pluralize};
+use lesson::live::duration;
+use lesson::telling::Outcome;
+use sim::NodeId;
 
 pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome {
     wrong_total(run)

@@ -6,11 +6,11 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, account, node};
-use crate::kit::words::capitalize;
-use crate::run::trace::StretchKind;
-use crate::sim::NodeId;
 use crate::story::facts::Outage;
+use lesson::kit::words::capitalize;
+use lesson::run::trace::StretchKind;
 use pieces::causes::clause;
+use sim::NodeId;
 
 impl Transaction<'_> {
     /// Returns each time that a node makes or applies the `wanted` decision, with its reason.

@@ -13,9 +13,9 @@ use crate::checks::history::TxHistory;
 use crate::engine::message::{Command, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Tx, money};
-use crate::lesson::telling::{self, Outcome};
-use crate::run::trace::{PlannedIntervention, Source};
-use crate::sim::{NodeId, Span, Time};
+use lesson::run::trace::{PlannedIntervention, Source};
+use lesson::telling::{self, Outcome};
+use sim::{NodeId, Span, Time};
 
 /// The largest change in a wait that does not count. It is below the usual retry interval.
 const TOLERANCE: Span = Span::ms(80);

@@ -5,15 +5,15 @@ use crate::engine::algorithm::{Line, first_skipped_line};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Task, node};
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::algorithm::Named;
-use crate::lesson::telling::Obstacle;
-use crate::run::trace;
-use crate::sim::{NodeId, Time};
 use crate::story::facts::{Outage, Run, loss};
 use crate::text::names::{Names, nodes};
 use crate::text::rules_off::RULES_OFF;
+use lesson::algorithm::Named;
+use lesson::kit::words::{capitalize, listed};
+use lesson::run::trace;
+use lesson::telling::Obstacle;
 use pieces::causes::{self, because, clause, hindrance, holdups, is_one_way, outage};
+use sim::{NodeId, Time};
 
 type Sent<'r> = (&'r trace::Message, &'r Message);
 

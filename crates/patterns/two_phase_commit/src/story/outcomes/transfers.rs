@@ -3,10 +3,10 @@
 use super::{Order, Transaction, sentences};
 use crate::Variant;
 use crate::engine::record::Decision;
-use crate::kit::words::{capitalize, counted};
-use crate::lesson::telling::Outcome;
 use crate::story::facts::Run;
 use crate::story::phrases::accounts;
+use lesson::kit::words::{capitalize, counted};
+use lesson::telling::Outcome;
 
 /// The worst come first.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,10 +2,10 @@
 //! runs under the nemesis.
 
 use super::{C, has_one_ballot, log, majority_has_commit, transaction, transaction_named_in};
-use crate::link::Link;
-use crate::run::Trace;
-use crate::run::trace::{Ending, Message, PropertyStatus};
-use crate::sim::{NodeId, Status};
+use lesson::link::Link;
+use lesson::run::Trace;
+use lesson::run::trace::{Ending, Message, PropertyStatus};
+use sim::{NodeId, Status};
 use std::collections::BTreeMap;
 use testing::story_oracles::phrases::UnseenPhrases;
 use testing::story_oracles::queries::{announced, announces, name_of, number_after, of_kind};

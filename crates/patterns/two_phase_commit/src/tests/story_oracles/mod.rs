@@ -2,10 +2,10 @@
 
 mod captions;
 
-use crate::lesson::Durability;
-use crate::run::Trace;
-use crate::run::trace::{Announcement, Message, RecordKind, StretchKind};
-use crate::sim::NodeId;
+use lesson::Durability;
+use lesson::run::Trace;
+use lesson::run::trace::{Announcement, Message, RecordKind, StretchKind};
+use sim::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use testing::story_oracles::queries::{
     announced, announces, arrivals, downtimes, first_sent, first_stretch, name_of, of_kind,
@@ -173,7 +173,7 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
     let mut settled = BTreeSet::new();
     let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();
     for at in 0..=trace.last() {
-        let crashes = |stretch: &crate::run::trace::Stretch| {
+        let crashes = |stretch: &lesson::run::trace::Stretch| {
             stretch.from == at && stretch.kind == StretchKind::Down(C)
         };
         let received = arrived.get(&at).filter(|message| message.name.to == C);

@@ -30,11 +30,11 @@ use crate::engine::coordinator::Phase;
 use crate::engine::message::{Command, Message, Timer};
 use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::{Decision, Tx};
-use crate::lesson::Lesson;
-use crate::sim::random::Tag;
-use crate::sim::time::LocalTime;
-use crate::sim::{Context, Effect, Input, NodeId, Protocol, Random};
 use crate::{TwoPhaseCommit, Variant};
+use lesson::Lesson;
+use sim::random::Tag;
+use sim::time::LocalTime;
+use sim::{Context, Effect, Input, NodeId, Protocol, Random};
 use spec::{Msg, Rm, State, Tm, depth, reachable};
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 

@@ -14,9 +14,9 @@ use crate::engine::nodes::Node;
 use crate::engine::participant::{Bank, PreparedTx, Since, Stage};
 use crate::engine::record::{Decision, Log, Record, Tx, WriteMode, money};
 use crate::engine::replicas::Backup;
-use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
-use crate::sim::sorted::SortedMap;
-use crate::sim::{NodeId, Status, World};
+use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
+use sim::sorted::SortedMap;
+use sim::{NodeId, Status, World};
 use wording as words;
 
 /// Number of log records shown on a node's card. The inspector shows all of them.

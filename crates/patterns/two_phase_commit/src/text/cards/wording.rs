@@ -2,10 +2,10 @@
 //! the node's card, and on the diagram's badges and bars.
 
 use crate::engine::record::{Decision, Line, Record, Tx, WriteMode, money};
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
-use crate::sim::sorted::SortedMap;
 use crate::text::names::{account as letter_of, node, signed};
+use lesson::kit::words::pluralize;
+use sim::NodeId;
+use sim::sorted::SortedMap;
 
 pub const AVAILABLE: &str = "available";
 pub const LOCKED: &str = "locked";

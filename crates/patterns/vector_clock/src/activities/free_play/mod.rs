@@ -8,14 +8,14 @@ pub(crate) mod wording;
 
 use crate::engine::message::Note;
 use crate::engine::slot::server;
-use crate::lesson::{Arg, Moment, Shot, Tone, Values};
-use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, split_off};
 use crate::settings::USERS;
-use crate::sim::sorted::SortedMap;
-use crate::sim::{Intervention, NodeId, Status, Time, World};
 use crate::text::COMMENTS;
 use crate::{Merge, VectorClocks};
+use lesson::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, split_off};
+use lesson::{Arg, Moment, Shot, Tone, Values};
 use observer::Observer;
+use sim::sorted::SortedMap;
+use sim::{Intervention, NodeId, Status, Time, World};
 use wording as say;
 
 /// The state of free play.

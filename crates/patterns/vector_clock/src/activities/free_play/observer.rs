@@ -8,11 +8,11 @@ use crate::checks::history::expected_likes;
 use crate::engine::feed::{Feed, VersionOrder};
 use crate::engine::message::{Comparison, Note};
 use crate::engine::slot::Slot;
-use crate::lesson::Tone;
-use crate::live::{EntryId, Figure, Journal, Request};
-use crate::sim::fault::{Fault, MessageFault};
-use crate::sim::world::{Event, Outcome};
-use crate::sim::{Dot, NodeId, Status, Time, VectorClock};
+use lesson::Tone;
+use lesson::live::{EntryId, Figure, Journal, Request};
+use sim::fault::{Fault, MessageFault};
+use sim::world::{Event, Outcome};
+use sim::{Dot, NodeId, Status, Time, VectorClock};
 
 /// Traffic's clicks are followed only while fewer changes than this are open. Without gossip, they
 /// would pile up.

@@ -6,11 +6,11 @@ use crate::VectorClocks;
 use crate::engine::feed::Feed;
 use crate::engine::message::Body;
 use crate::engine::slot::{PostClock, Slot};
-use crate::lesson::Moment;
-use crate::live::{EntryId, Journal};
-use crate::sim::fault::MessageFault;
-use crate::sim::{Dot, NodeId, Time, VectorClock};
 use crate::text::cards::has_lost_disk;
+use lesson::Moment;
+use lesson::live::{EntryId, Journal};
+use sim::fault::MessageFault;
+use sim::{Dot, NodeId, Time, VectorClock};
 
 pub(super) type Now<'m> = Moment<'m, VectorClocks>;
 

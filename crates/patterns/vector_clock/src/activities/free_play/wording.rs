@@ -2,13 +2,13 @@
 
 use crate::engine::message::{Command, Comparison, MergeAction, Note};
 use crate::engine::slot::{likes, server};
-use crate::kit::words::capitalize;
-use crate::live::{ScoreName, Task, duration};
 use crate::scene::fit_number;
 use crate::settings::USERS;
-use crate::sim::fault::{Fault, MessageFault};
-use crate::sim::{NodeId, Protocol, Span, Status};
 use crate::{Disk, Merge, VectorClocks};
+use lesson::kit::words::capitalize;
+use lesson::live::{ScoreName, Task, duration};
+use sim::fault::{Fault, MessageFault};
+use sim::{NodeId, Protocol, Span, Status};
 
 pub const GIVEN: ScoreName = ScoreName { id: "given", label: "Likes − unlikes" };
 pub const LIKERS: ScoreName = ScoreName { id: "likers", label: "Users who like it" };

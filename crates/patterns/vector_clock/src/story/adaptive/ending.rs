@@ -5,8 +5,8 @@ use super::wording::ending as text;
 use crate::checks::guarantees::{COMPLETE, EXACT, NO_MORE};
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
-use crate::lesson::narration::{Epilogue, Finished};
 use crate::{Merge, VectorClocks};
+use lesson::narration::{Epilogue, Finished};
 
 pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
     let (lesson, history) = (run.protocol, run.world.history());

@@ -9,8 +9,8 @@ use crate::VectorClocks;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, Early, Note};
 use crate::engine::slot::PostClock;
-use crate::lesson::narration::Question;
-use crate::sim::NodeId;
+use lesson::narration::Question;
+use sim::NodeId;
 use std::cmp::Ordering;
 
 type Asked = Option<Question<VectorClocks>>;

@@ -5,12 +5,12 @@ use crate::Disk;
 use crate::checks::guarantees::is_same_post;
 use crate::engine::message::{Body, Command, Comparison, CountedClick, Note};
 use crate::engine::slot::{PostClock, server};
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::Obstacle;
-use crate::run::trace::{Ending, Message};
-use crate::sim::NodeId;
 use crate::story::facts::Run;
+use lesson::kit::words::{capitalize, listed};
+use lesson::run::trace::{Ending, Message};
+use lesson::telling::Obstacle;
 use pieces::causes::{clause, hindrance, messages, outage};
+use sim::NodeId;
 
 /// A like or an unlike that the server `origin` has counted at `event`.
 struct Change<'r> {

@@ -10,11 +10,11 @@ use crate::checks::guarantees::is_same_post;
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::engine::slot::likes;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{NodeId, Span, Status};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes;
+use sim::sorted::sort_by_key;
+use sim::{NodeId, Span, Status};
 
 /// The shortest delay that a user notices.
 const NOTICED: Span = Span::ms(100);

@@ -7,12 +7,12 @@ use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, MergeAction, Note};
 use crate::engine::slot::{likes, server};
-use crate::lesson::telling::Outcome;
-use crate::run::trace::StretchKind;
-use crate::sim::{NodeId, Status};
 use crate::story::facts::Run;
 use crate::{Disk, Merge};
+use lesson::run::trace::StretchKind;
+use lesson::telling::Outcome;
 use pieces::causes::holdups;
+use sim::{NodeId, Status};
 
 /// The largest count that fits into a cell. Adding totals can go far beyond it.
 const COUNT_MAX: i128 = 999;

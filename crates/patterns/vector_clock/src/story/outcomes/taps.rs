@@ -4,12 +4,12 @@ use super::NOTICED;
 use crate::VectorClocks;
 use crate::engine::message::{Command, Note};
 use crate::engine::slot::server;
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Obstacle, Order, Outcome};
 use crate::settings::USERS;
-use crate::sim::{NodeId, Time};
 use crate::story::facts::Run;
+use lesson::kit::words::capitalize;
+use lesson::telling::{Obstacle, Order, Outcome};
 use pieces::causes::{holdups, outage};
+use sim::{NodeId, Time};
 
 /// A user's attempt to like the post.
 pub(super) struct Tap {

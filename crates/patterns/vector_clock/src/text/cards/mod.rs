@@ -9,11 +9,11 @@ use crate::engine::crdt::GCounter;
 use crate::engine::likes::Likes;
 use crate::engine::server::Server;
 use crate::engine::slot::{PostClock, Slot, code, likes};
-use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
-use crate::sim::sorted::sort_by_key;
-use crate::sim::vector::row;
-use crate::sim::{NodeId, Status, VectorClock, World};
 use crate::{Disk, VectorClocks};
+use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
+use sim::sorted::sort_by_key;
+use sim::vector::row;
+use sim::{NodeId, Status, VectorClock, World};
 use wording as words;
 
 /// Returns the tone of a server's like count. It is `Warn` until the server has seen every like and

@@ -4,9 +4,9 @@
 use crate::engine::crdt::Dot;
 use crate::engine::feed::Comment;
 use crate::engine::slot::{Slot, server};
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
 use crate::text::names::{dotted, named};
+use lesson::kit::words::pluralize;
+use sim::NodeId;
 
 pub const POST: &str = "post";
 pub const THE_POST: &str = "“Excited for the weekend!” by user A";

@@ -5,10 +5,10 @@ use super::{awaits_person, can_write, clerks, latest_at, movement};
 use crate::checks::guarantees::all_warehouses;
 use crate::engine::message::Note;
 use crate::engine::version::warehouse;
-use crate::lesson::Shot;
-use crate::live::{Act, Button, Style};
-use crate::sim::{NodeId, World};
 use crate::{Resolve, Scheme, VersionVectors};
+use lesson::Shot;
+use lesson::live::{Act, Button, Style};
+use sim::{NodeId, World};
 
 pub(super) fn all(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Button> {
     let world = shot.world;

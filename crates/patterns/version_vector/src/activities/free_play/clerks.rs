@@ -6,9 +6,9 @@ use crate::VersionVectors;
 use crate::engine::clerk::{Clerk, Reading};
 use crate::engine::version::{letter, number};
 use crate::engine::warehouse::Node;
-use crate::lesson::Arg;
-use crate::live::{Act, Button, Style};
-use crate::sim::{NodeId, World};
+use lesson::Arg;
+use lesson::live::{Act, Button, Style};
+use sim::{NodeId, World};
 
 type Cluster = World<VersionVectors>;
 

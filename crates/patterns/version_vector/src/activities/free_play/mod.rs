@@ -10,11 +10,11 @@ pub(crate) mod wording;
 use crate::checks::guarantees::shown_at;
 use crate::engine::message::{Note, ShownStock};
 use crate::engine::version::{dotted, letter, warehouse};
-use crate::lesson::{Arg, Moment, Shot, Values};
-use crate::live::{Act, Button, Click, Dice, Journal, Play, Setup, Target, fault_and_repair};
-use crate::sim::{Intervention, NodeId, Span, Time, World};
 use crate::{Scheme, VersionVectors};
+use lesson::live::{Act, Button, Click, Dice, Journal, Play, Setup, Target, fault_and_repair};
+use lesson::{Arg, Moment, Shot, Values};
 use observer::Observer;
+use sim::{Intervention, NodeId, Span, Time, World};
 use wording as say;
 
 /// Traffic restocks a warehouse whose record shows fewer items than this.

@@ -6,12 +6,12 @@ use crate::checks::guarantees::{all_warehouses, have_same_versions, shown_at};
 use crate::checks::history::History;
 use crate::engine::message::{Comparison, Message, Note, Read, ShownStock, StoredWrite, WriteKind};
 use crate::engine::version::number;
-use crate::lesson::{Moment, Tone};
-use crate::live::{EntryId, Figure, Journal, Request, Style};
-use crate::sim::fault::{Fault, MessageFault};
-use crate::sim::world::{Event, Outcome};
-use crate::sim::{Dot, NodeId, SortedSet, Time};
 use crate::{Scheme, VersionVectors};
+use lesson::live::{EntryId, Figure, Journal, Request, Style};
+use lesson::{Moment, Tone};
+use sim::fault::{Fault, MessageFault};
+use sim::world::{Event, Outcome};
+use sim::{Dot, NodeId, SortedSet, Time};
 
 type Now<'m> = Moment<'m, VersionVectors>;
 

@@ -4,11 +4,11 @@
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Command, Note, Read, RecordSummary, ShownStock, StoredWrite};
 use crate::engine::version::{Writer, dotted, letter, number, warehouse};
-use crate::live::{ScoreName, Task, duration};
-use crate::sim::fault::{Fault, MessageFault};
-use crate::sim::{Dot, NodeId, Span};
 use crate::text::names::items;
 use crate::{Resolve, Scheme, VersionVectors};
+use lesson::live::{ScoreName, Task, duration};
+use sim::fault::{Fault, MessageFault};
+use sim::{Dot, NodeId, Span};
 
 pub const TRUE_STOCK: ScoreName = ScoreName { id: "stock", label: "True stock" };
 pub const SHOWN: ScoreName = ScoreName { id: "shown", label: "Stock shown" };

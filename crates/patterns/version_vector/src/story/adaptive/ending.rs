@@ -6,10 +6,10 @@ use crate::checks::guarantees::{
     CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, STOCK, groups, has_seen_all, shown_at,
 };
 use crate::engine::message::{Comparison, Message, Note, ShownStock, StoredWrite};
-use crate::lesson::narration::{Epilogue, Finished};
-use crate::sim::simulation::DeliveryStatus;
-use crate::sim::{NodeId, OpId, SortedSet};
 use crate::{Resolve, VersionVectors};
+use lesson::narration::{Epilogue, Finished};
+use sim::simulation::DeliveryStatus;
+use sim::{NodeId, OpId, SortedSet};
 
 type Run<'r> = Finished<'r, VersionVectors>;
 

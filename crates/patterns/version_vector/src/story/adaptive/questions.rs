@@ -9,8 +9,8 @@ use super::{
 use crate::VersionVectors;
 use crate::engine::message::{CompareBy, Comparison, Message, Note, ShownStock, StoredWrite};
 use crate::engine::vectors::CausalOrder;
-use crate::lesson::narration::Question;
-use crate::sim::{Dot, NodeId};
+use lesson::narration::Question;
+use sim::{Dot, NodeId};
 
 type Asked = Option<Question<VersionVectors>>;
 

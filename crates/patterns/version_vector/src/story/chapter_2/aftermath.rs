@@ -2,13 +2,13 @@
 
 use crate::engine::message::Read;
 use crate::engine::version::{letter, number};
-use crate::lesson::telling::{Telling, labels};
 use crate::scene::cue::{HISTORY, MERGED, NO_ACKS};
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{A, Arrival, B, Movement, Resolution, agreement, spread, true_stock};
 use crate::story::phrases::{correct, every_warehouse, key, named};
 use crate::text::names::letters;
+use lesson::telling::{Telling, labels};
+use sim::NodeId;
 
 /// Tells how the result of `met` reaches every warehouse, and returns the event at which it has.
 pub(super) fn spreads(run: &Run, story: &mut Telling, met: Arrival) -> Option<u32> {

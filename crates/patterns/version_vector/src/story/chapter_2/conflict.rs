@@ -2,7 +2,6 @@
 
 use crate::Scheme;
 use crate::engine::message::CompareBy;
-use crate::lesson::telling::{Question, Telling, ToldPart};
 use crate::scene::cue::{ABSORBED, CHANGES, HISTORY, NO_REPLY, UNRESOLVED};
 use crate::story::Run;
 use crate::story::chapter_1::say_overwritten;
@@ -10,6 +9,7 @@ use crate::story::facts::{
     Arrival, B, Movement, Resolution, arrivals, has_vectors, sync_of_a, true_stock,
 };
 use crate::story::phrases::{AT_A, INSET, correct, named, resolves, the_others, unbroken};
+use lesson::telling::{Question, Telling, ToldPart};
 
 const CLOSE_UP: &[&str] = &[HISTORY, NO_REPLY, ABSORBED];
 

@@ -8,9 +8,9 @@ mod writes;
 use super::Run;
 use super::facts::meeting;
 use crate::VersionVectors;
-use crate::lesson::telling::{Plot, Telling};
 use crate::scene::cue::RESOLVED;
-use crate::sim::sorted::sort_by_key;
+use lesson::telling::{Plot, Telling};
+use sim::sorted::sort_by_key;
 
 pub(super) const PATTERN: Plot<VersionVectors> =
     Plot::new("The pattern", "", tell).cues(&[RESOLVED]).hiding_settings(&["clerks"]);

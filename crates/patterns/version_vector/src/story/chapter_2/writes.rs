@@ -3,12 +3,12 @@
 use crate::Scheme;
 use crate::engine::message::{Read, StoredWrite};
 use crate::engine::record::Tag;
-use crate::kit::words::spelled;
-use crate::lesson::telling::Telling;
 use crate::scene::cue::{ENTRIES, HISTORY};
 use crate::story::Run;
 use crate::story::facts::{A, B, Movement, has_vectors};
 use crate::story::phrases::{AT_A, AT_B, every_warehouse, rejection, unbroken, with_timestamps};
+use lesson::kit::words::spelled;
+use lesson::telling::Telling;
 
 /// Returns the timestamp or the vector of the record after `write`.
 fn stamp(write: &StoredWrite) -> String {

@@ -6,9 +6,9 @@ mod requests;
 mod syncs;
 
 use super::Run;
-use crate::lesson::telling::Outcome;
-use crate::sim::Span;
+use lesson::telling::Outcome;
 use requests::Request;
+use sim::Span;
 
 /// The shortest added wait that counts as a change.
 const NOTICED: Span = Span::ms(100);

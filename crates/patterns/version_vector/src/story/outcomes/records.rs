@@ -6,14 +6,14 @@ use crate::checks::guarantees::{all_warehouses, shown_at};
 use crate::engine::algorithm::Line;
 use crate::engine::message::ShownStock;
 use crate::engine::version::number;
-use crate::kit::words::listed;
-use crate::lesson::telling::Outcome;
-use crate::run::trace::StretchKind;
-use crate::sim::NodeId;
 use crate::story::Run;
 use crate::story::facts::{Resolution, has_vectors, true_stock};
 use crate::text::names::letters;
+use lesson::kit::words::listed;
+use lesson::run::trace::StretchKind;
+use lesson::telling::Outcome;
 use pieces::causes::clause;
+use sim::NodeId;
 
 pub(super) fn stock(run: &Run, requests: &[Request]) -> Outcome {
     let end = run.trace.last();

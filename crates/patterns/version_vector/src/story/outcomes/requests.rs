@@ -6,13 +6,13 @@ use crate::checks::guarantees::shown_at;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Command, Note, Read, StoredWrite};
 use crate::engine::version::{letter, number, warehouse};
-use crate::kit::words::capitalize;
-use crate::lesson::telling::{Harm, Obstacle, Order, Outcome};
-use crate::sim::Time;
 use crate::story::Run;
 use crate::story::facts::{news, true_stock};
 use crate::text::names::{describe_movement, items};
+use lesson::kit::words::capitalize;
+use lesson::telling::{Harm, Obstacle, Order, Outcome};
 use pieces::causes::{because, clause, hindrance, messages, timed};
+use sim::Time;
 
 pub(super) const BLIND_WRITES: &str =
     "A write ignores the record and starts from the opening stock.";

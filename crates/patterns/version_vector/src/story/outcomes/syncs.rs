@@ -6,15 +6,15 @@ use crate::engine::message::{Command, Message, Note};
 use crate::engine::record::Record;
 use crate::engine::vectors::causal_order;
 use crate::engine::version::letter;
-use crate::kit::words::{capitalize, listed};
-use crate::lesson::telling::{Obstacle, Outcome};
-use crate::run::trace;
-use crate::sim::sorted::sort_by_key;
-use crate::sim::{Dot, NodeId, Status};
 use crate::story::Run;
 use crate::story::facts::news;
 use crate::text::names::letters;
+use lesson::kit::words::{capitalize, listed};
+use lesson::run::trace;
+use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{clause, hindrance, holdups, is_one_way, messages};
+use sim::sorted::sort_by_key;
+use sim::{Dot, NodeId, Status};
 
 /// A write that a warehouse ends without.
 struct Gap {

@@ -12,9 +12,9 @@ use crate::engine::record::{Kind, Record, Tag};
 use crate::engine::resolve::merge_movements;
 use crate::engine::version::{Vector, Version, dots, dotted, letter, listed, number, versions};
 use crate::engine::warehouse::{Node, Warehouse};
-use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
-use crate::sim::{Dot, NodeId, SortedMap, Status, World};
 use crate::{Scheme, VersionVectors};
+use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
+use sim::{Dot, NodeId, SortedMap, Status, World};
 use wording as words;
 
 /// Returns the tone of a warehouse's stock. The first matching case applies:

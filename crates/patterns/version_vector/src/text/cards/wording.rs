@@ -5,9 +5,9 @@
 use crate::engine::message::ShownStock;
 use crate::engine::record::Tag;
 use crate::engine::version::{Value, Version, dotted, number, signed, versions, warehouse};
-use crate::kit::words::pluralize;
-use crate::sim::{Dot, NodeId, SortedMap};
 use crate::text::VERSION;
+use lesson::kit::words::pluralize;
+use sim::{Dot, NodeId, SortedMap};
 
 pub const STOCK: &str = "stock";
 pub const UNCOUNTED: &str = "known, but not counted";

@@ -7,7 +7,7 @@ use crate::FailureDetector;
 use crate::checks::swim::guarantees::LIVE;
 use crate::checks::swim::history::History;
 use crate::engine::swim::member_status::State;
-use crate::lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, Finished};
 
 pub(crate) fn ending(run: &Finished<'_, FailureDetector>) -> Epilogue {
     let (history, mut epilogue) = (&run.world.history().swim, Epilogue::default());

@@ -16,11 +16,11 @@ use crate::engine::swim::member::Phase;
 use crate::engine::swim::member_status::{Incarnation, MemberStatus, State};
 use crate::engine::swim::message::{Message, Note, Source};
 use crate::engine::swim::{Member, Order};
-use crate::kit::faults::{crashed, fault};
-use crate::kit::story::part;
-use crate::lesson::narration::Narration;
-use crate::lesson::{Beat, Moment};
-use crate::sim::{Fault, NodeId, World};
+use lesson::kit::faults::{crashed, fault};
+use lesson::kit::story::part;
+use lesson::narration::Narration;
+use lesson::{Beat, Moment};
+use sim::{Fault, NodeId, World};
 use wording::{Audience, NewsOrder};
 
 pub(crate) type Now<'m> = Moment<'m, FailureDetector>;

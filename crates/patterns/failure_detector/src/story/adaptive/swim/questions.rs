@@ -9,13 +9,13 @@ use crate::engine::protocol::Node;
 use crate::engine::swim::member_status::State;
 use crate::engine::swim::message::{Message, Note, Timer};
 use crate::engine::swim::{Member, Order};
-use crate::kit::faults::{crashed, fault, restarted};
-use crate::kit::tables::when;
-use crate::lesson::AlternateAnswer;
-use crate::lesson::narration::Question;
-use crate::sim::{Event, Fault, NodeId, Status};
 use crate::story::adaptive::swim;
 use crate::story::swim_script::was_marked_not_alive;
+use lesson::AlternateAnswer;
+use lesson::kit::faults::{crashed, fault, restarted};
+use lesson::kit::tables::when;
+use lesson::narration::Question;
+use sim::{Event, Fault, NodeId, Status};
 
 /// Alternative runs in which a question has a different answer than in the default story. Each
 /// entry gives the story part that asks the question, the index of the correct answer, and a link

@@ -2,8 +2,8 @@
 
 use super::ending::services;
 use crate::engine::message::name;
-use crate::kit::words::pluralize;
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::pluralize;
+use sim::{NodeId, Span};
 
 pub(crate) fn unlike(jittery: &[NodeId], calm: NodeId, timeout: Span) -> String {
     format!(

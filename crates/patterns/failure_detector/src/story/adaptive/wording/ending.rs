@@ -1,8 +1,8 @@
 //! The sentences that end the monitor's story.
 
 use crate::engine::message::name;
-use crate::kit::words::listed;
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::listed;
+use sim::{NodeId, Span};
 
 /// Names up to two services, and counts more.
 pub(crate) fn services(all: &[NodeId]) -> String {

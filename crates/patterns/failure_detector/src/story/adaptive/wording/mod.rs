@@ -8,10 +8,10 @@ pub(crate) mod questions;
 use crate::engine::algorithm::Line;
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{GapHandling, Level, SilenceStart, name};
-use crate::lesson::{Phrase, phrase};
-use crate::sim::{NodeId, Span, Time};
 use crate::text::{format_level, odds, silent};
 use crate::{Action, FailureDetector, Model};
+use lesson::{Phrase, phrase};
+use sim::{NodeId, Span, Time};
 
 // Story parts: the title of each, and a hint for runs in which it does not occur. A part without a
 // hint is listed only when it occurs.

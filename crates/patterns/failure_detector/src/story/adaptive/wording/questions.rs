@@ -2,8 +2,8 @@
 
 use crate::FailureDetector;
 use crate::engine::message::name;
-use crate::sim::{NodeId, Span};
 use crate::text::format_level;
+use sim::{NodeId, Span};
 
 pub(crate) fn first_event_question(service: NodeId) -> String {
     format!("The heartbeats of {} are delayed now. What will happen first?", name(service))

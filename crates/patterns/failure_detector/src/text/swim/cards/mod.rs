@@ -11,8 +11,8 @@ use crate::engine::swim::Order;
 use crate::engine::swim::gossip::retransmit_limit;
 use crate::engine::swim::member::{Member, Phase, Route};
 use crate::engine::swim::member_status::{MemberStatus, State};
-use crate::lesson::{Card, Cell, Lasting, Row, Tone};
-use crate::sim::{NodeId, Status, World};
+use lesson::{Card, Cell, Lasting, Row, Tone};
+use sim::{NodeId, Status, World};
 
 type Cluster = World<FailureDetector>;
 

@@ -2,9 +2,9 @@
 //! diagram.
 
 use crate::engine::swim::member_status::{MemberStatus, State};
-use crate::kit::words::pluralize;
-use crate::sim::{NodeId, Span};
 use crate::text::swim::member;
+use lesson::kit::words::pluralize;
+use sim::{NodeId, Span};
 
 /// Row labels and values of a member's card.
 pub mod card {

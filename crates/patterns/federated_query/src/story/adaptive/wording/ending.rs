@@ -1,8 +1,8 @@
 //! The sentences of the story's last part. `adaptive/ending.rs` decides which ones are shown.
 
-use crate::kit::words::{listed, pluralize};
-use crate::sim::Span;
 use crate::text::{money, short_duration};
+use lesson::kit::words::{listed, pluralize};
+use sim::Span;
 
 /// Returns the subject of a sentence about the queries with these numbers.
 fn queries(numbers: &[u32]) -> Option<String> {

@@ -4,10 +4,10 @@ pub mod ending;
 pub mod questions;
 
 use crate::Execution;
-use crate::kit::words::{capitalize, listed, pluralize};
-use crate::lesson::{Phrase, phrase};
-use crate::sim::Span;
 use crate::text::{are, bytes, money, short_duration};
+use lesson::kit::words::{capitalize, listed, pluralize};
+use lesson::{Phrase, phrase};
+use sim::Span;
 
 // The story parts: a title, and a hint on how to trigger the part if it did not occur. A part
 // without a hint is listed only in runs in which it occurs.

@@ -2,9 +2,9 @@
 //! decides which answer is correct.
 
 use crate::Execution;
-use crate::kit::words::{capitalize, listed};
-use crate::sim::Span;
 use crate::text::short_duration;
+use lesson::kit::words::{capitalize, listed};
+use sim::Span;
 
 pub fn is_faster(query: u32) -> String {
     format!("Will query {query} be faster than asking one source after another?")

@@ -3,8 +3,8 @@
 use super::for_purchase;
 use crate::engine::message::PRICE;
 use crate::engine::protocol::ANA;
-use crate::kit::words::{dollars, pluralize};
-use crate::sim::OpId;
+use lesson::kit::words::{dollars, pluralize};
+use sim::OpId;
 
 fn customer(purchase: OpId) -> String {
     match purchase.at {

@@ -6,9 +6,9 @@ pub(crate) mod questions;
 use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::engine::service::WORKERS;
-use crate::lesson::{Phrase, phrase};
 use crate::settings::Backoff;
-use crate::sim::{OpId, Span};
+use lesson::{Phrase, phrase};
+use sim::{OpId, Span};
 
 /// The ids and titles of the story parts. The hints are empty, so that the page does not list
 /// parts that never occurred.

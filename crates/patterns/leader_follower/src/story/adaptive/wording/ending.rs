@@ -3,7 +3,7 @@
 use crate::checks::history::Reply;
 use crate::engine::address::Address;
 use crate::engine::cast::name;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 pub(crate) fn unconfirmed(saves: &[(NodeId, &Address)]) -> Option<String> {
     let one = |(user, address): &(NodeId, &Address)| format!("{}’s save of {address}", name(*user));

@@ -9,9 +9,9 @@ use crate::engine::cast::name;
 use crate::engine::message::Message;
 use crate::engine::note::Note;
 use crate::engine::position::Position;
-use crate::lesson::{Phrase, phrase};
 use crate::settings::{Reads, Replication};
-use crate::sim::{NodeId, Span};
+use lesson::{Phrase, phrase};
+use sim::{NodeId, Span};
 use std::fmt::Display;
 
 /// The id and title of each story part. The hints are empty, so a part is listed only in runs where

@@ -3,7 +3,7 @@
 use crate::engine::address::Address;
 use crate::engine::cast::name;
 use crate::settings::Reads;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 pub(crate) fn own_reload(user: NodeId, address: &Address) -> String {
     format!("If no node fails, is {}’s next reload sure to show {address}?", name(user))

@@ -1,9 +1,9 @@
 //! The sentences of the story's last part. `story/adaptive/ending.rs` gathers their facts.
 
 use crate::checks::history::{StaleTrade, StaleWrite};
-use crate::kit::words::{listed, pluralize};
-use crate::sim::NodeId;
 use crate::text::{node, price};
+use lesson::kit::words::{listed, pluralize};
+use sim::NodeId;
 
 /// A request that had no effect. An update has its node and its price.
 #[derive(Copy, Clone, Debug)]

@@ -10,12 +10,12 @@ use crate::engine::message::{Loss, SHARES};
 use crate::engine::roles::{FIRST_PRICE, FIRST_TOKEN};
 use crate::engine::safety_margin::{drift_safe, true_span};
 use crate::engine::store::TokenPolicy;
-use crate::kit::words::listed;
-use crate::lesson::{Phrase, phrase};
-use crate::sim::time::{Percent, TRUE_RATE_PPM};
-use crate::sim::{NodeId, Span};
 use crate::text::{Holder, grantor, node, price};
 use crate::{Coordination, Keeping, Lease, Line};
+use lesson::kit::words::listed;
+use lesson::{Phrase, phrase};
+use sim::time::{Percent, TRUE_RATE_PPM};
+use sim::{NodeId, Span};
 use std::cmp::Ordering;
 
 // Story parts: a title, and a hint on how to trigger the part if it did not occur. A part without a

@@ -2,8 +2,8 @@
 //! `story/adaptive/questions.rs` decides which answer is true.
 
 use crate::Keeping;
-use crate::sim::NodeId;
 use crate::text::{grantor, node, price};
+use sim::NodeId;
 
 pub(crate) fn second_request(holder: NodeId, asker: NodeId) -> String {
     format!("{} holds the lease. What happens when {} asks for it?", node(holder), node(asker))

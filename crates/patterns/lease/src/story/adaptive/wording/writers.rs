@@ -1,7 +1,7 @@
 //! The wording of the parts and questions in `story/adaptive/writers.rs`.
 
-use crate::sim::NodeId;
 use crate::text::{node, price};
+use sim::NodeId;
 
 /// A node, and the price that it sets.
 type Change = (NodeId, i64);

@@ -4,11 +4,11 @@
 use crate::checks::completeness::Add;
 use crate::engine::chart::ChartEntry;
 use crate::engine::record::{Copy, Version, clinic};
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
 use crate::text::names::{entry_count, read_result, value_text, version_label};
 use crate::text::timeout_clause;
 use crate::{Line, Quorum};
+use lesson::kit::words::pluralize;
+use sim::NodeId;
 
 pub(crate) fn first_add(node: NodeId, entry: ChartEntry<'_>, replies: u16) -> String {
     format!(

@@ -4,9 +4,9 @@ use crate::checks::history::{Entry, Read};
 use crate::engine::chart::is_chart;
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, clinic};
-use crate::kit::words::{listed, pluralize};
-use crate::sim::NodeId;
 use crate::text::names::{change_text, read_result};
+use lesson::kit::words::{listed, pluralize};
+use sim::NodeId;
 
 /// Describes a request that timed out, or that never ended.
 pub(crate) fn failure(at: NodeId, request: &Entry) -> String {

@@ -7,12 +7,12 @@ pub(crate) mod questions;
 
 use crate::engine::chart::has_chart;
 use crate::engine::record::{Copy, Version, clinic};
-use crate::kit::words::pluralize;
-use crate::lesson::{Phrase, phrase};
-use crate::sim::NodeId;
 use crate::text::names::{contents, origin, read_result, version_label};
 use crate::text::timeout_clause;
 use crate::{Contact, Handoff, Quorum};
+use lesson::kit::words::pluralize;
+use lesson::{Phrase, phrase};
+use sim::NodeId;
 
 // Story parts: a title, and a hint that is shown if the part did not occur in the run. If the hint
 // is empty, the part is listed only in runs in which it occurs.

@@ -2,8 +2,8 @@
 //! one. `ALTERNATE_ANSWERS` refers to the answers by index.
 
 use crate::engine::record::clinic;
-use crate::kit::words::pluralize;
-use crate::sim::NodeId;
+use lesson::kit::words::pluralize;
+use sim::NodeId;
 
 /// Returns `None` if no clinic is down.
 pub(crate) fn write(down: &[NodeId], at: NodeId) -> Option<String> {

@@ -3,8 +3,8 @@
 use super::cart_range;
 use crate::engine::message::Request;
 use crate::engine::placement::{Key, NodeSet, letter, name};
-use crate::kit::words::{listed, pluralize};
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::{listed, pluralize};
+use sim::{NodeId, Span};
 
 /// Names up to two requests, and counts more. Returns `None` if there are none.
 pub(crate) fn unanswered(requests: &[&Request]) -> Option<String> {

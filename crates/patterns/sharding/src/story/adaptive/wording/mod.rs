@@ -6,10 +6,10 @@ pub(crate) mod questions;
 use crate::engine::message::{Items, Origin, Request, describe_carts};
 use crate::engine::placement::{Key, Map, name};
 use crate::engine::shard::CAPACITY;
-use crate::kit::words::listed;
-use crate::lesson::{Phrase, phrase, pluralize};
 use crate::settings::Placement;
-use crate::sim::{NodeId, Span};
+use lesson::kit::words::listed;
+use lesson::{Phrase, phrase, pluralize};
+use sim::{NodeId, Span};
 use std::fmt::Display;
 
 /// The titles of the story parts. They have no hints, so a part is listed only if it occurs.

@@ -1,8 +1,8 @@
 //! The story's wording for an alert that another sensor contradicts, and for one that reaches no
 //! node.
 
-use crate::sim::NodeId;
 use crate::text::node;
+use sim::NodeId;
 
 pub fn contradicted(leader: NodeId, sensor: &str, (other, degrees): (String, i32)) -> String {
     format!(

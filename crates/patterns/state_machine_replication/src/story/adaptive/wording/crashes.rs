@@ -7,9 +7,9 @@ use super::clauses::{
 use crate::Replication;
 use crate::engine::machine::{Action, Status};
 use crate::engine::rules::majority;
-use crate::kit::words::{capitalize, listed};
-use crate::sim::NodeId;
 use crate::text::{Cluster, entries, node};
+use lesson::kit::words::{capitalize, listed};
+use sim::NodeId;
 
 /// The part of a log that is on disk.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

@@ -6,9 +6,9 @@ use crate::Raft;
 use crate::checks::leaderless::Obstacle;
 use crate::engine::rules::Round;
 use crate::engine::voters::{Change, Voters};
-use crate::sim::{NodeId, Span};
 use crate::text::names::nodes;
 use crate::text::{Cluster, node, timeouts};
+use sim::{NodeId, Span};
 
 /// Says what the election timeouts do differently from the usual 150 to 300 ms, if they differ.
 pub fn unusual_timeouts(raft: &Raft) -> Option<String> {

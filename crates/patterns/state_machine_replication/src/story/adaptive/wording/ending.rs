@@ -3,8 +3,8 @@
 use crate::Raft;
 use crate::checks::leaderless::Obstacle;
 use crate::engine::machine::{Action, Status};
-use crate::kit::words::{capitalize, pluralize};
 use crate::text::{Cluster, because};
+use lesson::kit::words::{capitalize, pluralize};
 
 /// The clients' history is not linearizable.
 pub const IMPOSSIBLE_RESULTS: &str = "Clients got results that a single machine could not give.";

@@ -1,8 +1,8 @@
 //! The story's wording for the panels of Figures 7 and 8 of the Raft paper.
 
-use crate::kit::words::listed;
-use crate::sim::NodeId;
 use crate::text::{entries, node};
+use lesson::kit::words::listed;
+use sim::NodeId;
 
 pub const FIGURE_8_A: &str = "\
 Servers S1 to S5 of the figure are Nodes A to E. Node A led term 2 and crashes. Its entry 2 is on \

@@ -3,9 +3,9 @@
 
 use super::clauses::{APPLIED_ALREADY, HAS, NEVER_COMMITTED, WITH_SESSIONS};
 use crate::engine::log::Position;
-use crate::kit::words::capitalize;
-use crate::sim::NodeId;
 use crate::text::{Cluster, entries, node};
+use lesson::kit::words::capitalize;
+use sim::NodeId;
 
 /// Narrates that `who` rejects a message because it lacks the entry `at`. `hint` is the last index
 /// at which the logs may match, or 0. `is_in_flight` is true if another message is still carrying

@@ -2,9 +2,9 @@
 //! or removes a voter.
 
 use crate::engine::voters::Voters;
-use crate::sim::NodeId;
 use crate::text::names::nodes;
 use crate::text::node;
+use sim::NodeId;
 
 /// Narrates the start of a new node's catch-up. `last` is the leader's last log index.
 pub fn catch_up(new: NodeId, leader: NodeId, last: u32) -> String {

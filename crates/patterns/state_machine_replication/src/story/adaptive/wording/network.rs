@@ -3,8 +3,8 @@
 use crate::Replication;
 use crate::engine::machine::Action;
 use crate::engine::rules::majority;
-use crate::sim::NodeId;
 use crate::text::{Cluster, node};
+use sim::NodeId;
 
 /// The cluster just after a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The title of each story part, and hints on how the learner can trigger the parts.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 // The story's parts. Each has an id, a title, and a hint on how to trigger it. The hint is shown
 // when the part did not occur. A part with an empty hint is listed only in runs in which it occurs.

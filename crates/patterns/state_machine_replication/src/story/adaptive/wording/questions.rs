@@ -4,9 +4,9 @@
 use super::clauses::HAS;
 use crate::checks::leaderless::Obstacle;
 use crate::engine::rules::majority;
-use crate::sim::NodeId;
 use crate::text::{Cluster, because, node};
 use crate::{Raft, Replication};
+use sim::NodeId;
 
 pub const ELECTION_ANSWERS: [&str; 3] = ["This node wins", "Another node wins", "No node wins"];
 

@@ -9,11 +9,11 @@ use super::clauses::{
 use super::elections::names;
 use crate::engine::machine::{Action, Status};
 use crate::engine::message::Item;
-use crate::kit::words::{capitalize, listed};
-use crate::sim::time::Percent;
-use crate::sim::{LocalTime, NodeId};
 use crate::text::{Cluster, node};
 use crate::{Raft, Replication};
+use lesson::kit::words::{capitalize, listed};
+use sim::time::Percent;
+use sim::{LocalTime, NodeId};
 
 pub fn factory(raft: &Raft) -> String {
     let copy = "a copy of the program that controls one factory machine";

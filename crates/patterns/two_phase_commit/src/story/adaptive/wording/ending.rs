@@ -1,10 +1,10 @@
 //! The sentences of the story's last part, which says how a run ended.
 
 use crate::engine::record::money;
-use crate::kit::words::{capitalize, pluralize};
-use crate::live::duration;
-use crate::sim::{NodeId, Span};
 use crate::text::names::{node, nodes};
+use lesson::kit::words::{capitalize, pluralize};
+use lesson::live::duration;
+use sim::{NodeId, Span};
 
 /// The way in which a request failed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

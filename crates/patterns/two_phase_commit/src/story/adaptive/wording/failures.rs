@@ -2,10 +2,10 @@
 //! and waits for a lock. The sentence about a restart lists only the last few log records.
 
 use crate::engine::record::Decision;
-use crate::kit::words::{capitalize, listed};
-use crate::live::duration;
-use crate::sim::{NodeId, Span, Status};
 use crate::text::names::{account, node, nodes};
+use lesson::kit::words::{capitalize, listed};
+use lesson::live::duration;
+use sim::{NodeId, Span, Status};
 
 /// Narrates a crash. `doubt` lists the nodes that a crash of the coordinator leaves in doubt.
 pub fn crash(who: NodeId, doubt: &[NodeId]) -> String {

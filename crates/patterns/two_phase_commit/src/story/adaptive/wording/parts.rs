@@ -1,7 +1,7 @@
 //! The titles of the story parts for runs outside the chapters, such as experiments. Also has the
 //! hints on how to trigger a part that did not occur.
 
-use crate::lesson::{Phrase, phrase};
+use lesson::{Phrase, phrase};
 
 // Story parts: an id, a title, and a hint that is shown if the part did not occur in the run. A
 // part with an empty hint is listed only if it occurs.

@@ -7,12 +7,12 @@ use super::refusal_clause;
 use super::three_phase::found_precommit;
 use crate::engine::message::Why;
 use crate::engine::record::Decision;
-use crate::kit::words::capitalize;
-use crate::live::duration;
-use crate::sim::{NodeId, Span};
 use crate::story::adaptive::no_vote::Refusal;
 use crate::text::events::decision_clause;
 use crate::text::names::{Names, account, node};
+use lesson::kit::words::capitalize;
+use lesson::live::duration;
+use sim::{NodeId, Span};
 
 pub fn first_record(who: NodeId, tx: &str) -> String {
     format!("{} is asked to take part in {tx}. What will it write to its log first?", node(who))

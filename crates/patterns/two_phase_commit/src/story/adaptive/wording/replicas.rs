@@ -2,9 +2,9 @@
 
 use super::{CommittedAt, commit_conflict};
 use crate::engine::record::Decision;
-use crate::sim::NodeId;
 use crate::text::TxName;
 use crate::text::names::node;
+use sim::NodeId;
 
 pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
     format!(

@@ -3,10 +3,10 @@
 use super::{refusal_clause, total_sentence};
 use crate::engine::message::Why;
 use crate::engine::record::money;
-use crate::lesson::text::capitalize;
-use crate::sim::NodeId;
 use crate::story::adaptive::no_vote::Refusal;
 use crate::text::names::{account, node, signed};
+use lesson::text::capitalize;
+use sim::NodeId;
 
 /// Narrates the first debit.
 pub fn step(who: NodeId, tx: &str, amount: i64, is_coordinator_down: bool) -> String {

@@ -1,8 +1,8 @@
 //! Narrates what a node does when a rule of the algorithm is switched off.
 
 use crate::engine::algorithm::Line;
-use crate::sim::NodeId;
 use crate::text::names::{account, node};
+use sim::NodeId;
 
 /// Narrates that the node `who` skips `line` of the algorithm, because that rule is disabled.
 pub fn skipped_rule(line: Line, who: NodeId) -> String {

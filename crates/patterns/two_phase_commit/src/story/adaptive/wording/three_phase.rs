@@ -1,8 +1,8 @@
 //! The story's reasons under three-phase commit, which depend on the nodes that have PRECOMMIT.
 
 use super::{CommittedAt, commit_conflict};
-use crate::sim::NodeId;
 use crate::text::names::{TxName, node, nodes};
+use sim::NodeId;
 
 /// Returns "Node 1 has PRECOMMIT" or "Node 1 and Node 2 have PRECOMMIT".
 fn have_precommit(all: &[NodeId]) -> String {

@@ -4,11 +4,11 @@
 use crate::Variant;
 use crate::engine::message::{Command, Why};
 use crate::engine::record::{Decision, money};
-use crate::kit::words::capitalize;
-use crate::sim::NodeId;
 use crate::story::adaptive::no_vote::Refusal;
 use crate::text::events::decision_clause;
 use crate::text::names::{Names, TxName, account, entry, node};
+use lesson::kit::words::capitalize;
+use sim::NodeId;
 
 pub fn accounts(nodes: u16, balance: i64) -> String {
     let [(first, a), (last, z)] = [NodeId(1), NodeId(nodes)].map(|id| (node(id), account(id)));

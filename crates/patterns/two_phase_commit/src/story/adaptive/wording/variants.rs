@@ -1,8 +1,8 @@
 //! The story's sentences about how each protocol differs from basic two-phase commit.
 
 use crate::Variant;
-use crate::sim::NodeId;
 use crate::text::names::node;
+use sim::NodeId;
 
 pub fn introduction(variant: Variant) -> Option<&'static str> {
     Some(match variant {

@@ -2,7 +2,7 @@
 
 use super::{all_servers, range_of_likes};
 use crate::engine::slot::server;
-use crate::sim::NodeId;
+use sim::NodeId;
 
 /// Describes the unlikes that found no like to remove, each given with its server and user.
 pub fn ignored_unlikes(all: &[(NodeId, &str)]) -> Option<String> {

@@ -8,12 +8,12 @@ use crate::engine::crdt::Dot;
 use crate::engine::feed::{Comment, VersionOrder};
 use crate::engine::message::{Comparison, CountedClick, MergeAction};
 use crate::engine::slot::{PostClock, Slot, likes, server};
-use crate::kit::words::capitalize;
-use crate::lesson::{Phrase, phrase};
-use crate::sim::NodeId;
-use crate::sim::vector::row;
 use crate::text::names::{copy_summary, missing_comments, named, servers};
 use crate::{Disk, Merge};
+use lesson::kit::words::capitalize;
+use lesson::{Phrase, phrase};
+use sim::NodeId;
+use sim::vector::row;
 
 // Story parts: an id, a title, and a hint on how to trigger the part. The page lists a part that
 // has no hint only if it occurs in the run.

@@ -4,8 +4,8 @@ use crate::Merge;
 use crate::engine::feed::{Comment, VersionOrder};
 use crate::engine::message::{Comparison, MergeAction};
 use crate::engine::slot::{likes, server};
-use crate::sim::NodeId;
 use crate::text::names::named;
+use sim::NodeId;
 
 pub fn which_is_newer(who: NodeId) -> String {
     format!("{} will compare this copy with its own. Which one will it find newer?", server(who))

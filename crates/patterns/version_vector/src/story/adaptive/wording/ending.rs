@@ -4,8 +4,8 @@ use crate::checks::stock_counts::ExpectedStock;
 use crate::engine::message::ShownStock;
 use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
-use crate::sim::{Dot, NodeId};
 use crate::text::names::{describe_correct_stock, shipment};
+use sim::{Dot, NodeId};
 
 /// For runs in which a warehouse may show several stocks until a person decides.
 pub const UNSETTLED: &str =

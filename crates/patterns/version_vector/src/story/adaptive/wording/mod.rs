@@ -16,14 +16,14 @@ use crate::engine::record::{Record, Tag};
 use crate::engine::version::{
     Vector, Version, Writer, dots, dotted, number, signed, versions, warehouse,
 };
-use crate::kit::words::listed;
-use crate::lesson::{Phrase, phrase};
-use crate::sim::{Dot, NodeId, Span};
 use crate::text::names::{
     counted_twice, describe_correct_stock, describe_movement, items, letters, shipment, short_list,
     tag_label, vector_suffix, warehouses,
 };
 use crate::{Scheme, VersionVectors};
+use lesson::kit::words::listed;
+use lesson::{Phrase, phrase};
+use sim::{Dot, NodeId, Span};
 
 // Story parts: a title, and a hint on how to trigger the part. A part without a hint is listed only
 // in runs in which it occurs.

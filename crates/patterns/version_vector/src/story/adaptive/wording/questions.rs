@@ -5,8 +5,8 @@ use crate::engine::message::{CompareBy, Comparison, Read, RecordSummary, ShownSt
 use crate::engine::record::Tag;
 use crate::engine::vectors::CausalOrder;
 use crate::engine::version::{Writer, dotted, warehouse};
-use crate::sim::{Dot, NodeId};
 use crate::text::names::{describe_correct_stock, short_list, tag_label};
+use sim::{Dot, NodeId};
 
 pub fn comparison(writes: [Dot; 2]) -> String {
     let [a, b] = writes.map(dotted);

@@ -1,7 +1,7 @@
 //! The sentences that end the SWIM story.
 
-use crate::sim::{NodeId, Span};
 use crate::text::swim::member;
+use sim::{NodeId, Span};
 
 pub(crate) const NO_FALSE_DEATH: &str = "A live member was suspected, but none was declared dead.";
 pub(crate) const DISCORD: &str = "Not all running members list each other as alive now.";

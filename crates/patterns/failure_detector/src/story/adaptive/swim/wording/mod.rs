@@ -6,10 +6,10 @@ pub(crate) mod questions;
 use crate::engine::swim::member::Phase;
 use crate::engine::swim::member_status::Incarnation;
 use crate::engine::swim::{Config, Order};
-use crate::kit::words::pluralize;
-use crate::lesson::{Phrase, phrase};
-use crate::sim::{NodeId, Span};
 use crate::text::swim::{member, members};
+use lesson::kit::words::pluralize;
+use lesson::{Phrase, phrase};
+use sim::{NodeId, Span};
 
 // Story parts: the title of each, and a hint for runs in which it does not occur. A part without a
 // hint is listed only when it occurs.

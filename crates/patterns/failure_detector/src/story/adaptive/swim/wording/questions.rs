@@ -1,7 +1,7 @@
 //! The questions in the SWIM story, with their options and the reasons for their answers.
 
-use crate::sim::{NodeId, Span, Status};
 use crate::text::swim::member;
+use sim::{NodeId, Span, Status};
 
 pub(crate) fn first_ping_question(target: NodeId) -> String {
     format!("{} has crashed. Is it sure to be pinged within one period?", member(target))

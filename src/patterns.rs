@@ -121,7 +121,6 @@ pub fn catalog() -> Catalog {
 }
 
 /// Returns the catalog with one more pattern, unless it has a pattern of that name.
-#[doc(hidden)]
 pub fn catalog_with(added: CatalogEntry) -> Catalog {
     let mut all = entries::<false>();
     if all.iter().all(|entry| entry.about.name != added.about.name) {
@@ -148,7 +147,6 @@ pub fn builtin_worksheets() -> impl Iterator<Item = &'static str> {
 
 /// Returns what the settings of `pattern` buy and cost. This is not part of the catalog, so that a
 /// first visit does not download it.
-#[doc(hidden)]
 pub fn trade_offs(pattern: &str) -> TradeOffs {
     let found = TRADE_OFFS.iter().find(|(name, _)| *name == pattern);
     found.map_or(TradeOffs::NONE, |(_, declared)| declared())
@@ -156,7 +154,6 @@ pub fn trade_offs(pattern: &str) -> TradeOffs {
 
 /// Returns the drawer's tab with the evidence for an experiment, if its scene does not show it. The
 /// text is that of a link's `tab=`.
-#[doc(hidden)]
 pub fn evidence_tab(pattern: &str, shows: Shows) -> Option<&'static str> {
     match (pattern, shows) {
         // The bytes that each source sends, and the rows of the result.

@@ -110,7 +110,6 @@ pub fn snippet() -> Markup {
 }
 
 /// Renders a few lines of code for the challenge of `card`, as a picture.
-#[doc(hidden)]
 pub fn snippet_of(card: &Card) -> Option<Markup> {
     let (_, handler) = HANDLERS.iter().find(|(name, _)| *name == card.name)?;
     Some(handler_picture(*handler))

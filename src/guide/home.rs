@@ -75,7 +75,6 @@ pub fn home_with_bookmarks(
 
 /// Like [`home_with_bookmarks`], with the reader's progress in the challenges. `recent` names the
 /// lessons that they have had open, the latest first.
-#[doc(hidden)]
 pub fn home_with_challenges(
     catalog: &Catalog,
     progress: impl Fn(&str) -> StoryProgress,

@@ -13,41 +13,30 @@
 //! same content as the lab.
 
 mod assemble;
-#[doc(hidden)]
 pub mod challenges;
 mod citations;
 pub mod closing;
 pub mod designs;
-#[doc(hidden)]
 pub mod event_clocks;
-#[doc(hidden)]
 pub mod header;
 pub mod home;
-#[doc(hidden)]
 pub mod interview;
-#[doc(hidden)]
 pub mod offered_links;
 mod page_list;
 pub mod pages;
 pub mod pictures;
-#[doc(hidden)]
 pub mod plan;
 pub mod read;
 pub mod reasons;
 pub mod recap;
-#[doc(hidden)]
 pub mod run_table;
 pub mod search;
-#[doc(hidden)]
 pub mod settings;
 mod spellings;
-#[doc(hidden)]
 pub mod summary;
 pub mod terms;
-#[doc(hidden)]
 pub mod text_lessons;
 pub(crate) mod urls;
-#[doc(hidden)]
 pub mod whiteboard;
 pub mod write;
 

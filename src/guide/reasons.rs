@@ -14,7 +14,6 @@ pub(super) const CLOCK_EXAMPLE: &str = "your-log?example=clocks";
 const CLOCK_TERMS: [&str; 4] = ["concurrent", "happened before", "Lamport clock", "vector clock"];
 
 /// Whether `link` asks the log viewer for its example of logical clocks.
-#[doc(hidden)]
 pub fn is_clock_example(link: &Link) -> bool {
     link.param("example") == Some("clocks")
 }
@@ -40,25 +39,21 @@ impl Explanation {
     }
 
     /// Returns the link to a diagram that shows the entry's clocks, if it is about logical time.
-    #[doc(hidden)]
     pub fn diagram(&self) -> Option<&'static str> {
         CLOCK_TERMS.contains(&self.title).then_some(CLOCK_EXAMPLE)
     }
 
     /// Returns the link to the first example of the entry: a run, or else its diagram.
-    #[doc(hidden)]
     pub fn example(&self) -> Option<String> {
         self.runs().next().or_else(|| self.diagram().map(str::to_string))
     }
 
     /// Whether a run demonstrates the entry. A stored link may name one that has none.
-    #[doc(hidden)]
     pub fn has_run(&self) -> bool {
         !self.item.shown.is_empty()
     }
 
     /// Returns the link to the lesson's part that teaches the entry, and to each of its runs.
-    #[doc(hidden)]
     pub fn runs(&self) -> impl Iterator<Item = String> {
         let part = text_lessons::teaching(self.title).map(|link| link.to_string());
         part.into_iter().chain(self.item.shown.iter().map(|run| explained_run(&self.id, run.link)))

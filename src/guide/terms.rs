@@ -59,7 +59,6 @@ fn split_spellings(list: &str) -> Vec<&str> {
 }
 
 /// Returns the term with this name.
-#[doc(hidden)]
 pub fn defined(name: &str) -> Option<&'static Term> {
     TERMS.iter().find(|term| term.name == name)
 }

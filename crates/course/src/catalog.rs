@@ -82,7 +82,6 @@ impl Catalog {
     }
 
     /// Adds an entry that links can open, but that is not listed as a pattern.
-    #[doc(hidden)]
     pub fn with_unlisted(self, entry: CatalogEntry) -> Catalog {
         Catalog { unlisted: Some(entry), ..self }
     }
@@ -190,7 +189,6 @@ impl Catalog {
     }
 
     /// Returns the name or alias of which `name` is most likely a typo.
-    #[doc(hidden)]
     pub fn nearest(&self, name: &str) -> Option<&'static str> {
         let names = self.entries.iter().map(|entry| entry.about.name);
         let aliases =
@@ -199,7 +197,6 @@ impl Catalog {
     }
 
     /// Returns the complaint for an unknown pattern `name`.
-    #[doc(hidden)]
     pub fn unknown(&self, name: &str) -> Complaint {
         let why = match self.nearest(name) {
             Some(near) => format!("there is no pattern of this name; did you mean {near}?"),

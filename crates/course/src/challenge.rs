@@ -45,7 +45,6 @@ pub struct Tested {
 
 impl Tested {
     /// Returns the result for code that could not be tested, which is left to the lecturer.
-    #[doc(hidden)]
     pub fn ungraded(reason: &str) -> Tested {
         Tested { verdict: reason.to_string(), ..Tested::default() }
     }

@@ -2,9 +2,7 @@
 //! the links of exercises. The list of patterns that fills it is in the crate `patternscope`.
 
 pub mod catalog;
-#[doc(hidden)]
 pub mod challenge;
 pub mod exercise;
-#[doc(hidden)]
 pub mod unknown_fields;
 pub mod worksheet;

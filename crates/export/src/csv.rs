@@ -8,7 +8,6 @@
 use csv::{QuoteStyle, WriterBuilder};
 
 /// Byte order mark. Without it, Excel reads a UTF-8 file in a legacy code page.
-#[doc(hidden)]
 pub const BOM: char = '\u{feff}';
 
 /// Maximum number of delimiters at which a record is split. Further ones on the line are read as
@@ -57,7 +56,6 @@ fn is_harmless_bullet(line: &str) -> bool {
 
 /// Prepares a text that people will read for a field. If any of its bullets would get an
 /// apostrophe, all become “•”.
-#[doc(hidden)]
 pub fn prose(text: &str) -> String {
     let text = text.trim_end();
     let is_risky = |(at, line): (usize, &str)| {
@@ -94,14 +92,12 @@ fn guard(field: &str) -> String {
 }
 
 /// Whether `field` gets an apostrophe when it is written.
-#[doc(hidden)]
 pub fn needs_guard(field: &str) -> bool {
     field.contains(|c| FORMULA_SIGNS.contains(&c) || c.is_control()) && guard(field) != field
 }
 
 /// Returns HTML that displays as `html` does and needs no apostrophe, because a sign that could
 /// start a formula is written as a character reference.
-#[doc(hidden)]
 pub fn guard_html(html: &str) -> String {
     if !needs_guard(html) {
         return html.to_string();
@@ -121,14 +117,12 @@ pub fn guard_html(html: &str) -> String {
 }
 
 /// Returns the content of a CSV file: a byte order mark, then one line for each record.
-#[doc(hidden)]
 pub fn table(records: impl IntoIterator<Item = Vec<String>>) -> String {
     let lines = records.into_iter().map(|fields| line(&fields));
     std::iter::once(BOM.to_string()).chain(lines).collect()
 }
 
 /// Escapes one field. A possible formula gets a leading apostrophe.
-#[doc(hidden)]
 pub fn escape(text: &str) -> String {
     // `line` would write a lone empty field as `""`, to keep the record from being a blank line.
     if text.is_empty() {
@@ -141,7 +135,6 @@ pub fn escape(text: &str) -> String {
 }
 
 /// Formats one record. A possible formula gets a leading apostrophe.
-#[doc(hidden)]
 pub fn line(fields: &[String]) -> String {
     // Quote fields that contain a semicolon or a tab, because spreadsheets may split there.
     // Declaring `;` as the comment character makes the writer quote any field that contains `;`.
@@ -167,7 +160,6 @@ pub fn line(fields: &[String]) -> String {
 }
 
 /// Removes the apostrophes that [`escape`] puts before formulas.
-#[doc(hidden)]
 pub fn unescape_formula(field: &str) -> String {
     let field = field.strip_prefix('\'').filter(|rest| is_formula(rest)).unwrap_or(field);
     let parts = field.split_inclusive(CELL_BREAKS).enumerate();
@@ -180,14 +172,10 @@ pub fn unescape_formula(field: &str) -> String {
 
 /// One field of a record, without its quotes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Field {
-    #[doc(hidden)]
     pub text: String,
-    #[doc(hidden)]
     pub is_quoted: bool,
     /// The delimiter before the field; `None` for the first.
-    #[doc(hidden)]
     pub delimiter: Option<char>,
 }
 
@@ -196,28 +184,23 @@ pub struct Field {
 /// Lines end with LF, CRLF or CR. A quote that does not enclose a whole field is plain text, so a
 /// stray one cannot swallow the lines after it.
 #[derive(Clone)]
-#[doc(hidden)]
 pub struct Reader<'t> {
     rest: &'t str,
     /// The line on which the next record starts, from 1.
-    #[doc(hidden)]
     pub line: u32,
 }
 
 impl<'t> Reader<'t> {
-    #[doc(hidden)]
     pub fn new(text: &'t str) -> Reader<'t> {
         Reader { rest: text, line: 1 }
     }
 
     /// Number of bytes that are still to be read.
-    #[doc(hidden)]
     pub fn remaining(&self) -> usize {
         self.rest.len()
     }
 
     /// Returns the next record, split at any of `delimiters`.
-    #[doc(hidden)]
     pub fn record(&mut self, delimiters: &[char]) -> Option<Vec<Field>> {
         // Skip byte order marks before every record, because concatenated files have them in the
         // middle.

@@ -5,7 +5,6 @@ use lesson::run::trace::{Record, RecordKind, Trace};
 use std::ops::Range;
 
 /// The vector clock of each host, while a trace is replayed event by event.
-#[doc(hidden)]
 pub struct HostClocks {
     hosts: Vec<Vec<u32>>,
     /// The sender's clock for each message. Empty until the message is sent.
@@ -13,14 +12,12 @@ pub struct HostClocks {
 }
 
 impl HostClocks {
-    #[doc(hidden)]
     pub fn new(trace: &Trace) -> Self {
         let count = trace.cast.len();
         Self { hosts: vec![vec![0; count]; count], messages: vec![Vec::new(); trace.letters.len()] }
     }
 
     /// Counts an event at `host` that receives the messages `arrived`, and returns the new clock.
-    #[doc(hidden)]
     pub fn tick(&mut self, host: usize, arrived: &[u32]) -> &[u32] {
         let clock = &mut self.hosts[host];
         for id in arrived {
@@ -33,7 +30,6 @@ impl HostClocks {
     }
 
     /// Lets `host` know of every event that the clock `other` counts.
-    #[doc(hidden)]
     pub fn merge(&mut self, host: usize, other: &[u32]) {
         for (own, theirs) in self.hosts[host].iter_mut().zip(other) {
             *own = (*own).max(*theirs);
@@ -42,7 +38,6 @@ impl HostClocks {
 
     /// Attaches the sender's clock to each message that `record` sends. A duplicate carries the
     /// clock of its original.
-    #[doc(hidden)]
     pub fn stamp_sent(&mut self, trace: &Trace, record: &Record) {
         for id in &record.sent {
             let message = &trace.letters[*id as usize];
@@ -56,7 +51,6 @@ impl HostClocks {
 
 /// Returns the indexes of the hosts at which an event is logged: the event's node, or else the
 /// sender of its message, or else all hosts. The loss of a message is not logged.
-#[doc(hidden)]
 pub fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
     let sender = record.message.map(|id| trace.letters[id as usize].name.from);
     match record.node.or(sender) {
@@ -68,7 +62,6 @@ pub fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
 
 /// Returns a unique host name for each node. Spaces, and characters that fail `is_kept`, become
 /// `_`.
-#[doc(hidden)]
 pub fn host_names(trace: &Trace, is_kept: fn(char) -> bool) -> Vec<String> {
     let mut hosts: Vec<String> = Vec::with_capacity(trace.cast.len());
     for actor in &trace.cast {
@@ -88,7 +81,6 @@ fn ends_host_name(c: char) -> bool {
 
 /// Joins `text` into one line, because `.` in ShiViz's regex stops at any JavaScript line
 /// terminator.
-#[doc(hidden)]
 pub fn single_line(text: &str) -> String {
     text.replace(|c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}'), " ")
 }

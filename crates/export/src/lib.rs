@@ -4,14 +4,11 @@
 #[cfg(test)]
 use patternscope::patterns;
 
-#[doc(hidden)]
 pub mod csv;
-#[doc(hidden)]
 pub mod host_clocks;
 pub mod json;
 mod key_order;
 pub mod mermaid;
-#[doc(hidden)]
 pub mod narrator;
 mod questions;
 mod seed_line;

@@ -47,7 +47,6 @@ impl Scenario {
 
     /// Moves each fault that waits for its message to the time at which that message is `sent`.
     /// This can change the run, so the caller has to check the result.
-    #[doc(hidden)]
     pub fn with_faults_at_sending(&self, sent: impl Fn(MessageName) -> Option<Time>) -> Scenario {
         let mut moved = self.clone();
         for (time, act) in &mut moved.acts {

@@ -43,7 +43,6 @@ pub(super) fn used_option(lesson: &dyn AnyLesson, link: &Link) -> Option<Optiona
 
 /// Returns the link that the page's button searches from: the settings of `link`, or all of it if
 /// its interventions change which commands are drawn.
-#[doc(hidden)]
 pub fn link_to_search(lesson: &dyn AnyLesson, link: &Link) -> Link {
     match used_option(lesson, link) {
         Some(_) => Link { at: None, ..link.clone() },
@@ -73,7 +72,6 @@ pub(super) fn rules_to_expose(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'stat
 }
 
 /// Whether `link` switches no rule off, and chooses no broken variant.
-#[doc(hidden)]
 pub fn keeps_every_rule(lesson: &dyn AnyLesson, link: &Link) -> bool {
     let params = lesson.params();
     let own = params.differing(&params.resolve(&link.params).0);

@@ -78,7 +78,6 @@ impl<'e> SortedEvents<'e> {
 }
 
 /// Returns the execution's trace with a flag on each event in `only`.
-#[doc(hidden)]
 pub fn flagged(execution: &Execution, only: &[u32]) -> Rc<Trace> {
     let mut imported = ImportedRun::of(&execution.trace);
     for at in only {

@@ -163,7 +163,6 @@ pub(super) fn name_executions(drafts: &mut [Draft]) {
 
 /// Suggests an expression for the user to edit, based on the first line of `text` that starts with
 /// a time. If none of the first 20 lines does, it is based on the start of `text`.
-#[doc(hidden)]
 pub fn suggest_expression(text: &str) -> String {
     let timed = sample(text).lines().take(20).find_map(|it| Some((it, split_leading(it)?)));
     let (mut expression, rest) = match timed {

@@ -46,14 +46,12 @@ mod order;
 mod read_text;
 mod reader;
 mod request_ids;
-#[doc(hidden)]
 pub mod search;
 mod table;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod time_slices;
 mod times;
-#[doc(hidden)]
 pub mod timestamps;
 mod trace_builder;
 mod truncate;

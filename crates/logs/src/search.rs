@@ -4,7 +4,6 @@
 use super::Execution;
 
 /// Returns the events that contain `text` in their text, host, time or any field, ignoring case.
-#[doc(hidden)]
 pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
     let wanted = text.trim().to_lowercase();
     if wanted.is_empty() {

@@ -95,7 +95,6 @@ impl<P: Protocol> Guarantee<P> {
     }
 
     /// Returns the statements of `all`, sorted by rank.
-    #[doc(hidden)]
     pub const fn statements<const N: usize>(all: [Guarantee<P>; N]) -> [Statement; N] {
         let mut statements = [statement("", "", ""); N];
         let mut index = 0;
@@ -155,7 +154,6 @@ impl<P: Protocol> Guarantees<P> {
     }
 
     /// Returns the properties with these ids, for a run that lists them in an order of its own.
-    #[doc(hidden)]
     pub fn properties_in_order(&self, ids: &[&str]) -> Vec<Property<P>> {
         let property = |id: &&str| self.all.iter().find(|it| it.phrase.id == *id)?.property();
         ids.iter().map(|id| property(id).expect("the id of a declared guarantee")).collect()

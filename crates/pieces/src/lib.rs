@@ -11,7 +11,6 @@
 //! | Demonstrate a setting's gain and price | [`trade_offs`] |
 
 pub mod cards;
-#[doc(hidden)]
 pub mod causes;
 mod describe;
 mod experiment;
@@ -27,7 +26,6 @@ pub use describe::{MessageKind, NoteKind, answer, fact, question, request};
 pub use experiment::Experiments;
 pub use guarantee::{Guarantee, Guarantees, rule};
 pub use lesson::Experiment;
-#[doc(hidden)]
 pub use mishap::mishap;
 pub use tables::{ModelChecks, Tables};
 

@@ -21,13 +21,9 @@ pub type ModelChecks = &'static [Check];
 #[derive(Copy, Clone, Debug)]
 #[non_exhaustive]
 pub struct Tables {
-    #[doc(hidden)]
     pub phrases: Phrases,
-    #[doc(hidden)]
     pub statements: Statements,
-    #[doc(hidden)]
     pub experiments: Experiments,
-    #[doc(hidden)]
     pub checks: ModelChecks,
 }
 

@@ -13,7 +13,6 @@ use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
 #[cfg(feature = "wasmtime")]
-#[doc(hidden)]
 pub use tiered::Tiered;
 
 /// The engine's name. A built page adds a hash before the extension.

@@ -10,7 +10,6 @@
 //! of the other folders adds the methods for one job.
 
 mod acting;
-#[doc(hidden)]
 pub mod evidence;
 mod inspection;
 mod measure;
@@ -22,7 +21,6 @@ mod story;
 mod teaching;
 #[cfg(test)]
 mod tests;
-#[doc(hidden)]
 pub mod trade_offs;
 
 #[cfg(test)]
@@ -35,6 +33,7 @@ use lesson::run::cut::Cut;
 use lesson::run::digest::{self, DigestMatch};
 use lesson::storyboard::Storyboard;
 use lesson::{About, AnyLesson, CommandSpec, Experiment, Params, Study, Values};
+use sim::NodeId;
 use sim::sorted::SortedMap;
 use std::rc::Rc;
 use story::place::StoryPlace;
@@ -47,15 +46,11 @@ pub use inspection::{blame, columns, verdict};
 pub use opening::{page_names, target_text};
 pub use settings::change;
 pub use story::{predictions, tour};
-#[doc(hidden)]
 pub use teaching::exercise::controls;
 pub use teaching::{draft, notes};
-#[doc(hidden)]
 pub use {settings::rehearsal, settings::showing, teaching::code_grading};
 
-#[doc(hidden)]
 pub use acting::announcements::Announcements;
-#[doc(hidden)]
 pub use acting::branch::CRAWL;
 pub use acting::crash_points::CrashPoint;
 pub use acting::free_play::LiveClock;
@@ -67,21 +62,13 @@ pub use opening::embed::Embed;
 pub use opening::open::Route;
 pub use playback::SPEEDS;
 pub use reducer::action::{Action, Guess, Kind};
-#[doc(hidden)]
 pub use story::{experiments::link_to as experiment_link, passages::Passage, stops, what_if};
 
-#[doc(hidden)]
-#[doc(hidden)]
 pub use acting::tasks::{Authors, Credit};
-#[doc(hidden)]
 pub use opening::reason::Reason;
-#[doc(hidden)]
 pub use opening::shared_view::SharedView;
-#[doc(hidden)]
 pub use playback::live_picture::LivePicture;
-#[doc(hidden)]
 pub use playback::{clip, displayed_run::Viewing, footage, narrator::Narrator, narrator::Subtitle};
-#[doc(hidden)]
 pub use reducer::{mode::Mode, undo::Undo};
 
 /// The value of `at` that stands for the end of the story: `at=end`.
@@ -153,13 +140,10 @@ pub struct Session {
     authorship: Authorship,
     lacks_promise: bool,
     /// The cue that the learner has given the scene of free play.
-    #[doc(hidden)]
     pub cue: Option<&'static str>,
     /// The index of the operator whose rows are shown in place of the selected node's menu.
-    #[doc(hidden)]
     pub shown_operator: Option<usize>,
     /// The setting whose picture **All values** shows, while that is open.
-    #[doc(hidden)]
     pub shown_values: Option<&'static str>,
     /// The run before the latest change of settings.
     before: Option<Rc<change::Before>>,

@@ -171,7 +171,6 @@ impl<P: Protocol> Checker<P> {
     }
 
     /// Starts a search with symmetry reduction.
-    #[doc(hidden)]
     pub fn reduced_search(self, only: &[&str]) -> Search<Memoized<Self>> {
         let reduction = self.symmetry().map(|symmetry| {
             let rename_usage = |usage: &mut BudgetUsage, _: &_, renaming: &Renaming| {

@@ -61,7 +61,6 @@ pub enum MessageFault {
 }
 
 /// A message fault that has taken effect.
-#[doc(hidden)]
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Disturbance {
     /// The message.

@@ -21,7 +21,6 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// A value with a hash that is the same in every version and on every platform.
-#[doc(hidden)]
 pub trait Fingerprint {
     /// Feeds the value to `hasher`.
     fn feed(&self, hasher: &mut FastHasher);
@@ -37,7 +36,6 @@ pub trait Fingerprint {
 }
 
 /// Returns the fingerprint of `value`.
-#[doc(hidden)]
 pub fn fingerprint(value: &impl Fingerprint) -> u64 {
     let mut hasher = FastHasher::default();
     value.feed(&mut hasher);
@@ -55,7 +53,6 @@ pub fn fingerprint(value: &impl Fingerprint) -> u64 {
 ///
 /// A variant is identified by its position in the list, not in the enum's declaration. A type may
 /// have more fields than are listed, but every variant must be listed.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! fingerprints {
     ($($kind:ident $name:ident $(<$($param:ident $(: $bound:ident)?),+>)? { $($body:tt)* })*) => {$(

@@ -16,11 +16,9 @@ use effort::property_test;
 
 pub mod checker;
 pub mod fault;
-#[doc(hidden)]
 pub mod fingerprint;
 pub mod linearizable;
 pub mod lines;
-#[doc(hidden)]
 pub mod machines;
 pub mod network;
 pub mod protocol;

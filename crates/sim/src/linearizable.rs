@@ -292,7 +292,6 @@ fn find_subset(
     }
 }
 
-#[doc(hidden)]
 pub mod oracle;
 
 #[cfg(test)]

@@ -74,7 +74,6 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Records in the history a message fault that took effect at true time `now`. Only the
     /// simulator calls this, and not for random losses and duplicates.
-    #[doc(hidden)]
     fn disturbs(_history: &mut Self::History, _now: Time, _disturbance: &Disturbance) {}
 
     /// Returns the pseudocode lines that the learner has switched off.
@@ -148,14 +147,12 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Like [`rests`](Self::rests), for the lab's runs. Those continue for as long as it takes to
     /// repair a violation, so this can be shorter.
-    #[doc(hidden)]
     fn rests_if_stuck(&self, world: &World<Self>) -> Option<Span> {
         self.rests(world)
     }
 
     /// Whether background activity may repair a violation of `property` after the time that
     /// [`rests`](Self::rests) allows. If not, the simulator does not look ahead for such a repair.
-    #[doc(hidden)]
     fn can_recover(&self, _property: &'static str) -> bool {
         true
     }
@@ -169,14 +166,12 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Like [`background`](Self::background), for a timer of `node` in the lab's runs. A retry is
     /// background activity while a fault blocks it, and a routine timeout is not if it is about to
     /// detect a fault.
-    #[doc(hidden)]
     fn is_background_now(&self, _world: &World<Self>, _node: NodeId, timer: &Self::Timer) -> bool {
         self.background(PendingActivity::Timer(timer))
     }
 
     /// Returns how long the lab's runs must continue after `timer` of `node` fires in `world`, if
     /// it ends or detects a fault and background activity does the rest.
-    #[doc(hidden)]
     fn aftermath(&self, _world: &World<Self>, _node: NodeId, _timer: &Self::Timer) -> Option<Span> {
         None
     }

@@ -15,15 +15,12 @@ mod memoize;
 pub(super) mod reduction;
 mod state;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod tree;
 #[cfg(not(target_arch = "wasm32"))]
 mod wide_hash;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod worker;
 
-#[doc(hidden)]
 pub use interning::FastHasher;
 pub use interning::hash;
 pub(super) use memoize::compute_successors;
@@ -40,7 +37,6 @@ use state::Parts;
 use std::cell::LazyCell;
 use std::hash::Hash;
 
-#[doc(hidden)]
 pub use reduction::oracle::assert_symmetric;
 
 /// An initial state, with the moves that led to it.

@@ -58,7 +58,6 @@ pub enum End {
 impl End {
     /// Whether the run is over, and was not cut off at a limit. A message that is still held, or
     /// queued at a paused node, never arrives.
-    #[doc(hidden)]
     pub fn is_final(self) -> bool {
         matches!(self, End::Quiet | End::Settled | End::Waiting)
     }
@@ -90,7 +89,6 @@ pub struct Step<P: Protocol> {
 
 impl<P: Protocol> Step<P> {
     /// Whether the step may have changed the cluster. A lost message never reaches a node.
-    #[doc(hidden)]
     pub fn may_have_changed_world(&self) -> bool {
         let lost = matches!(self.applied.outcome, Outcome::Lost(_));
         match &self.event {
@@ -209,7 +207,6 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Resets the simulation to `initial_world`, with a new seed. Keeps its allocations.
-    #[doc(hidden)]
     pub fn restart(&mut self, initial_world: &World<P>, seed: u64) {
         self.seed = seed;
         self.world.clone_from(initial_world);
@@ -230,7 +227,6 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
     /// Sets whether every message sent from now on is held in the network instead of delivered. A
     /// message is exempt if a fault, such as a drop, was registered for it before it was sent.
-    #[doc(hidden)]
     pub fn hold_new_messages(&mut self, holds: bool) {
         self.holds_new_messages = holds;
     }
@@ -258,7 +254,6 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Returns the message faults that have taken effect, each with the index of its step.
-    #[doc(hidden)]
     pub fn disturbances(&self) -> &[(u32, Disturbance)] {
         &self.disturbances
     }

@@ -210,7 +210,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Records a message fault in the history.
-    #[doc(hidden)]
     pub fn record_disturbance(&mut self, now: Time, disturbance: &Disturbance) {
         P::disturbs(Rc::make_mut(&mut self.history), now, disturbance);
     }

@@ -284,13 +284,7 @@ pub fn sentences_of<'t>(trace: &'t Trace, fact: &str) -> Vec<&'t str> {
 macro_rules! facade {
     ($pattern:ident) => {
         mod patternscope {
-            pub use ::lesson::link;
             pub use sim;
-
-            pub mod lesson {
-                pub use ::lesson::link::Link;
-                pub use ::lesson::*;
-            }
 
             pub mod patterns {
                 pub use ::$pattern;

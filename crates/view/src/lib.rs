@@ -42,7 +42,6 @@ pub use shapes::{Anchor, Dial, Grip, Group, Motion, Point, Scene, Shape, Target,
 pub use svg::{Sheet, svg};
 
 // Used by the page to turn pointer positions into actions, and to animate.
-#[doc(hidden)]
 pub use {
     chart::y_axis::YAxis,
     diagram::layout::lane_height,

@@ -7,7 +7,6 @@
 pub mod markup;
 pub mod pictures;
 pub mod reading;
-#[doc(hidden)]
 pub mod worksheet;
 
 use super::read::{ExampleRun, Item, Section, sections};

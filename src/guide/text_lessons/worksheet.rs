@@ -27,7 +27,6 @@ pub fn unknown_target(catalog: &Catalog, item: &Item) -> Option<String> {
 
 /// Returns the title that students see. Lessons share their chapters' titles, so that of a chapter
 /// starts with its lesson, unless it names the lesson already. Needs no engine.
-#[doc(hidden)]
 pub fn shown_title(catalog: &Catalog, item: &Item) -> String {
     let Kind::Chapter(link) = &item.kind else { return item.title.clone() };
     let name = catalog.resolve_alias(link.clone()).pattern;

@@ -65,7 +65,7 @@ pub fn catalog() -> Catalog {
 }
 
 /// Returns what the settings of `pattern` buy and cost.
-pub fn trade_offs(pattern: &str) -> kit::trade_offs::TradeOffs {
+pub fn trade_offs(pattern: &str) -> lesson::kit::trade_offs::TradeOffs {
     if is_added(pattern) { Pattern::trade_offs() } else { patterns::trade_offs(pattern) }
 }
 

@@ -109,7 +109,6 @@ impl Test {
     }
 
     /// Replaces the version of a test that has not started.
-    #[doc(hidden)]
     pub fn with_version(self, version: Version) -> Test {
         Test { version, ..self }
     }

@@ -90,7 +90,6 @@ pub fn show_server(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
 }
 
 /// Returns the accessible name of each node at `event` of `trace`, which includes its state.
-#[doc(hidden)]
 pub fn node_labels(trace: &Trace, event: u32) -> Vec<(NodeId, String)> {
     let labels = trace.with_shot::<Scripted, _>(event, |protocol, shot| {
         let (ctx, challenge) = (SceneContext::new(protocol, shot, Room::Wide), protocol.challenge);

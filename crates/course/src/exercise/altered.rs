@@ -58,7 +58,6 @@ fn is_record(entry: &str) -> bool {
 }
 
 /// Returns `link`'s goals without the record of changes.
-#[doc(hidden)]
 pub fn goal_without_record(link: &Link) -> Option<String> {
     let goals: Vec<&str> = entries(link).filter(|entry| !is_record(entry)).collect();
     (!goals.is_empty()).then(|| goals.join("~"))

@@ -34,19 +34,16 @@ const ASSIGNED_TASK: &str =
 /// The prefix of the student ID within a variant's id, as in `stale-read.id.s1234567`.
 const STUDENT: &str = "id.";
 /// Returns the name of the built-in exercise that `id` belongs to, without any variant.
-#[doc(hidden)]
 pub fn base_name(id: &str) -> &str {
     id.split_once('.').map_or(id, |(name, _)| name)
 }
 
 /// Returns the id of the assignment for `exercise`, which may be the id of any of its variants.
-#[doc(hidden)]
 pub fn assignment_id(exercise: &str) -> String {
     format!("{}.{ASSIGNED}", base_name(exercise))
 }
 
 /// Whether `id` is that of an assignment, which asks for a student ID.
-#[doc(hidden)]
 pub fn is_assignment(id: &str) -> bool {
     id.split_once('.').is_some_and(|(_, suffix)| suffix == ASSIGNED)
 }
@@ -59,7 +56,6 @@ pub fn variant_id(exercise: &str, student: &str) -> String {
 }
 
 /// Returns the student ID in the id of a student's variant, as it is written there.
-#[doc(hidden)]
 pub fn student_of(id: &str) -> Option<&str> {
     id.split_once('.')?.1.strip_prefix(STUDENT)
 }
@@ -68,13 +64,11 @@ pub fn student_of(id: &str) -> Option<&str> {
 ///
 /// Such an exercise is unfit for grading, because one solution fits too many of its variants.
 /// `tests/docs/copying.rs` sets the limit.
-#[doc(hidden)]
 pub fn is_practice_only(text: &str, name: &str) -> bool {
     practice_reason(text, name).is_some()
 }
 
 /// Returns a sentence that says why the exercise `name` is for practice only, if it is.
-#[doc(hidden)]
 pub fn practice_reason<'t>(text: &'t str, name: &str) -> Option<&'t str> {
     Section::find(text, base_name(name))?.values("practice").next()
 }
@@ -86,7 +80,6 @@ pub fn reference_solution(exercise: &Exercise) -> Option<Link> {
 }
 
 /// Returns the number of variants that students can get of the exercise `name`.
-#[doc(hidden)]
 pub fn variant_count(text: &str, name: &str) -> u32 {
     Section::find(text, base_name(name)).map_or(0, |one| Variants::of(&one).count())
 }

@@ -92,7 +92,6 @@ fn verb_and_args(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Whether `verb` repairs a fault.
-#[doc(hidden)]
 pub fn is_repair(verb: &str) -> bool {
     REPAIRS.iter().any(|(repair, _)| *repair == verb)
 }
@@ -106,7 +105,6 @@ pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
 }
 
 /// Names a kind of intervention without a count: "crashes", "lost messages", "Write".
-#[doc(hidden)]
 pub fn plural_noun<'a>(verb: &'a str, commands: &[CommandSpec]) -> &'a str {
     match NOUNS.iter().find(|(word, ..)| *word == verb) {
         Some((.., many)) => many,

@@ -181,7 +181,6 @@ impl fmt::Display for Goal {
 /// Describes `goals` as clauses that complete "Make a run in which …". Equal lower and upper bounds
 /// on a metric become one clause. A goal is left out if `trace` has no guarantee or metric with its
 /// name.
-#[doc(hidden)]
 pub fn describe_goals(goals: &[Goal], trace: &Trace) -> Vec<String> {
     let describe = |goal: &Goal| match goal {
         Goal::Break(name) => {
@@ -200,7 +199,6 @@ pub fn describe_goals(goals: &[Goal], trace: &Trace) -> Vec<String> {
 }
 
 /// Returns the verdict on the guarantee that a goal calls `name`.
-#[doc(hidden)]
 pub fn verdict<'t>(trace: &'t Trace, name: &str) -> Option<&'t Verdict> {
     trace.verdicts.iter().find(|it| it.id == Some(name) || it.name == name)
 }

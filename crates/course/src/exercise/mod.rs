@@ -14,7 +14,6 @@
 //! `exercise=stale-read`. Or it can define a custom exercise inline, as above, with the
 //! instructions in `task=`. An [`assignment`] gives each student a variant of a built-in exercise.
 
-#[doc(hidden)]
 pub mod altered;
 pub mod assignment;
 mod attempt;
@@ -23,7 +22,6 @@ mod budget;
 mod condition;
 mod custom;
 mod exercises_txt;
-#[doc(hidden)]
 pub mod goal;
 pub mod gradebook;
 pub mod hand_in;
@@ -35,14 +33,12 @@ use lesson::link::Link;
 
 pub use altered::Altered;
 pub use attempt::{Attempt, Outcome};
-#[doc(hidden)]
 pub use budget::is_repair;
 pub use budget::{Allowed, Spent, Vocabulary, noun, plural_noun};
 pub use exercises_txt::{declared, has_practice_variants, named};
 pub use goal::{Goal, describe_goals};
 
 /// The name in links of the page that lists the exercises.
-#[doc(hidden)]
 pub const LIST_PAGE: &str = "exercises";
 
 /// The par of an exercise: the fewest interventions known to solve it.
@@ -93,7 +89,6 @@ impl Exercise {
 
     /// Whether the task is to solve the exercise with as few interventions as possible. That number
     /// is then part of the answer, so it must not be shown before the exercise is solved.
-    #[doc(hidden)]
     pub fn asks_for_fewest(&self) -> bool {
         self.conditions.iter().any(Condition::is_fewest)
     }

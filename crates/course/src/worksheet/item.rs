@@ -74,7 +74,6 @@ impl Kind {
     }
 
     /// Whether an item of this kind can have points.
-    #[doc(hidden)]
     pub fn is_graded(&self) -> bool {
         !matches!(self, Kind::Chapter(_) | Kind::Run(_))
     }
@@ -149,7 +148,6 @@ impl Item {
 
     /// Returns the link that the student with this ID opens: the item's own link, or
     /// that student's variant of the exercise.
-    #[doc(hidden)]
     pub fn link_for(&self, student: &str) -> Option<Link> {
         let mut link = self.link()?.clone();
         if let Some(id) = link.exercise.as_mut().filter(|id| is_assignment(id)) {
@@ -161,7 +159,6 @@ impl Item {
     /// Whether `solution` is an attempt at the variant of this exercise that `student` gets. The
     /// attempt must have the same goal, budget and setup interventions (`given=`). This does not
     /// check whether the attempt succeeds, which would require running it.
-    #[doc(hidden)]
     pub fn is_attempted_by(&self, solution: &Link, student: &str) -> bool {
         let Some(own) = self.link_for(student).filter(|_| self.kind.is_graded()) else {
             return false;
@@ -180,7 +177,6 @@ impl Item {
     }
 
     /// Whether this is a multiple-choice question that has points but no right option.
-    #[doc(hidden)]
     pub fn lacks_key(&self) -> bool {
         matches!(self.kind, Kind::Choice { key: None, .. }) && self.points > 0
     }
@@ -191,7 +187,6 @@ impl Item {
     }
 
     /// Gives each student a variant of this built-in exercise.
-    #[doc(hidden)]
     pub fn assign_per_student(&mut self) {
         if let Kind::Exercise(Link { exercise: Some(id), .. }) = &mut self.kind {
             *id = assignment_id(id);
@@ -199,7 +194,6 @@ impl Item {
     }
 
     /// Gives all students the same version of this built-in exercise.
-    #[doc(hidden)]
     pub fn assign_to_all(&mut self) {
         if let Kind::Exercise(Link { exercise: Some(id), .. }) = &mut self.kind {
             *id = base_name(id).to_string();
@@ -208,7 +202,6 @@ impl Item {
 
     /// Returns the item as a worksheet gets it when it is added: a challenge has the latest test,
     /// unless its link names another.
-    #[doc(hidden)]
     pub fn with_latest_test(self) -> Item {
         match self.kind {
             Kind::Exercise(link) if challenge::lacks_test(&link) => {
@@ -219,7 +212,6 @@ impl Item {
     }
 
     /// Whether this is a challenge with the test of 0.4.0.
-    #[doc(hidden)]
     pub fn has_first_test(&self) -> bool {
         matches!(&self.kind, Kind::Exercise(link) if challenge::has_first_test(link))
     }

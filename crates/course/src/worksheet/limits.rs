@@ -31,7 +31,6 @@ pub(super) const PASTED_MAX: usize = 4 * HAND_IN_MAX;
 
 /// Returns an error if `bytes` is over the size limit for worksheet files. Callers can check this
 /// before they read the file.
-#[doc(hidden)]
 pub fn check_file_size(bytes: usize) -> Result<(), String> {
     if bytes > FILE_MAX {
         return Err(format!("a worksheet file can have {} KB", FILE_MAX / 1_024));

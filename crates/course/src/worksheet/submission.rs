@@ -46,13 +46,11 @@ impl Answer {
     }
 
     /// Creates the answer for a run that does not solve its exercise.
-    #[doc(hidden)]
     pub fn attempt(link: Link) -> Answer {
         Answer::Solution(Box::new(Link { at: Some(ATTEMPT_AT.to_string()), ..link }))
     }
 
     /// Whether this answer was made by [`Answer::attempt`].
-    #[doc(hidden)]
     pub fn is_attempt(&self) -> bool {
         matches!(self, Answer::Solution(link) if link.at.as_deref() == Some(ATTEMPT_AT))
     }
@@ -121,7 +119,6 @@ impl Submission {
 
     /// Parses a hand-in without checking it against the limits, so the student ID may be missing
     /// and answers may be too long.
-    #[doc(hidden)]
     pub fn from_draft(text: &str) -> Result<Submission, String> {
         let Query { fields, end } = link_format::read(text, HAND_IN, "hand-in")?;
         let mut submission = Submission::default();
@@ -163,13 +160,11 @@ impl Submission {
 
     /// Whether the item at index `at` of `sheet` has an answer. An unsolved attempt does not count,
     /// and neither does a solution to a different exercise, such as another student's variant.
-    #[doc(hidden)]
     pub fn has_answered(&self, sheet: &Worksheet, at: usize) -> bool {
         self.own_answer(sheet, at).is_some_and(|answer| !answer.is_attempt())
     }
 
     /// Whether the exercise at index `at` of `sheet` has an unsolved attempt.
-    #[doc(hidden)]
     pub fn has_attempted(&self, sheet: &Worksheet, at: usize) -> bool {
         self.own_answer(sheet, at).is_some_and(Answer::is_attempt)
     }
@@ -184,7 +179,6 @@ impl Submission {
 
     /// Stores the answer to the item at index `at` of `sheet`. An attempt never replaces a
     /// solution.
-    #[doc(hidden)]
     pub fn record(&mut self, sheet: &Worksheet, at: usize, answer: Answer) {
         if !(answer.is_attempt() && self.has_answered(sheet, at)) {
             self.answers[at] = answer;
@@ -197,7 +191,6 @@ impl Submission {
     }
 
     /// Like [`Submission::problems`], but refers to the student ID as `label`.
-    #[doc(hidden)]
     pub fn problems_with_id_label(&self, label: &str) -> Vec<Problem> {
         let id_error = normalize_labeled_id(&self.student, label).err();
         let about = [id_error, too_long("the name", &self.name, TITLE_MAX)];

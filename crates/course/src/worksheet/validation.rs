@@ -26,19 +26,16 @@ pub struct Problem {
 
 impl Problem {
     /// Creates a problem that concerns the whole worksheet or hand-in.
-    #[doc(hidden)]
     pub fn new(why: String) -> Problem {
         Problem { item: None, why, is_omission: false }
     }
 
     /// Attributes the problem to the item with this index.
-    #[doc(hidden)]
     pub fn in_item(self, index: usize) -> Problem {
         Problem { item: Some(index), ..self }
     }
 
     /// Whether the problem is that a required text is still empty.
-    #[doc(hidden)]
     pub fn is_omission(&self) -> bool {
         self.is_omission
     }
@@ -135,7 +132,6 @@ impl Item {
     /// Returns an error if the item's pattern or built-in exercise does not exist. This does not
     /// load the pattern's engine, so `catalog` must list the exercises of all
     /// patterns (`patterns::catalog_with_exercises`).
-    #[doc(hidden)]
     pub fn unknown_target(&self, catalog: &Catalog) -> Option<String> {
         let link = catalog.resolve_alias(self.link()?.clone());
         if challenge::name(&link).is_some() {

@@ -21,7 +21,6 @@ pub(super) fn ending(trace: &Trace) -> NarratedPart {
 }
 
 /// Returns sentences about the requests that were not served, earliest first.
-#[doc(hidden)]
 fn failures(trace: &Trace) -> Vec<String> {
     let mut all = trace.stage().failed_outcomes(trace);
     let nodes = (0..).map(NodeId).take(trace.cast.len());

@@ -12,7 +12,6 @@ use lesson::run::trace::{NarratedPart, Trace};
 use sim::sorted::sort_by_key;
 use unrepaired::UNREPAIRED;
 
-#[doc(hidden)]
 pub use counterexample::{Cause, counterexample};
 pub use faults::faults;
 pub use outcomes::outcomes;

@@ -9,7 +9,6 @@
 mod counterexample;
 mod limits;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod parallel;
 mod plan;
 mod result;
@@ -33,7 +32,6 @@ pub trait Checking {
     fn allow(&mut self, _states: u32) {}
     /// Converts a check that has not run yet into one thread's share of a parallel search.
     #[cfg(not(target_arch = "wasm32"))]
-    #[doc(hidden)]
     fn into_worker(self: Box<Self>) -> Option<Box<dyn parallel::AnyWorker>> {
         None
     }

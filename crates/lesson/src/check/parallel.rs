@@ -82,7 +82,6 @@ fn run_single_threaded(lesson: &dyn AnyLesson, check: &Check, states_max: u32) -
 
 /// Runs `check` to completion on this thread. Whenever there is enough work and a core is idle, it
 /// starts a helper thread. `spare` counts the idle cores, and concurrent checks may share it.
-#[doc(hidden)]
 pub fn run_with_spare(
     lesson: &dyn AnyLesson,
     check: &Check,

@@ -181,7 +181,6 @@ impl Capsule {
     }
 
     /// Returns the box around the tip. A dot has none.
-    #[doc(hidden)]
     pub fn tip_bounds(&self) -> Option<Rect> {
         (self.form != Form::Dot).then(|| Rect::around(self.tip(self.body()).0, TIP, TIP))
     }
@@ -265,7 +264,6 @@ impl Capsule {
     }
 
     /// Returns the box around the label or the dot, without the tip.
-    #[doc(hidden)]
     pub fn body(&self) -> Rect {
         let center = self.track.at(self.fraction);
         if self.form == Form::Dot {

@@ -49,7 +49,6 @@ impl Color {
     /// Faces.
     pub const SKIN: Color = Color::Material("--skin");
     /// Eyes and mouths, which are dark in both themes.
-    #[doc(hidden)]
     pub const ON_SKIN: Color = Color::Material("--on-skin");
     /// Gold or yellow objects, such as keys, padlocks, crowns and helmets.
     pub const GOLD: Color = Color::Material("--gold");

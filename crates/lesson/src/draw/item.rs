@@ -108,7 +108,6 @@ impl Item {
     }
 }
 
-#[doc(hidden)]
 impl Item {
     /// The key of the child that holds an item's source code. Its text is monospaced, and
     /// translators skip it.

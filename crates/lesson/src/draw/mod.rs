@@ -24,7 +24,6 @@
 mod capsule;
 mod layout_check;
 mod color;
-#[doc(hidden)]
 pub mod cross;
 mod geometry;
 mod item;
@@ -42,7 +41,6 @@ pub use geometry::{Anchor, Point, Rect};
 pub use item::{Item, Subject};
 pub use layout_check::layout_problems;
 pub use scene::{POSTER, Room, Scene};
-#[doc(hidden)]
 pub use setting_line::SettingLine;
 pub use shape::{Dash, Geometry, Shape, Text};
 pub use sign::Sign;

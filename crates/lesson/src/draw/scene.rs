@@ -58,7 +58,6 @@ impl Room {
     }
 
     /// Returns the factor that scales this room to fit into a box.
-    #[doc(hidden)]
     pub fn scale_in(self, width: f64, height: f64) -> f64 {
         (width / self.area().width).min(height / self.area().height)
     }

@@ -12,11 +12,9 @@ use super::item::Item;
 use super::shape::Shape;
 use super::text::MIN_SIZE;
 
-#[doc(hidden)]
 pub use bubble::bubble_color;
 pub use bubble::{Tail, bubble};
 pub use chip_and_record::{CHIP_HEIGHT, Storage, chip, chip_width, record, record_width};
-#[doc(hidden)]
 pub use person::is_person;
 pub use person::{Mood, Outfit, person};
 pub use server::{TITLE_HEIGHT, outage, server};

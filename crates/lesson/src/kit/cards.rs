@@ -6,7 +6,6 @@ use sim::Status;
 
 /// Returns `card` as it is shown for a node with `status`. A crashed node has lost its memory, so
 /// only its durable rows remain.
-#[doc(hidden)]
 pub fn with_status(mut card: Card, status: Status) -> Card {
     if status == Status::Down {
         card.tone = Tone::Bad;

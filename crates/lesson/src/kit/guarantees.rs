@@ -19,7 +19,6 @@ use sim::{Property, Protocol, Scope, When, World};
 pub type Finding = Result<(), String>;
 
 /// Returns `Ok` if `condition` holds, and otherwise `reason` as the error.
-#[doc(hidden)]
 pub fn require(condition: bool, reason: &str) -> Finding {
     if condition { Ok(()) } else { Err(reason.to_string()) }
 }

@@ -1,6 +1,5 @@
 //! Shared helpers that keep boilerplate out of the patterns.
 
-#[doc(hidden)]
 pub mod cards;
 pub mod faults;
 pub mod guarantees;

@@ -113,7 +113,6 @@ macro_rules! name {
     };
 }
 
-#[doc(hidden)]
 pub use name;
 
 /// Declares a pattern's settings; see the module documentation.
@@ -121,7 +120,6 @@ pub use name;
 /// The `and { … }` block is required, but may be empty. It holds the settings that need a custom
 /// `Param`, each as `field: Type = param, read_fn;`. Fields that are computed from the settings go
 /// in an optional last block, `so { … }`, each as `field: Type = compute_fn;`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! settings {
     (
@@ -179,5 +177,4 @@ macro_rules! settings {
     };
 }
 
-#[doc(hidden)]
 pub use settings;

@@ -14,7 +14,6 @@ pub fn part<P: Protocol>(id: &'static str, when: fn(&Moment<'_, P>) -> Option<St
 
 /// Calls `find` with each note of this step and the node that announced the note. Returns the first
 /// result that is not `None`.
-#[doc(hidden)]
 pub fn find_note<P: Protocol, T>(
     now: &Moment<'_, P>,
     find: impl Fn(NodeId, &P::Note) -> Option<T>,
@@ -23,7 +22,6 @@ pub fn find_note<P: Protocol, T>(
 }
 
 /// Schedules `command` for `node`, at `time` after the start of the run.
-#[doc(hidden)]
 pub fn command_at<P: Protocol>(time: Span, node: NodeId, command: P::Command) -> Cue<P> {
     Cue::at(Time(time.0), Intervention::Command(node, command))
 }

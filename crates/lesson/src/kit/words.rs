@@ -17,7 +17,6 @@ pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
 }
 
 /// Spells out a count up to twelve, as in `three`. Larger counts are written in digits.
-#[doc(hidden)]
 pub fn spelled(count: usize) -> String {
     const WORDS: [&str; 13] = [
         "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
@@ -27,7 +26,6 @@ pub fn spelled(count: usize) -> String {
 }
 
 /// Spells out a count with a regular plural: `one row`, `two rows`.
-#[doc(hidden)]
 pub fn counted(count: usize, noun: &str) -> String {
     let ending = if count == 1 { "" } else { "s" };
     format!("{} {noun}{ending}", spelled(count))

@@ -43,7 +43,6 @@ use std::fmt::Write;
 
 /// A marker bit for pseudocode that lists the same line in two handlers. A step reports it to
 /// highlight the second occurrence instead of the first. It has no id, so exports never show it.
-#[doc(hidden)]
 pub const SECOND_OCCURRENCE: Lines = Lines::at(63);
 /// A marker bit for a pseudocode line that is never highlighted. Two kinds of lines have it (see
 /// `algorithm/pseudocode.rs`). A line tagged `~id` is switched off together with the line `id`. A
@@ -215,7 +214,6 @@ impl Algorithm {
 
     /// Returns whether the listing uses the freer pseudocode format, in which some lines have no
     /// id.
-    #[doc(hidden)]
     pub fn is_pseudocode(&self) -> bool {
         self.all_lines().any(|line| !line.is_named())
     }
@@ -243,7 +241,6 @@ impl Algorithm {
 
     /// Returns the lines to highlight for several steps. Each item of `steps` is the set of lines
     /// that one step reached.
-    #[doc(hidden)]
     pub fn highlights(&self, steps: impl IntoIterator<Item = Lines>) -> Highlights {
         let twice =
             self.all_lines().filter(|it| !it.is_named() && it.line.meets(SECOND_OCCURRENCE));
@@ -260,7 +257,6 @@ impl Algorithm {
 
     /// Like [`current_line`](Algorithm::current_line), but returns the line's second occurrence if
     /// it has one and `reached` contains `SECOND_OCCURRENCE`.
-    #[doc(hidden)]
     pub fn current(&self, reached: Lines) -> Option<&Line> {
         let line = self.current_line(reached)?;
         let is_second = |it: &&Line| it.line == line.line.with(SECOND_OCCURRENCE);
@@ -306,7 +302,6 @@ impl Algorithm {
 
 /// The lines of a listing to highlight for one or more steps.
 #[derive(Copy, Clone, Debug)]
-#[doc(hidden)]
 pub struct Highlights {
     first: Lines,
     /// Lines that ran at their second occurrence.

@@ -122,7 +122,6 @@ pub trait Walk {
 impl Chart {
     /// Converts `value`, in this chart's unit, to the nearest value that `param` accepts under the
     /// settings `values`. Returns it as text for a link.
-    #[doc(hidden)]
     pub fn param_text(&self, param: &Param, values: &Values, value: f64) -> String {
         let amount = (value * self.unit_factor(param)).round();
         let (min, max) = param.range_for(values);
@@ -132,7 +131,6 @@ impl Chart {
 
     /// Returns the conversion factor from this chart's unit to the integer unit of `param`, such as
     /// 1,000 from milliseconds to microseconds.
-    #[doc(hidden)]
     pub fn unit_factor(&self, param: &Param) -> f64 {
         match (param.kind, self.unit) {
             (Kind::Number { decimals, .. }, _) => 10_i64.pow(u32::from(decimals)) as f64,

@@ -22,6 +22,5 @@ pub struct Direction {
 
 impl Direction {
     /// The cue of a scene that shows only a part of the network, and so offers no split.
-    #[doc(hidden)]
     pub const CLOSE_UP: &'static str = "close-up";
 }

@@ -54,38 +54,31 @@ pub trait AnyLesson: Sync {
         None
     }
     /// Returns the pattern's [chapters as functions of their runs](Lesson::story).
-    #[doc(hidden)]
     fn story(&self) -> Option<&'static dyn AnyStory> {
         None
     }
     /// Whether runs have their [adaptive story](Lesson::beats). In the page, they lack it until
     /// its chunk has loaded.
-    #[doc(hidden)]
     fn has_loaded_adaptive_story(&self) -> bool {
         true
     }
     /// Returns the [lines that story parts are about](Lesson::part_lines).
-    #[doc(hidden)]
     fn part_lines(&self) -> &'static [(&'static str, &'static str)] {
         &[]
     }
     /// Returns the nodes, commands and script lines that a link with these settings may name.
-    #[doc(hidden)]
     fn scope(&self, _values: &Values) -> Option<Scope> {
         None
     }
     /// Returns an intervention's [counterpart under other settings](Lesson::adapt_act).
-    #[doc(hidden)]
     fn adapt_act(&self, _old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
         same
     }
     /// Returns the verbs of the [commands that stand for many requests](Lesson::bulk_commands).
-    #[doc(hidden)]
     fn bulk_commands(&self) -> &'static [&'static str] {
         &[]
     }
     /// Returns the command that **Break it** draws only on request.
-    #[doc(hidden)]
     fn optional_command(&self) -> Option<OptionalCommand> {
         None
     }
@@ -115,7 +108,6 @@ pub trait AnyLesson: Sync {
         None
     }
     /// Returns the [default word argument](Lesson::usual_word) of the commands for `node`.
-    #[doc(hidden)]
     fn usual_word(&self, _node: NodeId) -> Option<&'static str> {
         None
     }
@@ -166,33 +158,27 @@ pub trait AnyLesson: Sync {
     /// [`EVENTS_MAX`]. Tests use this when many whole runs would take too long.
     fn run_within(&self, link: &Link, events: u32) -> Trace;
     /// Returns the link with which free play opens.
-    #[doc(hidden)]
     fn free_play(&self) -> Link {
         live::opening_link(self.about().name, self.play_setup().query)
     }
     /// Returns the constants of free play.
-    #[doc(hidden)]
     fn play_setup(&self) -> Setup {
         Plain::CONSTANTS
     }
     /// Returns the action bar of free play for `event` of a run that is not live.
-    #[doc(hidden)]
     fn buttons(&self, _trace: &Trace, _event: u32) -> Vec<Button> {
         Vec::new()
     }
     /// Returns the verbs of the commands that are faults, each with its name.
-    #[doc(hidden)]
     fn fault_commands(&self) -> FaultCommands {
         &[]
     }
     /// Returns the verdict of each guarantee before the first event of a run with these settings.
-    #[doc(hidden)]
     fn guarantees(&self, _values: &Values) -> Vec<Verdict> {
         Vec::new()
     }
     /// Calls `visit` with a simulator for the settings of `link`, whose runs have at most `events`
     /// events. Does nothing if the pattern has no protocol to simulate.
-    #[doc(hidden)]
     fn with_trial(&self, _link: &Link, _events: u32, _visit: &mut dyn FnMut(&mut dyn Trial)) {}
 }
 
@@ -226,7 +212,6 @@ impl<L: Lesson> Entry<L> {
 
     /// Creates an adapter with the pattern's own free play. That and the adaptive story can also
     /// load on demand.
-    #[doc(hidden)]
     pub const fn with_parts(
         begin_check: fn(&Check) -> Box<dyn Checking>,
         engine: fn() -> Engine,
@@ -424,7 +409,6 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 
 /// Returns the sentence that reports a violation of the guarantee with this title. It takes a title
 /// instead of an id, because surveys and comparisons identify guarantees by title.
-#[doc(hidden)]
 pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
     let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
     lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)

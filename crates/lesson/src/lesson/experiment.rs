@@ -7,7 +7,6 @@ use crate::link::Link;
 
 /// The `at` value (`at=setup`) that opens an experiment just before it starts to differ from the
 /// default run.
-#[doc(hidden)]
 pub const SETUP: &str = "setup";
 
 /// The purpose of an experiment.

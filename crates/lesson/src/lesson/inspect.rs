@@ -95,7 +95,6 @@ impl Cell {
 
     /// Whether the label, value and group equal those of `other`, regardless of durability, tone
     /// and tooltip.
-    #[doc(hidden)]
     pub fn has_same_content(&self, other: &Cell) -> bool {
         (&self.label, &self.value, self.group) == (&other.label, &other.value, other.group)
     }
@@ -145,7 +144,6 @@ impl Mark {
     }
 
     /// Returns the mark in `others` with the same name and node.
-    #[doc(hidden)]
     pub fn among<'m>(&self, others: &'m [Mark]) -> Option<&'m Mark> {
         others.iter().find(|other| (&other.name, &other.whose) == (&self.name, &self.whose))
     }
@@ -167,7 +165,6 @@ impl Mark {
 }
 
 /// Returns the distinct names of `marks`, in order of first appearance.
-#[doc(hidden)]
 pub fn mark_names<'m>(marks: impl IntoIterator<Item = &'m Mark>) -> Vec<&'m str> {
     let mut names: Vec<&str> = Vec::new();
     for mark in marks {
@@ -354,7 +351,6 @@ impl<'c> CellDiff<'c> {
 
 /// Diffs two rows: pairs each cell of `after` with the cell in `before` that has its label, then
 /// lists the removed cells.
-#[doc(hidden)]
 pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>> {
     // Try the same index first. Cells rarely move, so this avoids a search for each cell.
     let find = |cells: &'c [Cell], at: usize, label: &str| {

@@ -234,14 +234,12 @@ pub trait Lesson: Protocol {
     /// Returns the verbs with which the sentence for `note` says that a message is sent, such as
     /// "sends" or "is sent". A crash in mid-step can prevent that message, so the sentence then
     /// says "is about to send".
-    #[doc(hidden)]
     fn sending_verbs(_note: &Self::Note) -> &'static [&'static str] {
         &[]
     }
 
     /// Returns the ids of the story parts whose text says that the step sends a message. If the
     /// node crashes in that step, the part shows the step's own sentences instead.
-    #[doc(hidden)]
     fn sending_parts() -> &'static [&'static str] {
         &[]
     }
@@ -263,13 +261,11 @@ pub trait Lesson: Protocol {
 
     /// Returns the story's questions, its ending, and the other declarations that adapt the
     /// [parts](Self::beats) to a run.
-    #[doc(hidden)]
     fn narration(&self) -> Narration<Self> {
         Narration::default()
     }
 
     /// Explains why `verb` is not among the [commands](Self::commands), if other settings have it.
-    #[doc(hidden)]
     fn why_unavailable(&self, _verb: &str) -> Option<&'static str> {
         None
     }
@@ -277,14 +273,12 @@ pub trait Lesson: Protocol {
     /// Returns the counterpart of the intervention `old` after the settings change from `values[0]`
     /// to `values[1]`, or `None` to remove it. `same` is `old` for the nodes with the same codes,
     /// if there are such nodes. An invalid result is removed too.
-    #[doc(hidden)]
     fn adapt_act(_old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
         same
     }
 
     /// Returns the time after which the fault `act` ends by itself, if it does. Its
     /// [counterpart](Self::adapt_act) is ended after that time too.
-    #[doc(hidden)]
     fn duration_of(_act: &Act) -> Option<sim::time::Span> {
         None
     }
@@ -296,13 +290,11 @@ pub trait Lesson: Protocol {
 
     /// Returns the verbs of the commands that stand for many requests. **Break it** leaves them
     /// out, because the run that it shows must be short.
-    #[doc(hidden)]
     fn bulk_commands() -> &'static [&'static str] {
         &[]
     }
 
     /// Returns the command that **Break it** draws only on request.
-    #[doc(hidden)]
     fn optional_command() -> Option<OptionalCommand> {
         None
     }
@@ -361,7 +353,6 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the lines in `scene`, the scene of `shot`, that the reader can drag.
-    #[doc(hidden)]
     fn setting_lines(&self, _shot: &Shot<'_, Self>, _scene: &Scene) -> Vec<SettingLine> {
         Vec::new()
     }
@@ -382,7 +373,6 @@ pub trait Lesson: Protocol {
     }
 
     /// Whether a split or a cut can sever the connection between nodes `a` and `b`.
-    #[doc(hidden)]
     fn can_be_cut(&self, _a: NodeId, _b: NodeId) -> bool {
         true
     }
@@ -412,7 +402,6 @@ pub trait Lesson: Protocol {
 
     /// Returns the word that a command's form suggests at `node`, if its argument lists that word.
     /// With `None`, the form suggests the first of the list.
-    #[doc(hidden)]
     fn usual_word(_node: NodeId) -> Option<&'static str> {
         None
     }
@@ -480,7 +469,6 @@ pub trait Lesson: Protocol {
     /// code box shows that line's handler, not the one that the part's event runs.
     ///
     /// A line is named by its id, or by its text if it has no id. `""` shows no code.
-    #[doc(hidden)]
     fn part_lines() -> &'static [(&'static str, &'static str)] {
         &[]
     }
@@ -666,35 +654,30 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the release that last changed a [corrected](Self::is_corrected) step.
-    #[doc(hidden)]
     fn corrected_in(&self, _moment: &Moment<'_, Self>) -> Release {
         Release::V0_7
     }
 
     /// Explains why the invariant `property` is broken if the run ends in `world`, although it held
     /// for as long as unfinished work could still finish.
-    #[doc(hidden)]
     fn violation_at_end(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
         None
     }
 
     /// Returns the events up to `end` that decide a run without any node noticing, so that no note
     /// flags them. The shared narrator tells each with its phrase.
-    #[doc(hidden)]
     fn deciding_events(&self, _end: &Shot<'_, Self>) -> Vec<(u32, Phrase)> {
         Vec::new()
     }
 
     /// Returns sentences about the requests that were accepted but not served by `end`, the last
     /// moment of a run. Each has the event that decides it. The shared narrator's ending uses them.
-    #[doc(hidden)]
     fn failed_outcomes(&self, _end: &Shot<'_, Self>) -> Vec<(u32, String)> {
         Vec::new()
     }
 
     /// Whether an excuse is also tested against single faults while a rule is off. This repeats the
     /// run twice for each fault, so it suits patterns with short runs.
-    #[doc(hidden)]
     fn doubts_each_fault() -> bool {
         false
     }

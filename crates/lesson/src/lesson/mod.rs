@@ -13,17 +13,14 @@ mod erased;
 mod experiment;
 pub mod inspect;
 mod interface;
-#[doc(hidden)]
 pub mod intervention;
 mod message_role;
 pub mod metric;
-#[doc(hidden)]
 pub mod narration;
 mod narration_table;
 pub(crate) mod number_format;
 pub mod outline;
 pub mod phrase;
-#[doc(hidden)]
 pub mod setting_change;
 mod shot;
 pub mod statement;
@@ -40,7 +37,6 @@ pub use algorithm::{Algorithm, Rule, lines};
 pub use chart::{Chart, Curve, Distribution, Dot, Level, Line, Shade};
 pub use direction::Direction;
 pub use erased::{AnyLesson, Entry};
-#[doc(hidden)]
 pub use experiment::SETUP;
 pub use experiment::{Experiment, Shows};
 pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, Tone, clock_cells};
@@ -49,7 +45,6 @@ pub use interface::{Lesson, Run};
 pub use message_role::MessageRole;
 pub use metric::{Costs, Measured, Metric, Milestone, Theory, format_number, format_rounded};
 pub use narration_table::NarrationTable;
-#[doc(hidden)]
 pub use number_format::{group_digits, with_thousands_separators};
 pub use outline::Outline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
@@ -69,5 +64,4 @@ pub use crate::link::choice::{self, Choice, Switch, choice};
 pub use crate::link::intervention::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use crate::link::params::{Group, Kind, Latency, Param, Params, Value, Values};
 pub use crate::run::limits::limits;
-#[doc(hidden)]
 pub use sim::sorted::{SortedMap, SortedSet, sort_by_key};

@@ -56,7 +56,6 @@ impl<L: Lesson> NarrationTable<L> {
 }
 
 /// Creates a `NarrationTable` whose text loads with the code that plans playback.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! split_narration_table {
     ($rows:expr) => {{

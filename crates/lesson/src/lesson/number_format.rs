@@ -22,7 +22,6 @@ pub(crate) fn format_grouped(value: f64, separator: char) -> String {
 }
 
 /// Inserts `separator` between the thousands of `digits`.
-#[doc(hidden)]
 pub fn group_digits(digits: &str, separator: char) -> String {
     let mut out = String::with_capacity(digits.len() + 4);
     for (at, digit) in digits.chars().enumerate() {
@@ -47,7 +46,6 @@ pub fn format_rounded(value: f64) -> String {
 }
 
 /// Formats a number with commas between thousands: "1,234,567".
-#[doc(hidden)]
 pub fn with_thousands_separators(number: usize) -> String {
     group_digits(&number.to_string(), ',')
 }

@@ -24,7 +24,6 @@ pub struct Shot<'s, P: Protocol> {
     pub(crate) now: Time,
     pub(crate) direction: &'s Direction,
     pub(crate) notes: &'s [(u32, NodeId, P::Note)],
-    #[doc(hidden)]
     pub payloads: &'s [P::Message],
 }
 
@@ -75,21 +74,18 @@ impl<'s, P: Protocol> Shot<'s, P> {
     }
 
     /// Returns the first result of `find` for a note of the current event and its node.
-    #[doc(hidden)]
     pub fn note_now<T>(&self, find: impl Fn(NodeId, &'s P::Note) -> Option<T>) -> Option<T> {
         let first = self.notes.partition_point(|(event, ..)| *event < self.event);
         self.notes()[first..].iter().find_map(|(_, node, note)| find(*node, note))
     }
 
     /// Returns the latest result of `find` for a note so far and its node.
-    #[doc(hidden)]
     pub fn latest_note<T>(&self, find: impl Fn(NodeId, &'s P::Note) -> Option<T>) -> Option<T> {
         self.notes().iter().rev().find_map(|(_, node, note)| find(*node, note))
     }
 
     /// Returns the first result of `find` for a note after the current event. It is for checking
     /// a text that looks ahead, and not for scenes.
-    #[doc(hidden)]
     pub fn next_note<T>(&self, find: impl Fn(NodeId, &'s P::Note) -> Option<T>) -> Option<T> {
         self.notes[self.notes().len()..].iter().find_map(|(_, node, note)| find(*node, note))
     }

@@ -19,14 +19,11 @@ use crate::run::verdict::Verdict;
 /// A pattern's statements about its guarantees and metrics.
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Statements {
-    #[doc(hidden)]
     pub guarantees: &'static [Statement],
     metrics: &'static [Quantity],
     /// The shared narrator's title for each fact, and a sentence that it adds, which may be empty.
-    #[doc(hidden)]
     pub facts: &'static [Phrase],
     /// The ids of the adaptive story's parts that tell a crash.
-    #[doc(hidden)]
     pub crash_parts: &'static [&'static str],
 }
 
@@ -56,11 +53,8 @@ pub const fn statement(
 /// The sentence template that states a metric's value, for feedback on the goals of exercises.
 #[derive(Copy, Clone, Debug)]
 pub struct Quantity {
-    #[doc(hidden)]
     pub metric: &'static str,
-    #[doc(hidden)]
     pub unit: Unit,
-    #[doc(hidden)]
     pub template: &'static str,
     zero: Option<&'static str>,
     unmeasured: Option<&'static str>,
@@ -96,18 +90,15 @@ impl Quantity {
         Quantity { unmeasured: Some(text), ..self }
     }
 
-    #[doc(hidden)]
     pub fn zero(&self) -> Option<&'static str> {
         self.zero
     }
 
-    #[doc(hidden)]
     pub fn unmeasured(&self) -> Option<&'static str> {
         self.unmeasured
     }
 
     /// Returns the statement that the metric has this value.
-    #[doc(hidden)]
     pub fn describe(&self, value: f64) -> String {
         self.template.replace("{}", &self.with_noun(value))
     }
@@ -115,7 +106,6 @@ impl Quantity {
     /// Returns the template filled in with a bound instead of a value, such as "at least 3
     /// queries". `qualifier` is the text before the number. A count with the bound 0 reads "no
     /// queries", unless the qualifier is "at least".
-    #[doc(hidden)]
     pub fn describe_bound(&self, qualifier: &str, bound: f64) -> String {
         let amount = match self.unit {
             Unit::Count(_, many) if bound == 0.0 && qualifier != "at least" => format!("no {many}"),
@@ -136,7 +126,6 @@ impl Quantity {
     /// Formats a value as "57.5 ms" or "$1,000", or as a bare number if it is a count. Times keep
     /// up to three decimals. With coarser rounding, a time that just misses a goal would read the
     /// same as the goal.
-    #[doc(hidden)]
     pub fn amount(&self, value: f64) -> String {
         let digits = |value: f64| format_grouped(value, ',');
         match self.unit {
@@ -157,14 +146,12 @@ impl Statements {
     }
 
     /// Returns the index of a guarantee in `guarantees`. A lower index means more important.
-    #[doc(hidden)]
     pub fn rank(&self, guarantee: &str) -> Option<usize> {
         self.guarantees.iter().position(|it| it.guarantee == guarantee)
     }
 
     /// Returns the most important verdict: the one whose guarantee is listed first. A guarantee
     /// that is not listed at all ranks before the listed ones.
-    #[doc(hidden)]
     pub fn most_important<'v>(
         &self,
         verdicts: impl Iterator<Item = &'v Verdict>,
@@ -191,12 +178,10 @@ impl Statements {
 
     /// Returns the statement that the guarantee of `verdict` was broken, with its first letter
     /// capitalized.
-    #[doc(hidden)]
     pub fn headline(&self, verdict: &Verdict) -> String {
         capitalize(&self.violation(verdict.name, verdict.title))
     }
 
-    #[doc(hidden)]
     pub fn quantity(&self, metric: &str) -> Option<&'static Quantity> {
         self.metrics.iter().find(|it| it.metric == metric)
     }

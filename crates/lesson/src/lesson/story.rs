@@ -114,14 +114,12 @@ impl<'m, P: Protocol> Moment<'m, P> {
     }
 
     /// Returns the messages that this step sent, without the network's duplicates.
-    #[doc(hidden)]
     pub fn sent(&self) -> impl Iterator<Item = &'m Envelope<P>> {
         let flights = self.flights;
         self.step.sent.iter().map(|id| &flights[*id as usize]).filter(|it| it.copy_of.is_none())
     }
 
     /// Whether the node crashed in the middle of this step, which may have prevented messages.
-    #[doc(hidden)]
     pub fn is_interrupted(&self) -> bool {
         self.step.applied.crashed.is_some()
     }

@@ -117,13 +117,11 @@ pub struct Quiz {
 
 impl Part {
     /// Whether the chapter's own run shows the part. Numbers in links count only these parts.
-    #[doc(hidden)]
     pub fn has_place(&self) -> bool {
         self.event != telling::ELSEWHERE
     }
 
     /// Returns the link of the part's [further run](Part::runs), and the event that it shows.
-    #[doc(hidden)]
     pub fn further_run(&self, pattern: &str) -> Option<(Link, u32)> {
         further_run(self.runs, pattern)
     }
@@ -150,7 +148,6 @@ impl Storyboard {
     }
 
     /// Returns the [scene's display options](Telling::direction) in an unchanged chapter.
-    #[doc(hidden)]
     pub fn direction(&self, chapter: &Chapter, event: u32, part: &str) -> Direction {
         Telling::from(chapter).direction(self, event, part)
     }
@@ -169,7 +166,6 @@ impl Chapter {
 
     /// Returns the link to the part with this index, in the chapter's own run if it has a place
     /// there.
-    #[doc(hidden)]
     pub fn part_link(&self, pattern: &str, index: usize) -> Link {
         let part = &self.parts[index];
         match part.further_run(pattern).filter(|_| !part.has_place()) {
@@ -185,13 +181,11 @@ impl Chapter {
 
     /// Whether the part with this index ends a further run of several parts. It makes no sense
     /// without the others, so a link to the chapter's own run must name it by its number.
-    #[doc(hidden)]
     pub fn is_sequel(&self, index: usize) -> bool {
         index > 0 && self.last_of_run(index - 1) == index
     }
 
     /// Returns the index of the last part of the further run that has the part with this index.
-    #[doc(hidden)]
     pub fn last_of_run(&self, index: usize) -> usize {
         let run = |part: &Part| part.runs.first().and_then(|(_, query)| query.split("&at=").next());
         let continues = |pair: &&[Part]| !pair[0].has_place() && run(&pair[0]) == run(&pair[1]);

@@ -20,7 +20,6 @@ pub(crate) const START: &str = "The cluster starts.";
 
 /// Returns the title of a message for use inside a sentence: quoted if it has its own punctuation,
 /// unless it already contains quotes.
-#[doc(hidden)]
 pub fn in_sentence(title: &str) -> String {
     let has_punctuation = title.contains([':', '?']) || title.contains(", ");
     if has_punctuation && !title.contains('“') {
@@ -31,7 +30,6 @@ pub fn in_sentence(title: &str) -> String {
 }
 
 /// Returns the caption for a delivered message.
-#[doc(hidden)]
 pub fn message_delivered(message: &dyn Display, from: &str, to: &str) -> String {
     format!("{to} receives {message} from {from}.")
 }
@@ -42,20 +40,17 @@ pub(crate) fn message_lost(message: &dyn Display, from: &str, to: &str, why: &st
 }
 
 /// Returns the caption for a timer that fires.
-#[doc(hidden)]
 pub fn timer_fired(node: &str, timer: &dyn Display) -> String {
     format!("{node}: {timer}.")
 }
 
 /// Returns the caption for a completed fsync.
-#[doc(hidden)]
 pub fn fsync_completed(node: &str) -> String {
     format!("The forced write of {node} is on disk.")
 }
 
 /// Returns the caption for a client command. If the command had no effect, `no_effect` is the
 /// reason.
-#[doc(hidden)]
 pub fn command_issued(node: &str, command: &dyn Display, no_effect: Option<&str>) -> String {
     with_effect(format!("{node} is asked: {command}"), no_effect)
 }
@@ -105,7 +100,6 @@ pub fn pluralize(count: impl Into<u64>, noun: &str) -> String {
 /// Splits `text` into pieces. The flag is true for a piece in square brackets, such as the vector
 /// `[1, 0]`, which must not be wrapped across lines. A vector that is too long for a narrow column
 /// counts as ordinary text.
-#[doc(hidden)]
 pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
     const LENGTH_MAX: usize = 36;
     let (mut pieces, mut start) = (Vec::new(), 0);

@@ -31,10 +31,8 @@ pub mod intervention;
 mod origin;
 pub mod params;
 mod parse;
-#[doc(hidden)]
 pub mod pasted;
 mod percent_encoding;
-#[doc(hidden)]
 pub mod spelling;
 mod split;
 
@@ -55,19 +53,15 @@ pub fn length(text: &str) -> usize {
 
 /// The name of a placeholder parameter that marks a link as too long. Its value is the start of the
 /// link. No pattern declares this parameter, so the user sees a complaint.
-#[doc(hidden)]
 pub const TOO_LONG: &str = "…";
 
 /// The name of the part with the page's open tab. Only the page reads it, and parsing skips it.
-#[doc(hidden)]
 pub const TAB: &str = "tab";
 
 /// The name of the part with the settings before the latest change. It is skipped like [`TAB`].
-#[doc(hidden)]
 pub const WAS: &str = "was";
 
 /// The name of the part that stands for a chapter's run. A session replaces it by that run.
-#[doc(hidden)]
 pub const CHAPTER: &str = "chapter";
 
 /// The fragment of a URL: the whole input of a run, plus the state of the view.
@@ -162,7 +156,6 @@ impl Link {
     }
 
     /// Whether both links describe the same run, whatever the order of their parameters.
-    #[doc(hidden)]
     pub fn same_run_in_any_order(&self, other: &Link) -> bool {
         self.params.len() == other.params.len()
             && self.params.iter().all(|param| other.params.contains(param))

@@ -23,7 +23,6 @@ use super::{decode, split};
 const PUNCTUATION_MAX: usize = 8;
 
 /// Returns the link in `text`, in the form `pattern?part&part`.
-#[doc(hidden)]
 pub fn extract_link(text: &str) -> String {
     let mut text: String = text.trim().chars().filter(|c| !is_invisible(*c)).collect();
     if text.contains('\n') {

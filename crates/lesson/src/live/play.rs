@@ -91,7 +91,6 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
 
     /// Returns the command that `act` gives in `world`, if a client adds what it remembers to the
     /// arguments in the link. `act` still has its roles.
-    #[doc(hidden)]
     fn client_command(_lesson: &L, _world: &World<L>, _act: &Act) -> Option<L::Command> {
         None
     }

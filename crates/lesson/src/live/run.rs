@@ -54,50 +54,42 @@ impl LiveRun {
 
 impl Trace {
     /// Returns the data of a live run.
-    #[doc(hidden)]
     pub fn live(&self) -> Option<&LiveRun> {
         self.live.as_deref()
     }
 
     /// Returns the trace of a later time or with further actions, without simulating the past
     /// again. Returns `None` if `link` has another past, or if this run is not live.
-    #[doc(hidden)]
     pub fn continued(&self, link: &Link) -> Option<Trace> {
         self.live()?.recorder.clone()?.trace(link, Past::for_successor_of(self))
     }
 
     /// Returns the scene of a live run at `now`, which is not before `event`.
-    #[doc(hidden)]
     pub fn live_scene(&self, event: u32, now: Time, room: Room) -> Option<Scene> {
         self.cued_live_scene((event, now), room, None)
     }
 
     /// Returns that scene with the cue that the learner has chosen.
-    #[doc(hidden)]
     pub fn cued_live_scene(&self, moment: (u32, Time), room: Room, cue: Cue) -> Option<Scene> {
         self.live()?.controls.scene(self, moment, room, cue)
     }
 
     /// Returns the pattern's own lines for the menu of `node` after `event` of a live run.
-    #[doc(hidden)]
     pub fn live_menu(&self, event: u32, node: NodeId) -> Vec<Click> {
         self.live().map_or_else(Vec::new, |live| live.controls.menu(self, event, node))
     }
 
     /// Returns the value of `setting` when its mark in the scene is dragged to the point `to`.
-    #[doc(hidden)]
     pub fn live_slide(&self, setting: &str, room: Room, to: Point) -> Option<String> {
         self.live()?.controls.slide(setting, room, to)
     }
 
     /// Returns the action bar of a live run after `event`.
-    #[doc(hidden)]
     pub fn live_buttons(&self, event: u32) -> Vec<Button> {
         self.live().map_or_else(Vec::new, |live| live.controls.buttons(self, event))
     }
 
     /// Returns each top-level item of `scene` that has an effect of its own when it is clicked.
-    #[doc(hidden)]
     pub fn live_clicks(&self, event: u32, scene: &Scene) -> Vec<(String, Click)> {
         self.live().map_or_else(Vec::new, |live| live.controls.clicks(self, event, scene))
     }

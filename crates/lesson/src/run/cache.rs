@@ -15,16 +15,12 @@ const BLOCK_SIZE: usize = 64;
 
 /// A block of consecutive messages, with the range of events that they span. A view can skip the
 /// whole block if it does not show that range.
-#[doc(hidden)]
 pub struct MessageBlock {
-    #[doc(hidden)]
     pub ids: Range<u32>,
     /// The first event that sends one of them.
-    #[doc(hidden)]
     pub first: u32,
     /// The last event at which one of them is sent, arrives or is lost. `None` if one of them is
     /// still in flight when the run ends.
-    #[doc(hidden)]
     pub last: Option<u32>,
 }
 
@@ -80,7 +76,6 @@ impl Trace {
 
     /// Returns, in order, the events at which a fault is injected or repaired, or a property is
     /// first violated.
-    #[doc(hidden)]
     pub fn faults_and_violations(&self) -> &[u32] {
         self.cache.faults_and_violations.get_or_init(|| {
             let is_notable = |at: &u32| {
@@ -92,7 +87,6 @@ impl Trace {
 
     /// Returns the sets of pseudocode lines that the events up to `until` reached: one set per
     /// event, without duplicates.
-    #[doc(hidden)]
     pub fn distinct_lines(&self, until: u32) -> impl Iterator<Item = Lines> {
         let all = self.cache.distinct_lines.get_or_init(|| {
             let mut seen = SortedSet::new();
@@ -106,7 +100,6 @@ impl Trace {
     ///
     /// The trace does not record when a message reaches a paused receiver and starts to wait there.
     /// Views use this latency to estimate that time.
-    #[doc(hidden)]
     pub fn mean_latency(&self) -> Span {
         let latency = |message: &Message| match (message.ending, message.held) {
             (Ending::Arrived(event), None) => Some(self.record(event).time.since(message.sent).0),
@@ -123,7 +116,6 @@ impl Trace {
     }
 
     /// Returns all messages in blocks, in order of ids.
-    #[doc(hidden)]
     pub fn message_blocks(&self) -> &[MessageBlock] {
         let extended = |last: u32, message: &Message| match message.ending {
             Ending::Arrived(end) | Ending::Lost(end, _) => Some(last.max(end).max(message.sent_by)),

@@ -41,7 +41,6 @@ const VERSION_PREFIX: char = 'f';
 const CHANCE_MATCHES: u32 = 2;
 
 /// A release that has corrected runs.
-#[doc(hidden)]
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Release {
@@ -156,7 +155,6 @@ pub fn digest(trace: &Trace) -> String {
 
 /// Returns the value of `run=` for a link to `trace`: its digest, marked if an earlier release
 /// could have produced another one.
-#[doc(hidden)]
 pub fn for_link(trace: &Trace) -> String {
     let latest = trace.corrections.events.iter().map(|(_, release)| *release).max();
     latest.map(Release::mark).into_iter().chain(digest(trace).chars()).collect()

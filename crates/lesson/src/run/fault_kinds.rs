@@ -54,7 +54,6 @@ impl FaultKind {
 
 impl Trace {
     /// Returns the kind of fault or repair that `event` injects, if any.
-    #[doc(hidden)]
     pub fn fault_kind(&self, event: u32) -> Option<FaultKind> {
         self.fault_kinds.iter().find(|(at, _)| *at == event).map(|(_, kind)| *kind)
     }

@@ -120,7 +120,6 @@ impl ImportedRun {
 
 impl Trace {
     /// Returns shortened names of an imported host that still distinguish it, the longest first.
-    #[doc(hidden)]
     pub fn abbreviations(&self, node: NodeId) -> &[String] {
         self.imported.as_ref().map_or(&[], |imported| &imported.labels[node.index()])
     }

@@ -143,7 +143,6 @@ pub(crate) fn block_on(future: impl Future<Output = ()>) {
 }
 
 /// A yield point, at which the run can be suspended.
-#[doc(hidden)]
 pub async fn yield_now() {
     let mut has_yielded = false;
     poll_fn(|_| {

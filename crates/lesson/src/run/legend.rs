@@ -14,7 +14,6 @@ const MEANINGS: [(Symbol, &str, &str); 3] = [
 impl Trace {
     /// The legend's symbol for a node's log. Each digit stands for one entry and shows its Raft
     /// term.
-    #[doc(hidden)]
     pub const LOG_STRIP_SYMBOL: &str = "1 1 2";
 
     /// Returns each symbol that this run uses, with its meaning.

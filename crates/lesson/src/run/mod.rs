@@ -9,7 +9,6 @@ pub mod clocks;
 mod countdowns;
 pub mod cut;
 pub mod digest;
-#[doc(hidden)]
 pub mod fault_kinds;
 pub mod imported;
 mod incremental;
@@ -18,24 +17,20 @@ mod lane_labels;
 mod legend;
 pub mod limits;
 pub(crate) mod past;
-#[doc(hidden)]
 pub mod recorder;
 mod stage;
 pub mod statistics;
 mod story_details;
 mod titles;
 pub mod trace;
-#[doc(hidden)]
 pub mod trial;
 mod vector_clocks;
 pub(crate) mod verdict;
 
 pub use countdowns::Countdown;
 pub use cut::{Cut, CutVerdict};
-#[doc(hidden)]
 pub use incremental::yield_now;
 pub use incremental::{IncrementalRun, in_slices};
-#[doc(hidden)]
 pub use recorder::watch;
 pub use statistics::Summary;
 pub use trace::Trace;

@@ -58,7 +58,6 @@ pub trait Stage {
         None
     }
     /// Like `scene`, for an event and a time between that event and the next.
-    #[doc(hidden)]
     fn scene_at(
         &self,
         trace: &Trace,
@@ -70,7 +69,6 @@ pub trait Stage {
     }
     /// Returns the [lines that the reader can drag](crate::lesson::Lesson::setting_lines) in a
     /// result of `scene`.
-    #[doc(hidden)]
     fn setting_lines(
         &self,
         _trace: &Trace,
@@ -85,32 +83,26 @@ pub trait Stage {
         Vec::new()
     }
     /// Returns the pattern's [deciding events](crate::lesson::Lesson::deciding_events) of `trace`.
-    #[doc(hidden)]
     fn deciding_events(&self, _trace: &Trace) -> Vec<(u32, Phrase)> {
         Vec::new()
     }
     /// Returns the pattern's [failed outcomes](crate::lesson::Lesson::failed_outcomes) of `trace`.
-    #[doc(hidden)]
     fn failed_outcomes(&self, _trace: &Trace) -> Vec<(u32, String)> {
         Vec::new()
     }
     /// Returns the text of the pattern's [narration table](crate::lesson::NarrationTable).
-    #[doc(hidden)]
     fn narration_rows(&self) -> &'static str {
         ""
     }
     /// Whether that table's condition `has=NAME` holds for event `at` of `trace`.
-    #[doc(hidden)]
     fn has_condition(&self, _trace: &Trace, _at: u32, _name: &str) -> bool {
         false
     }
     /// Returns the name of `node` in a subtitle about event `at`, unless it is the cast's.
-    #[doc(hidden)]
     fn node_name(&self, _trace: &Trace, _at: u32, _node: NodeId) -> Option<String> {
         None
     }
     /// Returns the value behind this trait, for `Trace::with_shot`.
-    #[doc(hidden)]
     fn as_any(&self) -> Option<&dyn std::any::Any> {
         None
     }

@@ -12,19 +12,16 @@ pub(crate) struct StoryDetails {
 
 impl Trace {
     /// Returns the pattern's `stops.txt`. It loads with the adaptive story, and is empty before.
-    #[doc(hidden)]
     pub fn experiment_stops(&self) -> &'static str {
         self.story.experiment_stops
     }
 
     /// Whether `part` is the first telling of one of `Lesson::beats`.
-    #[doc(hidden)]
     pub fn is_declared(&self, part: &NarratedPart) -> bool {
         part.place < self.story.declared
     }
 
     /// Whether the story's ending reports a request that failed or was never answered.
-    #[doc(hidden)]
     pub fn has_failed_request(&self) -> bool {
         self.story.has_failed_request
     }

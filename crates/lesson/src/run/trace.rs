@@ -347,7 +347,6 @@ impl Trace {
     }
 
     /// Returns the name of `node` for a sentence about a fault. For a person, it names the device.
-    #[doc(hidden)]
     pub fn machine(&self, node: NodeId) -> String {
         self.cast[node.index()].machine(self.devices)
     }

@@ -281,7 +281,6 @@ impl SurveyRow {
     }
 
     /// Creates a row for the runs of `link`, with nothing varied.
-    #[doc(hidden)]
     pub fn of(link: Link) -> SurveyRow {
         let (samples, broken) = (SortedMap::new(), SortedMap::new());
         let (value, theory, finished_seeds) = (String::new(), Vec::new(), Vec::new());
@@ -325,7 +324,6 @@ impl SurveyRow {
 /// Returns the values to try for the parameter `name`, as text: all available choices, or up to
 /// nine numbers or durations within its range. For a multi-select parameter, they are the empty
 /// selection and the current one.
-#[doc(hidden)]
 pub fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
     let param = params.get(name)?;
     let (least, most) = param.range_for(values);

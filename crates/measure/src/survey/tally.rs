@@ -63,7 +63,6 @@ impl Tally {
     }
 
     /// Like [`Tally::of`], but reads only `sources`. Each is a metric named by [`Tally::key`].
-    #[doc(hidden)]
     pub fn of_figures(
         lesson: &dyn AnyLesson,
         link: &Link,
@@ -95,7 +94,6 @@ impl Tally {
     }
 
     /// Returns the name under which the figures of `source` are kept.
-    #[doc(hidden)]
     pub fn key(source: &Source) -> String {
         format!("{source:?}")
     }
@@ -135,7 +133,6 @@ pub fn seeded(link: &Link, seed: u32) -> Link {
 
 impl SurveyRow {
     /// Returns the inclusive ranges of seeds from 1 to `runs` that have not been run yet.
-    #[doc(hidden)]
     pub fn pending_seeds(&self, runs: u32) -> impl Iterator<Item = (u32, u32)> {
         let begins = [1].into_iter().chain(self.finished_seeds.iter().map(|(_, last)| last + 1));
         let ends = self.finished_seeds.iter().map(|(first, _)| first - 1).chain([runs]);
@@ -143,7 +140,6 @@ impl SurveyRow {
     }
 
     /// Merges a tally into the row. Tallies may arrive in any order, and duplicates are ignored.
-    #[doc(hidden)]
     pub fn merge(&mut self, tally: Tally) {
         let (first, last) = tally.seeds;
         let at = self.finished_seeds.partition_point(|(from, _)| *from < first);

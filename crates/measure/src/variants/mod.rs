@@ -18,7 +18,6 @@
 
 mod outcome;
 mod table;
-#[doc(hidden)]
 pub mod values;
 
 use lesson::link::Link;

@@ -57,7 +57,6 @@ impl Outcome {
     }
 
     /// Returns the result for the guarantee of `verdict`, if this run has that guarantee.
-    #[doc(hidden)]
     pub fn guarantee(&self, verdict: &Verdict) -> Option<&Cell> {
         let is_match =
             |fact: &&Fact| fact.about.0 == Topic::Guarantee && fact.about.1 == verdict.title;

@@ -7,7 +7,6 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
@@ -95,7 +94,7 @@ impl Lesson for Caching {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

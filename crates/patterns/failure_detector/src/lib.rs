@@ -32,19 +32,15 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
-#[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-#[doc(hidden)]
 pub use checks::{guarantees, history};
-#[doc(hidden)]
 pub use engine::{algorithm, dispatcher, gaps, monitor, protocol, service, swim};
 pub use engine::{message, phi, suspicion_level, watch};
 pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, Workload};
@@ -102,7 +98,7 @@ impl Lesson for FailureDetector {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -49,7 +49,6 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
@@ -58,9 +57,7 @@ mod story;
 mod tests;
 mod text;
 
-#[doc(hidden)]
 pub use checks::guarantees;
-#[doc(hidden)]
 pub use engine::{algorithm, protocol, queries};
 pub use engine::{data, plan, relation, sql};
 pub use settings::{
@@ -123,7 +120,7 @@ impl Lesson for Federation {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -10,7 +10,6 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
@@ -97,7 +96,8 @@ impl Lesson for LeaderFollower {
     // Teaching
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt")).with_names(text::narration::name)
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
+            .with_names(text::narration::name)
     }
 
     fn story() -> Option<&'static Story<Self>> {

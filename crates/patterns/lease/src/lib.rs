@@ -32,19 +32,15 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
-#[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-#[doc(hidden)]
 pub use checks::{guarantees, history};
-#[doc(hidden)]
 pub use engine::{algorithm, client, coordinator, message, protocol, roles, store, trader};
 pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
 
@@ -264,7 +260,7 @@ impl Lesson for Lease {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

@@ -25,18 +25,15 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
-#[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
 pub use checks::{guarantees, history, measures};
-#[doc(hidden)]
 pub use engine::protocol;
 pub use engine::{algorithm, coordinator, message, record, replica};
 
@@ -143,7 +140,7 @@ impl Lesson for Quorum {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
             .with_conditions(text::narration::has)
     }
 

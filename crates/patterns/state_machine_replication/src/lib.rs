@@ -30,19 +30,15 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
-#[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-#[doc(hidden)]
 pub use checks::{calls, deliveries, guarantees, history, measures, paper, timings};
-#[doc(hidden)]
 pub use engine::{algorithm, lease, log, machine, message, protocol, rules, state, voters};
 
 use engine::message::{Command, Message, Note, Timer};
@@ -160,7 +156,7 @@ impl Lesson for Raft {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {
@@ -236,7 +232,7 @@ impl Lesson for Raft {
         engine::corrections::is_corrected(moment)
     }
 
-    fn corrected_in(&self, moment: &Moment<'_, Self>) -> run::digest::Release {
+    fn corrected_in(&self, moment: &Moment<'_, Self>) -> lesson::run::digest::Release {
         engine::corrections::corrected_in(moment)
     }
 

@@ -31,19 +31,15 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
-#[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-#[doc(hidden)]
 pub use checks::{abort_reasons, guarantees, history};
-#[doc(hidden)]
 pub use engine::{
     algorithm, coordinator, message, nodes, participant, protocol, record, replicas, termination,
 };
@@ -147,7 +143,7 @@ impl Lesson for TwoPhaseCommit {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

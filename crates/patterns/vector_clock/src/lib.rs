@@ -23,20 +23,16 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
-#[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-#[doc(hidden)]
 pub use checks::{guarantees, history};
 pub use engine::crdt;
-#[doc(hidden)]
 pub use engine::{algorithm, feed, likes, message, protocol, server, slot};
 
 pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
@@ -132,7 +128,7 @@ impl Lesson for VectorClocks {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
             .with_conditions(text::narration::has)
     }
 

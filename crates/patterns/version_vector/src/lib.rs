@@ -33,19 +33,15 @@
 mod activities;
 mod checks;
 mod engine;
-#[doc(hidden)]
 pub mod guide;
 mod scene;
 mod settings;
-#[doc(hidden)]
 pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-#[doc(hidden)]
 pub use checks::{guarantees, history};
-#[doc(hidden)]
 pub use engine::{
     algorithm, clerk, dvvset, message, protocol, record, resolve, vectors, version, warehouse,
 };
@@ -240,7 +236,7 @@ impl Lesson for VersionVectors {
     }
 
     fn narration_table() -> NarrationTable<Self> {
-        split_narration_table!(include_str!("text/narration.txt"))
+        lesson::split_narration_table!(include_str!("text/narration.txt"))
     }
 
     fn story() -> Option<&'static Story<Self>> {

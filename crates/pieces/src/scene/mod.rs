@@ -8,7 +8,6 @@ mod tile;
 
 pub use connection::{Connection, merge};
 pub use grid::Grid;
-#[doc(hidden)]
 pub use parcel::{missing_parcel, parcel};
 pub use tile::{Icon, Tile};
 

@@ -10,7 +10,6 @@ const EARLIER_MAX: usize = 8;
 const RAN_MAX: usize = 40;
 
 /// The learner's work on one challenge.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attempt {
     /// The challenge's name in links.
@@ -82,7 +81,6 @@ impl Attempt {
     }
 }
 
-#[doc(hidden)]
 impl Progress {
     /// Returns the work on the challenge called `name`, if it has a draft.
     pub fn attempt(&self, name: &str) -> Option<&Attempt> {

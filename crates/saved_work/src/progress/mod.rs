@@ -36,7 +36,6 @@ mod replies;
 
 pub use attempts::Attempt;
 pub(crate) use attempts::hash;
-#[doc(hidden)]
 pub use position::{Kind as PositionKind, Position};
 pub use replies::{Point, Reply};
 
@@ -72,7 +71,6 @@ pub struct Progress {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     chapters: Vec<(String, usize)>,
     /// The challenges that have a draft, most recently edited first.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub challenges: Vec<Attempt>,
     /// The completed tasks of free play, each as the pattern's name and the task's id.
@@ -193,7 +191,6 @@ impl Progress {
 
     /// Whether the learner has read the last part of the story of `pattern`. Earlier versions set
     /// `done` only on its closing page.
-    #[doc(hidden)]
     pub fn has_finished(&self, pattern: &str) -> bool {
         let story = self.story(pattern);
         let is_at_end = match self.bookmark(pattern) {
@@ -225,7 +222,6 @@ impl Progress {
     }
 
     /// Records that the lesson `name` is open, if it has been begun.
-    #[doc(hidden)]
     pub fn visit(&mut self, name: &str) {
         if self.bookmark(name).is_some() || self.story(name).is_some() {
             self.latest = Some(name.to_string());
@@ -234,7 +230,6 @@ impl Progress {
 
     /// Returns the names of the begun lessons: first the one that was open last, and then the
     /// others by their latest progress. A name may occur twice.
-    #[doc(hidden)]
     pub fn recent_lessons(&self) -> Vec<&str> {
         let bookmarked = self.bookmarks.iter().rev().map(|bookmark| &bookmark.pattern);
         let others = self.stories.iter().map(|story| &story.pattern);
@@ -248,13 +243,11 @@ impl Progress {
     }
 
     /// Like [`lists_chapter`](Self::lists_chapter), for the task of free play with this id.
-    #[doc(hidden)]
     pub fn lists_task(text: &str, pattern: &str, id: &str) -> bool {
         text.contains(&format!("[\"{pattern}\",\"{id}\"]"))
     }
 
     /// Records that the learner has completed the task of free play with this id.
-    #[doc(hidden)]
     pub fn record_task(&mut self, pattern: &str, id: &str) {
         let task = (pattern.to_string(), id.to_string());
         if !self.tasks.contains(&task) {
@@ -263,7 +256,6 @@ impl Progress {
     }
 
     /// Records that the learner has read the chapter with this index to its end.
-    #[doc(hidden)]
     pub fn record_chapter(&mut self, pattern: &str, index: usize) {
         let chapter = (pattern.to_string(), index);
         if !self.chapters.contains(&chapter) {
@@ -278,7 +270,6 @@ impl Progress {
     }
 
     /// Returns the latest result for an interview question, if it was answered.
-    #[doc(hidden)]
     pub fn result(&self, question: &str) -> Option<&Answer> {
         self.answers.iter().find(|answer| answer.question == question)
     }
@@ -318,7 +309,6 @@ impl Progress {
 
     /// Like [`next`](Self::next), but leaves out `current`. The `skipped` questions wait until all
     /// others have been answered, and are then taken off that list.
-    #[doc(hidden)]
     pub fn next_after(&self, all: &[String], current: &str, skipped: &mut Vec<String>) -> usize {
         if all.iter().all(|id| skipped.contains(id) || self.result(id).is_some()) {
             skipped.retain(|id| !all.contains(id));

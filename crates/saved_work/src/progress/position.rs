@@ -80,7 +80,6 @@ impl Position<'_> {
 
 impl Progress {
     /// Records that the reader is at `position`, if that counts as progress.
-    #[doc(hidden)]
     pub fn reach(&mut self, position: &Position<'_>) {
         let Position { pattern, part, of, kind, ends, ref link } = *position;
         if matches!(kind, Kind::Story | Kind::End) {

@@ -5,7 +5,6 @@ use super::{Progress, hash};
 use serde::{Deserialize, Serialize};
 
 /// The learner's work on one interview question.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reply {
     pub question: String,
@@ -17,7 +16,6 @@ pub struct Reply {
 
 /// Identifies a sentence of a model answer by hashes of its words and of its first run's link. A
 /// tick therefore survives reordering, and a change to either of the two.
-#[doc(hidden)]
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
     words: u32,
@@ -83,7 +81,6 @@ impl Reply {
     }
 }
 
-#[doc(hidden)]
 impl Progress {
     /// Returns the reply to `question`, which is blank if there is none.
     pub fn reply(&self, question: &str) -> Reply {

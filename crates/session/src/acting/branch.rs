@@ -15,7 +15,6 @@ use what_if::timed_line;
 /// A branch plays so slowly that its whole story would take this long on the screen, in ms.
 const STORY_MS: u64 = 12_000;
 /// The speed, in percent, for a story that is too quick even at the lowest of `SPEEDS`.
-#[doc(hidden)]
 pub const CRAWL: u16 = 10;
 
 const GREETING: &str = "Free play took over from the story.";
@@ -23,20 +22,17 @@ const GREETING_DETAIL: &str = "The story’s later requests and faults do not ha
 
 impl Session {
     /// Whether acting on the scene leads to free play. Otherwise it changes this run.
-    #[doc(hidden)]
     pub fn can_branch(&self) -> bool {
         self.follows() && !self.embedded() && !self.trace.is_imported()
     }
 
     /// Whether this is a live run that branched off from a story.
-    #[doc(hidden)]
     pub fn is_branch(&self) -> bool {
         self.inherited.is_some()
     }
 
     /// Returns the live link whose run equals this one up to `event`, and has no commands or faults
     /// after it.
-    #[doc(hidden)]
     pub fn live_until(&self, event: u32) -> Link {
         let now = self.trace.record(event).time;
         let mut link = Link { at: Some(time_text(now)), ..Link::of(&self.link.pattern) };
@@ -65,7 +61,6 @@ impl Session {
     }
 
     /// Returns the link that branches off at the cursor, with `intervention` at `time`.
-    #[doc(hidden)]
     pub fn branch(&self, time: Time, intervention: &str) -> Link {
         let mut link = self.live_until(self.cursor);
         link.acts.push(format!("{}.{intervention}", time.exact()));
@@ -73,7 +68,6 @@ impl Session {
     }
 
     /// Returns the link at which the learner left free play, if they have been there.
-    #[doc(hidden)]
     pub fn left_play(&self) -> Option<&Link> {
         self.left.play.as_deref().map(|(link, _)| link)
     }
@@ -85,7 +79,6 @@ impl Session {
 
     /// Returns at most `most` entries of free play's feed, newest first. In a branch, the story is
     /// named as the author of the interventions that came with it.
-    #[doc(hidden)]
     pub fn feed(&self, most: usize) -> Vec<FeedItem> {
         let Some(run) = self.trace.live() else { return Vec::new() };
         let feed = |most| run.journal.feed_at(self.cursor, self.act_time(), most);

@@ -93,25 +93,21 @@ fn is_step(trace: &Trace, event: u32) -> bool {
 
 impl Session {
     /// Whether the run is shown in presentation mode.
-    #[doc(hidden)]
     pub fn is_presented(&self) -> bool {
         self.is_presented
     }
 
     /// Whether the clock of a live run goes on until it is paused.
-    #[doc(hidden)]
     pub fn runs_freely(&self) -> bool {
         self.live.is_some() && self.playing && self.clicker.next.is_none()
     }
 
     /// Returns the speed of a live run's clock, in percent.
-    #[doc(hidden)]
     pub fn clock_speed(&self) -> u16 {
         self.clicker.next.map_or(self.speed, |stop| stop.speed.max(self.speed))
     }
 
     /// Returns the news at the moment at which a live run is paused.
-    #[doc(hidden)]
     pub fn news(&self) -> Option<Rc<str>> {
         let now = self.live.filter(|_| !self.playing)?.now;
         if self.clicker.visited.get(&now) == Some(&Cause::Quiet) {
@@ -133,7 +129,6 @@ impl Session {
 
     /// Returns the time of the stop before the present one. A branch has none before its first
     /// action, because the story's part comes before that.
-    #[doc(hidden)]
     pub fn previous_stop(&self) -> Option<Time> {
         let time = |event| self.trace.record(event).time;
         let feed = if self.is_branch() { self.feed(usize::MAX) } else { Vec::new() };

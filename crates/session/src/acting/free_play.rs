@@ -56,7 +56,6 @@ impl Session {
     }
 
     /// Returns the earliest time to which free play can be rewound.
-    #[doc(hidden)]
     pub fn live_start(&self) -> Time {
         let run = self.trace.live().filter(|_| !self.is_branch());
         run.map_or(Time(0), |run| run.setup.opens_at.min(self.act_time()))
@@ -84,14 +83,12 @@ impl Session {
     }
 
     /// Whether a step forward would change the moment.
-    #[doc(hidden)]
     pub fn can_step_forward(&self) -> bool {
         let has_part = self.has_another_part_here() || self.has_next_part_elsewhere();
         has_part || self.cursor < self.trace.last() || self.live.is_some() && !self.is_full()
     }
 
     /// Whether a step back would change the moment.
-    #[doc(hidden)]
     pub fn can_step_back(&self) -> bool {
         let start = self.live_start();
         let has_event = self.cursor > 0 && self.trace.record(self.cursor).time >= start;

@@ -16,7 +16,6 @@ use sim::time::{NodeId, Span, Time};
 
 impl Session {
     /// Returns the action that makes the intervention `act` at the current moment.
-    #[doc(hidden)]
     pub fn add(&self, act: &Act) -> Action {
         Action::AddAct(act.text(&self.trace.cast))
     }
@@ -122,7 +121,6 @@ impl Session {
     ///
     /// Interventions come after all events of their time. So a fault for a message that arrives at
     /// this very time must come a microsecond earlier.
-    #[doc(hidden)]
     pub fn fault_time(&self, id: u32, message: &Message) -> Option<Time> {
         let end = self.trace.end_time(message);
         let time = if self.trace.in_flight(self.cursor).any(|(other, _)| other == id) {
@@ -149,7 +147,6 @@ impl Session {
 
     /// Returns the actions that make the message with index `message` take `span`. Unlike
     /// `Action::Arrive`, they play the result in an exercise.
-    #[doc(hidden)]
     pub fn delay_actions(&self, message: u32, span: Span) -> Vec<Action> {
         let (index, text) = self.delay_intervention(message, span);
         let earlier = (index < self.link.acts.len()).then_some(Action::RemoveAct(index as u32));
@@ -167,7 +164,6 @@ impl Session {
     }
 
     /// Describes an intervention for a list. A message is named by its title, if it is ever sent.
-    #[doc(hidden)]
     pub fn describe_intervention(&self, planned: &PlannedIntervention) -> String {
         let with_title = || {
             let Source::Link(index) = planned.source else { return None };

@@ -87,7 +87,6 @@ fn remember(list: &mut Vec<String>, link: &Link, mark: Option<String>) {
     list.drain(..list.len().saturating_sub(RUNS_MAX));
 }
 
-#[doc(hidden)]
 impl Session {
     /// Returns the tasks that the run has completed so far, whoever caused it.
     pub fn completed_tasks(&self) -> Vec<Task> {

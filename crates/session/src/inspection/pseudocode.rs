@@ -29,7 +29,6 @@ impl Session {
     /// Returns the line whose handler the code box shows. At the event of a story part, this is the
     /// line that the part [declares](lesson::Lesson::part_lines), if it does. Otherwise it
     /// is the [current line](Session::line_now).
-    #[doc(hidden)]
     pub fn shown_line(&self) -> Option<&Line> {
         let here = self.trace.beats.iter().filter(|beat| beat.at == Some(self.cursor));
         let part = self.part().filter(|part| here.clone().any(|beat| beat.name == part.id));
@@ -42,7 +41,6 @@ impl Session {
     }
 
     /// Returns the lines of the handler that holds the [shown line](Session::shown_line).
-    #[doc(hidden)]
     pub fn shown_handler(&self) -> Vec<&Line> {
         let lines: Vec<&Line> = self.trace.algorithm.all_lines().collect();
         let shown = self.shown_line();
@@ -57,7 +55,6 @@ impl Session {
     /// The role comes from the `Row::Role` above the line. If every line has an id, those rows may
     /// be mere section titles, such as "Sync". The heading then names the node: "Clinic A runs
     /// this".
-    #[doc(hidden)]
     pub fn handler_heading(&self) -> Option<String> {
         let (algorithm, shown) = (&self.trace.algorithm, self.shown_line()?);
         if !algorithm.is_pseudocode() {

@@ -46,7 +46,6 @@ impl Session {
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise
     /// has none, because it has its own list of settings.
-    #[doc(hidden)]
     pub fn setting_lines(&self, scene: &Scene) -> Vec<SettingLine> {
         if self.exercise.is_some() || self.live.is_some() {
             return Vec::new();
@@ -55,14 +54,12 @@ impl Session {
     }
 
     /// Whether a line across the scene may split the network. A close-up shows too little of it.
-    #[doc(hidden)]
     pub fn offers_split(&self) -> bool {
         !self.direction().cues.contains(&Direction::CLOSE_UP)
     }
 
     /// Whether the story has just left one run for another: at the opening of a later chapter, or
     /// in the first part of a further run.
-    #[doc(hidden)]
     pub fn starts_over(&self) -> bool {
         let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
             return false;

@@ -48,7 +48,6 @@ pub struct Violation {
 
 impl Session {
     /// Whether the story reports violations in its own words, as an unchanged chapter does.
-    #[doc(hidden)]
     pub fn tells_violations(&self) -> bool {
         self.part().is_some() && !self.is_changed() || self.tells_finding()
     }

@@ -50,10 +50,8 @@ pub enum Request {
     /// the guarantees and the number of runs, as in `Search::new`.
     Break(Link, Vec<String>, u32),
     /// Like `Measure`, but for these figures only.
-    #[doc(hidden)]
     Figures(Link, Vec<Source>, (u32, u32)),
     /// Do a part of the test of a challenge's solution.
-    #[doc(hidden)]
     Test(Task),
 }
 
@@ -77,7 +75,6 @@ pub enum Report {
     /// The progress or result of a search for a failing run.
     Searched(Box<Searched>),
     /// The result of a part of a test.
-    #[doc(hidden)]
     Tested(Box<TaskResult>),
 }
 

@@ -20,7 +20,6 @@ const WITHOUT_CARD: [&str; 2] = ["seed", "off"];
 impl Session {
     /// Returns this session, which `typed` has just opened, as chapter 2 tells it.
     /// Returns `None` if the link keeps its story.
-    #[doc(hidden)]
     pub fn retold(&self, catalog: &Catalog, typed: &Link) -> Option<Session> {
         if self.place.origin().is_some() || self.lesson.is_none() {
             return None;
@@ -79,7 +78,6 @@ impl Session {
     /// Returns this session with the card about the settings of `typed`, which has just opened it.
     /// That is a [short link](Self::full_link), or a [retold](Self::retold) one with settings only,
     /// which the reader has reloaded or edited. A shared link says itself whether it has a card.
-    #[doc(hidden)]
     pub fn with_card_of(self, typed: &Link) -> Session {
         let is_short = self.lesson.and_then(|lesson| named_chapter(lesson, typed)).is_some();
         let was_retold = typed.origin() == Some(NOTE)
@@ -95,7 +93,6 @@ impl Session {
     /// Returns this session with a notice for each setting of `typed`, which has just opened it,
     /// that has no effect. A click may leave such a setting behind, so a shared link gets none.
     /// Nor does free play, whose address prepares the settings of every variant.
-    #[doc(hidden)]
     pub fn with_notices_about(mut self, typed: &Link) -> Session {
         let is_typed = typed.run.is_none() && self.exercise.is_none() && self.live.is_none();
         let Some(lesson) = self.lesson.filter(|_| is_typed) else { return self };
@@ -136,7 +133,6 @@ impl Session {
     }
 
     /// Returns the link to chapter 1, at the start of a chapter 2 that was not reached from there.
-    #[doc(hidden)]
     pub fn problem_link(&self) -> Option<Link> {
         let is_at_entrance = self.place.chapter_index() == Some(MAIN)
             && self.starts_over()

@@ -7,7 +7,6 @@ pub const MARK: &str = "mark-hand-ins";
 pub const GLOSSARY: &str = "glossary";
 pub const CHALLENGES: &str = course::challenge::LIST_PAGE;
 /// The section of the home page for teachers.
-#[doc(hidden)]
 pub const TEACHERS: &str = "for-teachers";
 
 /// The ids of the comparisons, repeated from the guide's `comparisons.txt`. This keeps that file

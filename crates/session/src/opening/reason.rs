@@ -9,7 +9,6 @@ use crate::Session;
 const PREFIX: &str = "why.";
 
 /// A reference to an entry of the guide that a run demonstrates.
-#[doc(hidden)]
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Reason<'l> {
     /// The id of the entry.
@@ -33,7 +32,6 @@ impl Reason<'_> {
 
 impl Session {
     /// Returns the reason in the link. Its event is limited to the last one of the run.
-    #[doc(hidden)]
     pub fn guide_reason(&self) -> Option<Reason<'_>> {
         let reason = self.link.notes.iter().find_map(|typed| Reason::parse(typed))?;
         Some(Reason { event: reason.event.min(self.trace.last()), ..reason })

@@ -20,7 +20,6 @@ type Pair = (String, String);
 impl Session {
     /// Like `Catalog::normalize`, but also replaces `chapter=N` by the run that it stands for, and
     /// `part=N` by its moment. The chunks of the link's session must have loaded.
-    #[doc(hidden)]
     pub fn full_link(catalog: &Catalog, link: Link) -> Link {
         let link = Session::expanded_link(catalog, catalog.normalize(link));
         if !has_part(&link) {
@@ -32,7 +31,6 @@ impl Session {
     }
 
     /// Only replaces `chapter=N`, and returns any other link as it is.
-    #[doc(hidden)]
     pub fn expanded_link(catalog: &Catalog, link: Link) -> Link {
         if !link.params.iter().any(names_chapter) {
             return link;

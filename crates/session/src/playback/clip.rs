@@ -247,7 +247,6 @@ impl Clip {
 impl Session {
     /// Returns the picture when the [clip](Self::clip) has played this `share` of its time. `start`
     /// is the picture that was showing when it began, and `target` is this session's scene.
-    #[doc(hidden)]
     pub fn clip_frame(&self, start: &Scene, target: &Scene, share: f64) -> Scene {
         (motion().frame)(self, start, target, share)
     }
@@ -261,7 +260,6 @@ impl Session {
 
     /// Returns the status line above `scene`, this session's scene. It changes only when a move has
     /// ended, so that it gives nothing away.
-    #[doc(hidden)]
     pub fn status<'s>(&'s self, scene: &'s Scene) -> Option<&'s (String, Color)> {
         let pictures = self.clip().and_then(|clip| clip.pictures.as_ref());
         let is_moving = |_: &&Rc<Pictures>| !self.pacing.viewing.reduces_motion || !self.playing;

@@ -64,7 +64,6 @@ impl Segment {
 
 impl Session {
     /// Returns the clips of a film. `room` is that of the scene, if there is one.
-    #[doc(hidden)]
     pub fn footage(&self, catalog: &Catalog, extent: Extent, room: Option<Room>) -> Vec<Segment> {
         let filmed = self.filmed(room);
         match extent {
@@ -88,14 +87,12 @@ impl Session {
     }
 
     /// Returns this moment with its text, for a still picture.
-    #[doc(hidden)]
     pub fn still(&self, catalog: &Catalog, room: Option<Room>) -> Segment {
         let rest = self.filmed(room).rest_here(catalog);
         rest.reading(&rest.text, 0.0)
     }
 
     /// Returns the speed that a film starts with, which is normal unless the reader has chosen one.
-    #[doc(hidden)]
     pub fn film_speed(&self) -> u16 {
         if SPEEDS.contains(&self.speed) { self.speed } else { 100 }
     }

@@ -15,7 +15,6 @@ use view::narration::{first_sentence, reading_ms};
 
 impl Session {
     /// Whether this is a live run that a step has led to.
-    #[doc(hidden)]
     pub fn is_stepped(&self) -> bool {
         self.live.is_some() && self.pacing.is_on && !self.playing
     }

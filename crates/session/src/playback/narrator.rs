@@ -38,7 +38,6 @@ pub enum Narrator {
 
 impl Session {
     /// Returns the text that goes with the picture.
-    #[doc(hidden)]
     pub fn narrator(&self) -> Narrator {
         if !self.follows() {
             Narrator::Step
@@ -52,7 +51,6 @@ impl Session {
     }
 
     /// Returns the words below the picture.
-    #[doc(hidden)]
     pub fn subtitle(&self, viewing: Viewing) -> Subtitle {
         let is_step = self.pacing.drive == Drive::Step;
         let clip = self.clip().filter(|_| !self.is_reading());
@@ -74,7 +72,6 @@ impl Session {
 
     /// Returns the description of the current event. The nodes' reports give away its outcome, so
     /// if several parts share it, they are hidden until the last one, as in the scene.
-    #[doc(hidden)]
     pub fn event_sentence(&self) -> String {
         let record = self.trace.record(self.cursor);
         if self.has_another_part_here() { record.text.clone() } else { described(record) }
@@ -82,7 +79,6 @@ impl Session {
 
     /// Returns the headline of the most important guarantee that the current event breaks, once its
     /// move has ended. A chapter's own text reveals the violation, possibly after a question.
-    #[doc(hidden)]
     pub fn violation_headline(&self) -> Option<String> {
         if self.tells_violations()
             || !self.has_shown(self.cursor)
@@ -97,7 +93,6 @@ impl Session {
     }
 
     /// Returns the parts that were told last, while the reader steps or pauses after them.
-    #[doc(hidden)]
     pub fn parts_behind(&self) -> Vec<&NarratedPart> {
         // The step that reaches a part still belongs to the way there.
         let is_arriving = self.is_settling() && !self.is_running();
@@ -112,14 +107,12 @@ impl Session {
     }
 
     /// Whether the part on `page` is still to be told.
-    #[doc(hidden)]
     pub fn is_heading_for(&self, page: &Page) -> bool {
         let event = page.parts.first().and_then(|part| part.at);
         event > Some(self.cursor) || event == Some(self.cursor) && self.is_settling()
     }
 
     /// Whether playback has reached a part whose picture is still moving.
-    #[doc(hidden)]
     pub fn is_settling(&self) -> bool {
         let is_moving = self.clip().is_some() && !self.playing && !self.is_reading();
         is_moving && self.follows() && self.has_text_at(self.cursor)
@@ -153,20 +146,17 @@ impl Session {
     }
 
     /// Returns the label to show while playback fast-forwards.
-    #[doc(hidden)]
     pub fn fast_forward_label(&self) -> Option<String> {
         let clip = self.clip().filter(|clip| clip.kind == Kind::FastForward)?;
         clip.subtitle.as_deref().map(str::to_string)
     }
 
     /// Whether playback is fast-forwarding.
-    #[doc(hidden)]
     pub fn is_fast_forwarding(&self) -> bool {
         self.fast_forward_label().is_some()
     }
 
     /// Returns the actions that play the range to the current part again, if it has one.
-    #[doc(hidden)]
     pub fn replay_actions(&self) -> Option<[Action; 2]> {
         let part = self.beat_now().filter(|part| part.at == Some(self.cursor))?;
         if self.narrator() != Narrator::Part || self.is_at_start() {

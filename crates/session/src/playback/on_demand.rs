@@ -79,7 +79,6 @@ pub(super) fn plain_frame(session: &Session, start: &Scene, target: &Scene, shar
 
 impl Session {
     /// Returns the name of the chunk without which playback has only plain transitions.
-    #[doc(hidden)]
     pub fn motion_chunk() -> String {
         MOTION.name()
     }

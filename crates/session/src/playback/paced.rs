@@ -56,7 +56,6 @@ impl PartialEq for Pacing {
 
 impl Session {
     /// Returns this session as the page shows it. Between two parts, it is on its way to the next.
-    #[doc(hidden)]
     pub fn paced(mut self) -> Session {
         if self.live.is_some() {
             return self;
@@ -73,7 +72,6 @@ impl Session {
     }
 
     /// Applies `action` as the page does. `update` handles everything but the pace.
-    #[doc(hidden)]
     pub fn update_paced(
         &self,
         catalog: &Catalog,
@@ -100,37 +98,31 @@ impl Session {
     }
 
     /// Returns the clip that is playing.
-    #[doc(hidden)]
     pub fn clip(&self) -> Option<&Rc<Clip>> {
         self.pacing.clips.last()
     }
 
     /// Returns the screen time of that clip at the chosen speed.
-    #[doc(hidden)]
     pub fn clip_ms(&self) -> f64 {
         self.clip().map_or(0.0, |clip| clip.ms()) * 100.0 / f64::from(self.speed.max(1))
     }
 
     /// Returns the action to send when the clip has ended.
-    #[doc(hidden)]
     pub fn action_after_clip(&self) -> Action {
         if self.is_reading() { Action::Onward } else { Action::Tick }
     }
 
     /// Whether **Play** rests at a part.
-    #[doc(hidden)]
     pub fn is_reading(&self) -> bool {
         self.clip().is_some_and(|clip| clip.kind == Kind::Reading)
     }
 
     /// Whether there is playback for **Pause** to stop.
-    #[doc(hidden)]
     pub fn is_running(&self) -> bool {
         self.playing || self.clip().is_some() && self.pacing.drive != Drive::Step
     }
 
     /// Returns this session without any playback.
-    #[doc(hidden)]
     pub fn at_rest(mut self) -> Session {
         self.playing = false;
         self.pacing.stop();
@@ -220,7 +212,6 @@ impl Session {
     }
 
     /// Returns the resting session from which the clip sets out.
-    #[doc(hidden)]
     pub fn before_clip(&self) -> Option<Session> {
         let clip = self.clip()?;
         let start = self.clone().at_rest();
@@ -231,7 +222,6 @@ impl Session {
     }
 
     /// Whether the clip shows again what `earlier` has shown, as after **Replay**.
-    #[doc(hidden)]
     pub fn rewinds_from(&self, earlier: &Session) -> bool {
         let is_at_same_part =
             self.cursor == earlier.cursor && self.pending_parts == earlier.pending_parts;

@@ -187,7 +187,6 @@ impl Session {
 
     /// Prepares the coming range and step for as long as `has_time` allows. Returns whether nothing
     /// is left to do.
-    #[doc(hidden)]
     pub fn prepare_playback(&self, viewing: Viewing, has_time: &dyn Fn() -> bool) -> bool {
         (motion().prepare)(self, viewing, has_time)
     }

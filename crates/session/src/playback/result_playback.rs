@@ -8,7 +8,6 @@ use view::Target;
 impl Session {
     /// Whether the learner has changed an exercise's run and has not seen the result yet. The page
     /// withholds the verdict until then.
-    #[doc(hidden)]
     pub fn awaits_result(&self) -> bool {
         self.awaits_result
     }

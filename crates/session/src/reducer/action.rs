@@ -121,21 +121,15 @@ pub enum Action {
     /// Pause free play at this time, which it has already reached.
     Seek(Time),
     /// Give the scene of free play this cue, until the next action.
-    #[doc(hidden)]
     Cue(&'static str),
     /// Select this node, and show the rows of the operator with this index in place of its menu.
-    #[doc(hidden)]
     ShowRows(NodeId, usize),
     /// Set several parameters as one change. The fields are (name, value) pairs.
-    #[doc(hidden)]
     SetParams(Vec<(&'static str, String)>),
     /// Open a demonstration over the run, or close it.
-    #[doc(hidden)]
     Show(Option<Showing>),
     /// Open **All values** for the setting with this name, or close it.
-    #[doc(hidden)]
     ShowValues(Option<&'static str>),
     /// Enter presentation mode (true), or leave it (false).
-    #[doc(hidden)]
     Present(bool),
 }

@@ -51,7 +51,6 @@ impl Session {
 
     /// Whether following `link` from this session, which is in `mode`, is a change for Undo to take
     /// back. Any other link is a visit, from which the browser's Back returns.
-    #[doc(hidden)]
     pub fn is_changed_by(&self, link: &Link, mode: &Mode) -> bool {
         let is_closing = self.is_closed() || link.at.as_deref() == Some(END);
         let has_own_text = !link.notes.is_empty() && link.notes != self.link.notes;

@@ -24,7 +24,6 @@ use sim::Time;
 impl Session {
     /// Returns the names of the chunks that computing the run of `link` needs. An alias must be
     /// resolved first.
-    #[doc(hidden)]
     pub fn chunks_for(link: &Link) -> Vec<String> {
         let mut chunks = vec![link.pattern.clone()];
         if is_live(link) || link.pattern == challenges::PATTERN {
@@ -38,7 +37,6 @@ impl Session {
 
     /// Returns the further chunks that a session of `link` needs to tell its story. Only the
     /// pattern knows its chapters, so it must have loaded.
-    #[doc(hidden)]
     pub fn story_chunks_for(catalog: &Catalog, link: &Link) -> Vec<String> {
         let Some(lesson) = catalog.get(&link.pattern) else { return Vec::new() };
         let adaptive = Session::adaptive_chunk(&link.pattern);
@@ -60,7 +58,6 @@ impl Session {
 
     /// Returns the chunks without which this session's story is incomplete. The page does not show
     /// such a session, but repeats the action that led to it once they have loaded.
-    #[doc(hidden)]
     pub fn missing_chunks(&self) -> Vec<String> {
         match self.chapter() {
             Some((_, told)) if told.lacks_outcomes => {
@@ -71,14 +68,12 @@ impl Session {
     }
 
     /// Returns the name of the chunk with the adaptive story of `pattern`.
-    #[doc(hidden)]
     pub fn adaptive_chunk(pattern: &str) -> String {
         format!("{pattern}-adaptive")
     }
 
     /// Whether `link` opens an exercise, free play or a challenge, may open a demonstration, or
     /// names a part by its number.
-    #[doc(hidden)]
     pub fn needs_later_code(link: &Link) -> bool {
         let is_exercise = link.exercise.is_some() || link.goal.is_some();
         let is_played = is_live(link) || link.pattern == challenges::PATTERN;
@@ -89,13 +84,11 @@ impl Session {
 impl Action {
     /// Returns the names of the chunks that this action needs, besides those of the open run and
     /// of a link that it opens.
-    #[doc(hidden)]
     pub fn chunks(&self) -> Vec<String> {
         if self.needs_later_code() { vec![LATER.name()] } else { Vec::new() }
     }
 
     /// Whether this action does more than read a story or change its settings.
-    #[doc(hidden)]
     pub fn needs_later_code(&self) -> bool {
         !matches!(
             self,

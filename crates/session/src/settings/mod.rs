@@ -44,7 +44,6 @@ type Changes<'c> = [(&'static str, Option<&'c str>)];
 impl Session {
     /// Returns the names and labels of the settings above the scene. An exercise has none, because
     /// it has its own list of changeable settings.
-    #[doc(hidden)]
     pub fn key_settings(&self) -> Vec<(&'static str, &'static str)> {
         let hidden = self.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
         let all = self.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
@@ -55,7 +54,6 @@ impl Session {
 
     /// Returns a label such as "Set N, R and W", and the link to the next chapter, if that chapter
     /// has settings above the scene and this one has none of them.
-    #[doc(hidden)]
     pub fn way_to_key_settings(&self) -> Option<(String, Link)> {
         let (index, _) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
         let storyboard = self.storyboard?;
@@ -82,19 +80,16 @@ impl Session {
     }
 
     /// Returns the reason why the value that the learner typed last was not used as it was typed.
-    #[doc(hidden)]
     pub fn setting_note(&self) -> Option<&str> {
         self.choices.note.as_deref()
     }
 
     /// Returns the name of the setting that [`setting_note`](Self::setting_note) is about.
-    #[doc(hidden)]
     pub fn noted_setting(&self) -> &'static str {
         self.choices.noted
     }
 
     /// Returns the names of the settings that have another value because the learner chose it.
-    #[doc(hidden)]
     pub fn own_settings(&self) -> Vec<&'static str> {
         let base = match &self.exercise {
             Some(exercise) => exercise.start.clone(),
@@ -109,7 +104,6 @@ impl Session {
 
     /// Returns the action that gives `param` the value that it has in the exercise, the chapter or
     /// free play as they open, or else its default. Returns `None` if there is nothing to reset.
-    #[doc(hidden)]
     pub fn reset_of(&self, param: &Param) -> Option<Action> {
         let Declarations { params, values, .. } = &*self.declared;
         let prepared = self.starting_value(param).or_else(|| {
@@ -221,7 +215,6 @@ impl Session {
     }
 
     /// Returns the link that opens free play: where the learner left it, and with their settings.
-    #[doc(hidden)]
     pub fn free_play_link(&self) -> Option<Link> {
         let opening = self.lesson?.free_play();
         Some(self.with_choices(self.left_play().cloned().unwrap_or(opening)))

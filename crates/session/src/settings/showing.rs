@@ -90,7 +90,6 @@ impl Showing {
 impl Session {
     /// Returns what the link shows over the run. An exercise shows nothing, because a demonstration
     /// could solve it.
-    #[doc(hidden)]
     pub fn showing(&self) -> Option<Showing> {
         let showing = Showing::parse(self.link.with.as_ref()?)?.0;
         let is_valid = !self.complaints.iter().any(|it| it.part.starts_with("with="));
@@ -98,7 +97,6 @@ impl Session {
     }
 
     /// Returns what shows `subject` for the latest change of settings.
-    #[doc(hidden)]
     pub fn showing_of(&self, subject: Subject) -> Option<Showing> {
         let before = self.before()?;
         let typed = self.changed_settings(before).0;
@@ -120,7 +118,6 @@ impl Session {
 
     /// Returns this session as if its settings had just been changed from `text`, which is a result
     /// of `earlier_settings`. Returns `None` if that is no possible change.
-    #[doc(hidden)]
     pub fn with_earlier_settings(&self, text: &str) -> Option<Session> {
         let has_time = !text.split('~').next()?.contains(':');
         let text = format!("own{}{text}", if has_time { '.' } else { '~' });

@@ -30,7 +30,6 @@ impl Session {
     }
 
     /// Returns the index of the written part that the chapter's part with this index stands for.
-    #[doc(hidden)]
     pub fn origin_of(&self, index: usize) -> Option<usize> {
         self.chapter()?.1.parts.get(index)?.origin
     }
@@ -44,13 +43,11 @@ impl Session {
     }
 
     /// Returns the link to the reader's place in the unchanged chapter.
-    #[doc(hidden)]
     pub fn written_part_link(&self) -> Option<Link> {
         Some(self.written_chapter()?.part_link(&self.link.pattern, self.written_part()))
     }
 
     /// Says that the reader's changes do not apply here, or will not apply after **Next**.
-    #[doc(hidden)]
     pub fn own_settings_note(&self) -> Option<&'static str> {
         let is_changed = self.is_changed() && !self.playing;
         if is_changed && self.next_chapter().is_some() {

@@ -9,7 +9,6 @@ use std::rc::Rc;
 
 impl Session {
     /// Returns the link behind a part's button. `query` is that link without the pattern's name.
-    #[doc(hidden)]
     pub fn offered_link(&self, query: &str) -> Link {
         let link = Link::parse(&format!("{}?{query}", self.link.pattern));
         let is_chapter = self.storyboard.is_some_and(|it| it.chapter_of(&link).is_some());
@@ -20,13 +19,11 @@ impl Session {
     }
 
     /// Returns the link to the part that opened this run.
-    #[doc(hidden)]
     pub fn detour_origin(&self) -> Option<&Link> {
         self.left.detour.as_deref().filter(|_| self.follows())
     }
 
     /// Returns the [part that opened this run](Self::detour_origin), once the run has been told.
-    #[doc(hidden)]
     pub fn after_detour(&self) -> Option<&Link> {
         self.detour_origin().filter(|_| self.has_told_run() && !self.playing)
     }
@@ -39,7 +36,6 @@ impl Session {
     }
 
     /// Returns the label of the buttons that lead to [`detour_origin`](Self::detour_origin).
-    #[doc(hidden)]
     pub fn way_back_label(&self) -> &'static str {
         if self.detour_origin().is_some_and(is_live) {
             "Back to Free play"
@@ -50,7 +46,6 @@ impl Session {
 
     /// Returns this session as an example that was opened from `before`. A series of examples leads
     /// back to the run in which it began.
-    #[doc(hidden)]
     pub fn opened_as_example(mut self, before: &Session) -> Session {
         let here = || Link { run: None, ..before.own_link() };
         self.left.detour = Some(Rc::new(before.detour_origin().cloned().unwrap_or_else(here)));

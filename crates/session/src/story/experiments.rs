@@ -106,7 +106,6 @@ impl Session {
 
     /// Like [`Session::experiment_result`], but with the story's ending, which tells each broken
     /// guarantee and each failed request. Declared stops end with their own result.
-    #[doc(hidden)]
     pub fn experiment_ending(&self) -> Option<String> {
         let result = self.experiment_result().filter(|_| self.declared_stops().is_empty())?;
         let Some(ending) = self.trace.beats.iter().find(|part| part.name == ENDING) else {
@@ -138,7 +137,6 @@ impl Session {
     }
 
     /// Whether the cursor is at the last event, or has reached an experiment's last declared stop.
-    #[doc(hidden)]
     pub fn has_told_run(&self) -> bool {
         let is_told = self.follows() && self.next_note().is_none();
         let last_stop = self.declared_stops().last().and_then(|stop| stop.at).filter(|_| is_told);

@@ -46,7 +46,6 @@ pub(super) struct ExportedRun<'s> {
 
 impl Session {
     /// Appends the field `story` to the JSON document of this session's run.
-    #[doc(hidden)]
     pub fn append_story<'s>(&'s self, document: Document<'s>) -> impl Serialize {
         WithStory { document, story: self.exported_parts() }
     }

@@ -102,7 +102,6 @@ impl FurtherRun {
 
 impl Session {
     /// Whether this run is the further run of one of the chapter's parts.
-    #[doc(hidden)]
     pub fn is_further_run(&self) -> bool {
         self.place.further_run().is_some()
     }
@@ -113,13 +112,11 @@ impl Session {
     }
 
     /// Returns whether **Next part** opens another run of this chapter.
-    #[doc(hidden)]
     pub fn has_next_part_elsewhere(&self) -> bool {
         self.part_elsewhere(&Action::Onward).is_some()
     }
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
-    #[doc(hidden)]
     pub fn offered_runs<'p>(&self, part: &'p ToldPart) -> &'p [(&'static str, &'static str)] {
         part.runs.get(usize::from(self.is_further_run())..).unwrap_or_default()
     }

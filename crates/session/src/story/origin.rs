@@ -122,19 +122,16 @@ impl Session {
     }
 
     /// Whether the reader has changed the run of a chapter or an experiment.
-    #[doc(hidden)]
     pub fn is_changed(&self) -> bool {
         self.place.is_changed()
     }
 
     /// Whether this is the unchanged run of a chapter or an experiment, which explains itself.
-    #[doc(hidden)]
     pub fn is_prepared(&self) -> bool {
         self.place.origin().is_some() && !self.is_changed()
     }
 
     /// Returns the experiment that this run is, or that the reader has changed into this run.
-    #[doc(hidden)]
     pub fn original_experiment(&self) -> Option<&'static Experiment> {
         match self.place.origin()? {
             Origin::Experiment(experiment) => Some(experiment),

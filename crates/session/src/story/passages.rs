@@ -9,7 +9,6 @@ use sim::time::NodeId;
 use std::cmp::Reverse;
 
 /// A piece of a story's text.
-#[doc(hidden)]
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Passage<'t> {
@@ -22,7 +21,6 @@ pub struct Passage<'t> {
 
 impl Session {
     /// Splits the text of a story part into plain passages and colored names.
-    #[doc(hidden)]
     pub fn passages<'t>(&self, text: &'t str) -> Vec<Passage<'t>> {
         let Some(storyboard) = self.storyboard else { return vec![plain(text)] };
         let parts = self.chapter().into_iter().flat_map(|(_, telling)| &telling.parts);

@@ -8,7 +8,6 @@ use saved_work::progress::{Position, PositionKind, Progress};
 impl Session {
     /// Returns the reader's position, if this run is a chapter or a pattern's default run. The
     /// summary has none, because it can be opened without reading the story.
-    #[doc(hidden)]
     pub fn position(&self) -> Option<Position<'static>> {
         if self.entered_at == Some(self.cursor) || self.is_closed() {
             return None;
@@ -17,7 +16,6 @@ impl Session {
     }
 
     /// Records the [position](Self::position) in `progress`, if there is one.
-    #[doc(hidden)]
     pub fn record_position(&self, progress: &mut Progress) {
         if let Some(position) = self.position() {
             progress.reach(&position);

@@ -63,7 +63,6 @@ impl Session {
 
     /// Returns the actions that answer the open question with `option` and play on. Playback waits
     /// if another question is open at this event, because it would skip that one.
-    #[doc(hidden)]
     pub fn answer_actions(&self, option: usize) -> Vec<Action> {
         let Some((part, _)) = self.question() else { return Vec::new() };
         let mut actions = vec![Action::Guess(part.name, Guess::Chose(option))];

@@ -6,7 +6,6 @@ use crate::Session;
 impl Session {
     /// Returns the link, and then each part with its id, event, text, question and other runs.
     /// The **What if** card comes last.
-    #[doc(hidden)]
     pub fn printed_story(&self) -> String {
         let mut lines = vec![self.link.address().trim_start_matches('/').to_string()];
         lines.extend(self.exported_parts().iter().flat_map(printed_part));

@@ -7,13 +7,11 @@ use std::rc::Rc;
 
 impl Session {
     /// Returns the link to the summary of `pattern`.
-    #[doc(hidden)]
     pub fn summary_link(pattern: &str) -> Link {
         Link { at: Some(END.to_string()), ..Link::of(pattern) }
     }
 
     /// Returns the link to the part, with its settings, that the reader left for the summary.
-    #[doc(hidden)]
     pub fn link_before_summary(&self) -> Option<Link> {
         let left = self.left.story.as_ref().or(self.left.part.as_ref())?;
         Some(Link { run: None, ..Link::clone(left) })

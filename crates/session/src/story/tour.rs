@@ -59,7 +59,6 @@ impl Session {
 
     /// Returns the stops that the story's progress bar shows. These include the chapter's parts
     /// that are shown in other runs, which [`Session::link_to_part`] leads to.
-    #[doc(hidden)]
     pub fn listed_stops(&self) -> Vec<Stop<'_>> {
         if !self.place.is_in_chapter() {
             return self.stops();

@@ -38,7 +38,6 @@ impl Session {
     }
 
     /// Whether this run has no earlier part or event for **Back** to go to.
-    #[doc(hidden)]
     pub fn is_at_start(&self) -> bool {
         let opening = if self.hides_story() { 0 } else { self.trace.opening };
         let is_later_part = self.follows() && self.place.is_in_chapter() && self.parts_shown() > 1;

@@ -21,7 +21,6 @@ pub fn test_of(link: &Link) -> Result<Test, Box<Tested>> {
 }
 
 /// Returns `source` as links hold it, or `None` if it is too long.
-#[doc(hidden)]
 pub fn packed(source: &str) -> Option<String> {
     (source.len() <= script::limits::SOURCE_BYTES).then(|| script::pack(source))
 }

@@ -113,7 +113,6 @@ impl Session {
 
     /// Returns this run as an unsolved attempt at its exercise, or `None` if the student has not
     /// changed anything. Use it if there is no [answer](Session::worksheet_answer).
-    #[doc(hidden)]
     pub fn worksheet_attempt(&self) -> Option<Answer> {
         if let Some(code) = course::challenge::hand_in(&self.link) {
             return Some(Answer::attempt(code));

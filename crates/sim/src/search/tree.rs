@@ -34,7 +34,6 @@ pub(super) struct Candidate {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Finding {
     /// The id of the expanded state.
-    #[doc(hidden)]
     pub parent: u32,
     /// The index of the violating successor, or `None` if the expanded state itself violates a
     /// `Finally` property.
@@ -50,7 +49,6 @@ pub struct Batch {
     /// Each expanded state, with its range of `candidates`.
     pub(super) expanded: Vec<(u32, Range<u32>)>,
     /// The earliest violation.
-    #[doc(hidden)]
     pub finding: Option<Finding>,
     /// Whether the search uses symmetry reduction. If so, two states with equal hashes are
     /// symmetric, but not necessarily equal.
@@ -87,7 +85,6 @@ impl Tree {
     }
 
     /// Returns the number of states.
-    #[doc(hidden)]
     pub fn states(&self) -> u32 {
         self.index.len()
     }
@@ -115,7 +112,6 @@ impl Tree {
 
     /// Adds the successors of the states in `round`, given one batch per worker. Stops where a
     /// sequential search would stop, and returns the reason if the search is over.
-    #[doc(hidden)]
     pub fn merge(
         &mut self,
         round: Range<u32>,

@@ -25,7 +25,6 @@ use std::hash::Hash;
 const ABSENT: u32 = u32::MAX;
 
 /// Expands states for a parallel search.
-#[doc(hidden)]
 pub struct Worker<S: Space> {
     /// A search that has visited only the initial states. The worker appends to its `keys`.
     search: Search<S>,
@@ -43,7 +42,6 @@ pub struct Worker<S: Space> {
 impl<S: Space> Worker<S> {
     /// Creates a worker from a new search. Returns `None` if the search has already expanded a
     /// state, or if an initial state violates a property.
-    #[doc(hidden)]
     pub fn new(search: Search<S>) -> Option<Self> {
         (search.next == 0 && search.explored.violation.is_none()).then(|| Worker {
             positions: (0..search.index.len()).collect(),
@@ -55,7 +53,6 @@ impl<S: Space> Worker<S> {
     }
 
     /// Returns a tree of the initial states.
-    #[doc(hidden)]
     pub fn tree(&mut self) -> Tree {
         let roots = 0..self.search.index.len();
         let keys: Vec<Vec<u32>> = roots.map(|id| self.search.key(id).to_vec()).collect();
@@ -64,7 +61,6 @@ impl<S: Space> Worker<S> {
 
     /// Records the ids that the merge has given to the candidates in `batch`, and empties the batch
     /// for the next round.
-    #[doc(hidden)]
     pub fn begin_round(&mut self, tree: &Tree, batch: &mut Batch) {
         self.positions.resize(tree.states() as usize, ABSENT);
         for (candidate, position) in batch.candidates.drain(..).zip(self.pending.drain(..)) {
@@ -78,7 +74,6 @@ impl<S: Space> Worker<S> {
     }
 
     /// Expands state `id`, and adds its successors and any violation to `batch`.
-    #[doc(hidden)]
     pub fn expand(&mut self, tree: &Tree, id: u32, batch: &mut Batch) {
         let position = self.replay(tree, id);
         let first = batch.candidates.len() as u32;
@@ -193,7 +188,6 @@ impl<S: Space> Worker<S> {
     }
 
     /// Returns the result of the search, which has ended with `ending`.
-    #[doc(hidden)]
     pub fn conclude(&mut self, tree: &Tree, ending: Ending) -> Explored<S::Protocol> {
         self.positions.resize(tree.states() as usize, ABSENT);
         let origins = |id| std::iter::successors(tree.origin(id), |it| tree.origin(it.parent));

@@ -7,7 +7,6 @@ use crate::time::Time;
 
 impl<P: Protocol> Simulation<'_, P> {
     /// Executes the next step if it is due by `until`. Fails only if a limit is reached.
-    #[doc(hidden)]
     pub fn step_until(&mut self, until: Time) -> Result<Option<Step<P>>, End> {
         if self.steps == 0 {
             return self.step().map(Some);
@@ -24,7 +23,6 @@ impl<P: Protocol> Simulation<'_, P> {
     }
 
     /// Returns an independent copy of the simulation.
-    #[doc(hidden)]
     pub fn fork(&self) -> Self {
         Simulation {
             network: self.network.clone(),

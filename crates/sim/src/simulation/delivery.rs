@@ -39,7 +39,6 @@ pub enum DeliveryStatus {
 
 impl DeliveryStatus {
     /// Whether the message has neither arrived nor been lost.
-    #[doc(hidden)]
     pub fn is_in_flight(self) -> bool {
         !matches!(self, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..))
     }

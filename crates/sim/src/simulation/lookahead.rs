@@ -23,19 +23,16 @@ const IDLE_ROUNDS_BY_CHANCE: u32 = 100;
 impl<P: Protocol> Simulation<'_, P> {
     /// Lets the run outlast `Limits::settle` if that repairs a violation or lets a fault play out,
     /// and otherwise end as soon as `Protocol::rests_if_stuck` allows.
-    #[doc(hidden)]
     pub fn run_until_stuck(&mut self) {
         self.runs_until_stuck = true;
     }
 
     /// Returns the number of steps after which the run would have ended, if it was extended.
-    #[doc(hidden)]
     pub fn extended_after(&self) -> Option<u32> {
         self.extended_after
     }
 
     /// Returns the number of events that were simulated, including those of the lookahead.
-    #[doc(hidden)]
     pub fn simulated_events(&self) -> u64 {
         u64::from(self.steps) + self.events_ahead
     }

@@ -16,7 +16,6 @@ const EVENTS_UNTIL_ARRIVAL_MAX: u128 = 10_000;
 
 impl<P: Protocol> Simulation<'_, P> {
     /// Whether the settled run ended although retries were pending, because they were blocked.
-    #[doc(hidden)]
     pub fn has_blocked_retries(&self) -> bool {
         self.queue.items().any(|item| match item {
             Item::Timer { timer, .. } => !self.protocol.background(PendingActivity::Timer(timer)),

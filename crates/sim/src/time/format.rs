@@ -45,7 +45,6 @@ impl fmt::Display for Exact {
 
 /// Displays parts per million, such as a clock's rate, as an exact percentage: `120%`, `99.95%`.
 /// Formatting a float instead would add 9 KB to the page's first download.
-#[doc(hidden)]
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Percent(pub u32);
 

@@ -15,7 +15,6 @@ const COLORS: usize = 4;
 const DASHES: usize = 3;
 
 /// Returns the CSS classes for the color and dash pattern of the chart line with index `at`.
-#[doc(hidden)]
 pub fn line_class(at: usize) -> String {
     format!("curve ink-{} dash-{}", at % COLORS, at % DASHES)
 }

@@ -46,7 +46,6 @@ pub struct ChartOptions {
 }
 
 /// Returns the times at which to sample the curves of a chart below a diagram with these options.
-#[doc(hidden)]
 pub fn grid(trace: &Trace, options: &SpacetimeOptions) -> Vec<Time> {
     let scale = scale_of(trace, options);
     let columns = ((scale.right - scale.left) / SAMPLE_SPACING) as u32;
@@ -60,7 +59,6 @@ pub fn grid(trace: &Trace, options: &SpacetimeOptions) -> Vec<Time> {
 }
 
 /// Returns the index of the line that belongs to `target`.
-#[doc(hidden)]
 pub fn chosen(chart: &Chart, target: Option<Target>) -> Option<usize> {
     let Some(Target::Node(node)) = target else { return None };
     chart.lines.iter().position(|line| line.node == Some(node))

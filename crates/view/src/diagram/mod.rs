@@ -16,16 +16,13 @@ mod bars;
 mod cuts;
 mod dense;
 mod detail;
-#[doc(hidden)]
 pub mod dial;
 mod divergence_flag;
 mod event_labels;
 mod events;
 pub mod export;
-#[doc(hidden)]
 pub mod fit;
 mod focus;
-#[doc(hidden)]
 pub mod fold;
 mod ghosts;
 mod lanes;
@@ -33,13 +30,11 @@ pub(super) mod layout;
 mod local_clock;
 mod options;
 mod overlaps;
-#[doc(hidden)]
 pub mod part;
 mod partitions;
 pub(super) mod playhead;
 mod pointer;
 pub(super) mod routes;
-#[doc(hidden)]
 pub mod viewport;
 pub(super) mod x_axis;
 
@@ -54,7 +49,6 @@ use sim::sorted::SortedSet;
 use x_axis::Scale;
 
 pub use detail::ELEMENTS_MAX;
-#[doc(hidden)]
 pub use event_labels::is_vector;
 pub use options::{Axis, Ghost, SpacetimeOptions};
 pub use pointer::event_near;
@@ -66,7 +60,6 @@ pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scen
 
 /// Like [`spacetime`], but also labels the messages of an inclusive range of events. With
 /// `only`, it leaves out the messages that are not in that set.
-#[doc(hidden)]
 pub fn with_labels(
     trace: &Trace,
     cursor: u32,
@@ -134,19 +127,16 @@ pub fn with_labels(
 
 /// Returns the x-coordinates of `options.from` and `options.to`, the two ends of the visible part
 /// of the run.
-#[doc(hidden)]
 pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     scale_of(trace, options).window()
 }
 
 /// Returns the position of event `at` as a fraction (0 to 1) of the whole axis.
-#[doc(hidden)]
 pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
     x_axis::share_of(trace, axis, at)
 }
 
 /// Returns the x-axis for these options.
-#[doc(hidden)]
 pub fn scale_of(trace: &Trace, options: &SpacetimeOptions) -> Scale {
     let (left, right) = layout::sides(trace, options);
     Scale::new(trace, options.axis, (options.from, options.to), left, right)

@@ -9,7 +9,6 @@ use sim::time::{NodeId, Time};
 
 /// Returns the event nearest to `point` along the axis. Of several events at one position, returns
 /// the last.
-#[doc(hidden)]
 pub fn event_near(trace: &Trace, options: &SpacetimeOptions, point: Point) -> u32 {
     let scale = scale_of(trace, options);
     let value = scale.value(point.x.clamp(scale.left, scale.right)).max(0.0);

@@ -14,11 +14,9 @@ pub(super) mod log_strip;
 mod messages;
 mod node_frame;
 mod outlines;
-#[doc(hidden)]
 pub mod overlay;
 mod pictures;
 mod tags_and_discs;
-#[doc(hidden)]
 pub mod thumbnail;
 mod zoom;
 
@@ -204,7 +202,6 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
 /// Splits the nodes into those left and right of the infinite line from `a` to `b`, as seen from
 /// `a` facing `b`. A node on the line counts as left. For a line drawn downward, "left" is
 /// therefore the right side of the screen.
-#[doc(hidden)]
 pub fn sides_of_line(
     trace: &Trace,
     options: &TopologyOptions,

@@ -63,7 +63,6 @@ pub(super) fn node(
 }
 
 /// Draws a node's border, enlarged by `grow`.
-#[doc(hidden)]
 pub fn border(ring: &Ring, grow: f64, class: &'static str) -> Shape {
     if ring.form == Form::Disc {
         return symbols::disc(ring.width / 2.0 + grow, class);

@@ -6,7 +6,6 @@ use lesson::run::trace::Trace;
 
 /// Returns the largest zoom factor, up to `max`, at which a stage of this size still has room for
 /// full cards and for the messages between them. The result is between 1 and 5.
-#[doc(hidden)]
 pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), max: f64) -> f64 {
     /// Maximum fraction of the stage's area that the cards may cover.
     const MAX_COVERAGE: f64 = 0.2;

@@ -12,7 +12,6 @@ const NAMES_MAX: usize = 9;
 const GROUPS_MAX: usize = 4;
 
 /// Returns `scene`, which shows `event`, with the faults at the start of its summary.
-#[doc(hidden)]
 pub fn with_faults(mut scene: Scene, trace: &Trace, event: u32) -> Scene {
     scene.summary.insert_str(0, &faults(trace, event));
     scene

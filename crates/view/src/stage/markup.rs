@@ -13,7 +13,6 @@ const FONTS: &str = "'Noto Sans', 'Segoe UI', Roboto, Helvetica, Arial, sans-ser
 const CODE_FONTS: &str = "'DejaVu Sans Mono', Menlo, 'Cascadia Mono', 'Courier New', monospace";
 
 /// Converts `shape` to an SVG element.
-#[doc(hidden)]
 pub fn element(shape: &Shape) -> Element<'_> {
     let filled =
         |tag| Element::new(tag).with("fill", shape.fill.map_or(Value::Word("none"), Value::Color));
@@ -61,7 +60,6 @@ pub fn element(shape: &Shape) -> Element<'_> {
 }
 
 /// Returns the `<g>` element of `item`, with its key and opacity.
-#[doc(hidden)]
 pub fn group_element(item: &Item) -> Element<'_> {
     let opacity = opacity_attribute(item).map_or(Value::Absent, |it| Value::Text(it.into()));
     let [font, translate] = code_attributes(item).map(|it| it.map_or(Value::Absent, Value::Word));
@@ -73,7 +71,6 @@ pub fn group_element(item: &Item) -> Element<'_> {
 }
 
 /// Returns the attributes `font-family` and `translate` of `item`, which only source code has.
-#[doc(hidden)]
 pub fn code_attributes(item: &Item) -> [Option<&'static str>; 2] {
     if item.key == Item::CODE_KEY { [Some(CODE_FONTS), Some("no")] } else { [None, None] }
 }
@@ -92,7 +89,6 @@ fn arc(center: Point, radius: f64, (start, end): (f64, f64)) -> String {
 }
 
 /// Returns the `opacity` attribute of `item`, or `None` if it is opaque.
-#[doc(hidden)]
 pub fn opacity_attribute(item: &Item) -> Option<String> {
     (item.opacity < 1.0).then(|| hundredths(item.opacity))
 }

@@ -14,7 +14,6 @@ mod halo;
 mod key_moment;
 mod markup;
 mod motion;
-#[doc(hidden)]
 pub mod obstacles;
 mod partition_text;
 mod paused;
@@ -25,25 +24,18 @@ mod spacing;
 mod transition;
 mod wait;
 
-#[doc(hidden)]
 pub use description::with_faults;
-#[doc(hidden)]
 pub use fate::Fate;
-#[doc(hidden)]
 use lesson::draw::{Form, Item, Room, Scene};
 use lesson::run::Trace;
 use lesson::{AnyLesson, Direction};
 pub use markup::to_svg;
-#[doc(hidden)]
 pub use markup::{code_attributes, element, group_element, opacity_attribute};
 pub use motion::frame;
 pub use partition_text::describe_cuts;
-#[doc(hidden)]
 pub use paused::label_messages;
-#[doc(hidden)]
 pub use placement::{menu_position, sides_of_line};
 use sim::sorted::sort_by_key;
-#[doc(hidden)]
 pub use {
     change::{Camera, Change, Effect, Painter},
     halo::{actors, remove_halos, show_action},
@@ -125,7 +117,6 @@ fn with_placed_messages(
 
 /// Turns the messages in flight into dots and removes the others, for a picture that passes too
 /// quickly to be read.
-#[doc(hidden)]
 pub fn remove_labels(scene: &mut Scene) {
     scene.items.retain(|item| !item.key.starts_with(signs::ARRIVED));
     scene.capsules.retain(|capsule| capsule.flight.is_in_transit());

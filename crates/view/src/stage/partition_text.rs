@@ -11,7 +11,6 @@ const GROUPS_MAX: usize = 3;
 
 /// Returns one phrase for each group of cut connections after `event`. A split names all its sides
 /// but the largest.
-#[doc(hidden)]
 pub fn describe_cuts(trace: &Trace, event: u32) -> Vec<String> {
     let mut groups = cut_groups(trace, event);
     let sides = groups.iter().enumerate().filter(|(_, group)| group.is_split(trace));

@@ -177,7 +177,6 @@ impl fmt::Display for Attributes<'_> {
 }
 
 /// Returns the SVG `text-anchor` value for `anchor`.
-#[doc(hidden)]
 pub fn anchor_word(anchor: Anchor) -> &'static str {
     match anchor {
         Anchor::Start => "start",

@@ -19,11 +19,9 @@
 //! or font fallbacks. For the same reason, a text's outline is a second text element behind it.
 
 mod cascade;
-#[doc(hidden)]
 pub mod element;
 mod palette;
 pub(super) mod path;
-#[doc(hidden)]
 pub mod raster;
 mod writer;
 

@@ -24,7 +24,6 @@ pub fn normalize_id(typed: &str) -> Result<String, String> {
 }
 
 /// Like [`normalize_id`], but an error refers to the ID as `label`.
-#[doc(hidden)]
 pub fn normalize_labeled_id(typed: &str, label: &str) -> Result<String, String> {
     let visible = typed.chars().filter(|c| !c.is_whitespace());
     let id: String = visible.flat_map(char::to_lowercase).take(ID_LENGTH_MAX + 1).collect();

@@ -95,13 +95,11 @@ impl Grader {
     /// Returns the links whose code must be tested, each with only a challenge, code and the
     /// lecturer's test. Call this after every [`Grader::advance`], and pass all results to
     /// [`Grader::record_test`] before the next. Code without a result is left to the lecturer.
-    #[doc(hidden)]
     pub fn take_untested(&mut self) -> Vec<Link> {
         std::mem::take(&mut self.untested)
     }
 
     /// Stores the result for a link from [`Grader::take_untested`].
-    #[doc(hidden)]
     pub fn record_test(&mut self, link: &Link, tested: &Tested) {
         let Some(code) = challenge::code(link) else { return };
         for task in self.tasks.iter_mut().filter(|task| task.program(link).as_ref() == Some(link)) {

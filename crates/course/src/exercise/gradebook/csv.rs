@@ -93,7 +93,6 @@ fn is_graded_by_hand(item: &Item) -> bool {
 
 impl Grader {
     /// Whether `hand_ins_csv` returns a table, which it does only if a single exercise is graded.
-    #[doc(hidden)]
     pub fn has_hand_ins_csv(&self) -> bool {
         self.plan.is_single()
     }

@@ -13,7 +13,6 @@ impl Gradebook {
     /// Returns a CSV file for a mail merge, with each student's columns, total and feedback.
     /// `feedback` returns the text for the student with an index. A total is empty if it is not
     /// final, or if the student has one of the [`Grader::notices`].
-    #[doc(hidden)]
     pub fn feedback_csv(
         &self,
         notices: &[Option<&str>],
@@ -31,13 +30,11 @@ impl Gradebook {
 
     /// Returns the feedback for the student with this index. `comments` has one text per item.
     /// `site` is the lab's address, for the links to failing runs.
-    #[doc(hidden)]
     pub fn feedback(&self, index: usize, comments: &[&str], title: &str, site: &str) -> String {
         self.feedback_with(None, index, comments, title, site)
     }
 
     /// Like [`Gradebook::feedback`], with one of the [`Grader::notices`] in place of all points.
-    #[doc(hidden)]
     pub fn feedback_with(
         &self,
         notice: Option<&str>,
@@ -92,7 +89,6 @@ impl Gradebook {
 
 impl Grader {
     /// Returns the worksheet's title, which is empty for a list of exercises.
-    #[doc(hidden)]
     pub fn title(&self) -> &str {
         &self.plan.sheet.title
     }
@@ -100,7 +96,6 @@ impl Grader {
 
 impl Grade {
     /// Whether the link opens a run in which the student's code fails.
-    #[doc(hidden)]
     pub fn has_failing_run(&self) -> bool {
         let link = Link::parse(&self.link);
         let is_run = challenge::hand_in(&link).is_some_and(|code_only| code_only != link);

@@ -44,7 +44,6 @@ impl Gradebook {
     }
 
     /// Like [`Gradebook::gradescope`], with the lecturer's comment on each item.
-    #[doc(hidden)]
     pub fn gradescope_with(&self, index: usize, comments: &[&str]) -> String {
         let student = &self.students[index];
         let mut remarks = student.remarks.clone();

@@ -45,7 +45,6 @@ pub struct Filled {
 
 impl Grader {
     /// Returns the headings of the list's columns that are worth offering for results.
-    #[doc(hidden)]
     pub fn target_headings(&self) -> impl Iterator<Item = &str> {
         self.result_columns.iter().map(|at| self.list.columns[*at].heading.as_str())
     }
@@ -64,7 +63,6 @@ impl Grader {
     }
 
     /// Returns the columns of Moodle's grading worksheet, as far as the list has them.
-    #[doc(hidden)]
     pub fn usual_targets(&self) -> Targets {
         let total = self.target_headings().find(|it| TOTAL_HEADINGS.contains(it));
         let feedback = self.target_headings().find(|it| it.starts_with("Feedback"));
@@ -86,7 +84,6 @@ impl Grader {
     /// Returns the table of the list that has the `targets`, with the results from `book` in them.
     /// `feedback` returns the text for the student with an index. The error is a message for the
     /// user.
-    #[doc(hidden)]
     pub fn filled_list(
         &self,
         book: &Gradebook,
@@ -99,7 +96,6 @@ impl Grader {
 
     /// Returns the warnings of [`Grader::filled_list`], without writing the table. Without valid
     /// `targets`, returns [`Gradebook::missing_work_warning`].
-    #[doc(hidden)]
     pub fn import_warnings(
         &self,
         book: &Gradebook,

@@ -33,7 +33,6 @@ mod grader;
 mod gradescope;
 mod id_owners;
 mod import;
-#[doc(hidden)]
 pub mod marking;
 mod other_variants;
 mod padded_ids;
@@ -49,16 +48,13 @@ mod csv;
 use crate::worksheet::Item;
 
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub use grader::check_text;
 pub use grader::{Grader, Ids};
-#[doc(hidden)]
 pub use import::{Filled, Targets};
 pub use plan::Plan;
 pub use points::{Grade, Status, points_text};
 pub use repeats::Repeats;
 pub use students::Student;
-#[doc(hidden)]
 pub use uploads::Upload;
 
 /// Maximum size of a list of hand-ins, in bytes.

@@ -14,13 +14,11 @@ pub(super) struct Source {
 
 impl Grader {
     /// Words flags, remarks and warnings for the page. Call it before [`Grader::advance`].
-    #[doc(hidden)]
     pub fn word_for_page(&mut self) {
         self.is_for_page = true;
     }
 
     /// Names the hand-in that starts on `line`: "ada.js", "line 3 of class.csv" or "line 3".
-    #[doc(hidden)]
     pub fn place(&self, line: u32) -> String {
         self.place_with(line, "", "line")
     }

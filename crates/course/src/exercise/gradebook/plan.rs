@@ -27,7 +27,6 @@ impl Plan {
     }
 
     /// Like [`Plan::parse`], for several texts.
-    #[doc(hidden)]
     pub fn from_parts(texts: &[String]) -> Result<Plan, String> {
         let mut links = Vec::new();
         for text in texts {
@@ -69,7 +68,6 @@ impl Plan {
     }
 
     /// Whether `text` starts as a class list does, with a column of names or IDs.
-    #[doc(hidden)]
     pub fn is_class_list(text: &str) -> bool {
         let mut list = List::default();
         list.read(text, &[], 10);
@@ -80,7 +78,6 @@ impl Plan {
 
     /// Whether the file `text` adds to this plan, as opposed to holding hand-ins. It does if it has
     /// only unsolved links to other exercises, or if it is a worksheet.
-    #[doc(hidden)]
     pub fn is_extended_by(&self, catalog: &Catalog, text: &str) -> bool {
         let name = |link: &Link| {
             let link = catalog.resolve_alias(link.clone());

@@ -66,7 +66,6 @@ impl Grade {
     }
 
     /// Returns the reason, followed by the lecturer's change to the points if there is one.
-    #[doc(hidden)]
     pub fn explanation(&self) -> String {
         let Some((old, new)) = self.overruled.zip(self.points) else { return self.reason.clone() };
         let (old, new) = (points_text(old), points_text(new));
@@ -146,7 +145,6 @@ impl Task {
 }
 
 /// Formats points with at most two decimals: `3`, `2.5`.
-#[doc(hidden)]
 pub fn points_text(points: f64) -> String {
     let hundredths = libm::round(points * 100.0) as u64;
     let text = format!("{}.{:02}", hundredths / 100, hundredths % 100);

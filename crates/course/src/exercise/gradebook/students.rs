@@ -31,7 +31,6 @@ impl Student {
     }
 
     /// Returns the total as text, or `None` in place of a 0 that is due to work left ungraded.
-    #[doc(hidden)]
     pub fn total_text(&self) -> Option<String> {
         let is_unknown = self.total() == 0.0
             && self.grades.iter().any(|it| it.is_stuck() && it.points.is_none());
@@ -44,7 +43,6 @@ impl Student {
     }
 
     /// Whether the student has an answer to any item, or points from the lecturer.
-    #[doc(hidden)]
     pub fn has_work(&self) -> bool {
         let is_answered = |it: &Grade| it.status != Status::Missing || it.overruled.is_some();
         self.grades.iter().any(is_answered) && !self.grades.iter().any(Grade::is_awaited)
@@ -63,7 +61,6 @@ impl Student {
     }
 
     /// Returns the name of the file with this student's feedback.
-    #[doc(hidden)]
     pub fn feedback_file(&self) -> String {
         let name = Some(self.safe_name("@_.+")).filter(|it| !it.is_empty());
         format!("feedback-{}.txt", name.unwrap_or_else(|| self.line.to_string()))

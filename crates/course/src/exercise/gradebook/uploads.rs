@@ -114,7 +114,6 @@ impl File<'_> {
 impl Grader {
     /// Appends the hand-ins in `uploads`, and returns a sentence for each file that is not graded.
     /// The gradebook has those among its warnings. Call this once, after [`Grader::load`].
-    #[doc(hidden)]
     pub fn load_files(&mut self, uploads: &[Upload], pack: Pack) -> Result<Vec<String>, String> {
         if let [Upload { path, text: Ok(text) }] = uploads
             && !path.contains('/')

@@ -91,7 +91,6 @@ pub fn has_fact(trace: &Trace, event: u32, id: &str) -> bool {
 }
 
 /// Whether `event` is the first to break the guarantee with this id.
-#[doc(hidden)]
 pub fn breaks(trace: &Trace, event: u32, id: &str) -> bool {
     trace.record(event).breaks.iter().any(|index| trace.verdicts[*index as usize].name == id)
 }

@@ -57,19 +57,16 @@ impl<L: Named> Pseudocode<L> {
     }
 
     /// Adds `text` at the end.
-    #[doc(hidden)]
     pub fn append(&mut self, text: &str) {
         self.splice(self.rows.len()..self.rows.len(), text);
     }
 
     /// Replaces the text of `line`, and keeps its indentation.
-    #[doc(hidden)]
     pub fn reword(&mut self, line: L, text: &str) {
         super::find_line(&mut self.rows, line.into()).parts = parts(text);
     }
 
     /// Puts `text` in place of `line`, and removes the lines tagged `+`, `~` or `-` with its id.
-    #[doc(hidden)]
     pub fn replace(&mut self, line: L, text: &str) {
         let belongs = |row: &Row| match row {
             Row::Line(it) => it.line.without(NEVER_HIGHLIGHTED) == line.into(),
@@ -81,20 +78,17 @@ impl<L: Named> Pseudocode<L> {
     }
 
     /// Removes `line`, and the lines tagged `+`, `~` or `-` with its id.
-    #[doc(hidden)]
     pub fn remove(&mut self, line: L) {
         self.replace(line, "");
     }
 
     /// Puts `text` in place of the whole handler that contains `line`. A handler is an unindented
     /// line and the indented lines below it.
-    #[doc(hidden)]
     pub fn replace_handler(&mut self, line: L, text: &str) {
         self.splice(self.handler(line), text);
     }
 
     /// Adds `text` after the handler that holds `line`.
-    #[doc(hidden)]
     pub fn add_after(&mut self, line: L, text: &str) {
         let end = self.handler(line).end;
         self.splice(end..end, text);

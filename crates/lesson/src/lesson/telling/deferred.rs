@@ -13,7 +13,6 @@ pub struct Deferred<L: Lesson> {
 
 /// Creates a `Story` whose outcomes, meanings and texts about rules load with the adaptive story.
 /// Until then it has none, and the session says so through `Telling::lacks_outcomes`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! split_story {
     ($pattern:ty, $plots:expr, $outcomes:path, $meaning:path, $rules_off:path) => {{

@@ -49,7 +49,6 @@ pub enum Obstacle {
     SlowDisk(NodeId),
 }
 
-#[doc(hidden)]
 impl<L: Lesson> Run<'_, L> {
     /// Returns the crash or the pause that has stopped `node` right after `event`.
     pub fn stoppage(&self, node: NodeId, event: u32) -> Option<Obstacle> {

@@ -36,7 +36,6 @@ impl<L: Lesson> Further<L> {
 
     /// Creates a further run without a place in the chapter's own run. It can be added to a
     /// chapter without moving a stored link.
-    #[doc(hidden)]
     pub const fn unplaced(
         id: &'static str,
         button: &'static str,
@@ -53,7 +52,6 @@ impl<L: Lesson> Further<L> {
 
     /// Sets the subtitle with which the run begins to play. It states what differs from the run
     /// before it, and does not give away the result.
-    #[doc(hidden)]
     pub const fn opening_with(self, statement: &'static str) -> Self {
         Further { opening: Some(statement), ..self }
     }

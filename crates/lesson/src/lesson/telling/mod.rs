@@ -26,26 +26,19 @@ mod part;
 mod run;
 mod story;
 
-#[doc(hidden)]
 pub use deferred::Deferred;
-#[doc(hidden)]
 pub use faults::Obstacle;
 pub use faults::{Disturbance, RuleOff};
 pub use further::Further;
-#[doc(hidden)]
 pub use key_moment::{ChangeOrder, KeyMoment};
 pub use label::{label, labels};
-#[doc(hidden)]
 pub use order::Order;
 pub use outcome::Outcome;
-#[doc(hidden)]
 pub use outcome::{Harm, Holdup, Measure, Row};
-#[doc(hidden)]
 pub use part::ToldQuiz;
 pub use part::{Question, ToldPart};
 pub use run::Run;
 pub(crate) use story::link_params;
-#[doc(hidden)]
 pub use story::{AnyStory, Repetition};
 pub use story::{Plot, Script, Story, Tell};
 
@@ -58,11 +51,9 @@ use crate::run::trace::{self, NarratedPart};
 
 /// The start of the ids of the session's parts about the reader's faults. They may stand between a
 /// question and its answer.
-#[doc(hidden)]
 pub const ADDED_FAULTS: &str = "fault-added";
 
 /// The event of a part that is shown only in another run.
-#[doc(hidden)]
 pub const ELSEWHERE: u32 = u32::MAX;
 
 /// A chapter as one run tells it. The fields are those of [`Chapter`].
@@ -80,10 +71,8 @@ pub struct Telling {
     /// Whether the chapter had words for its whole run.
     pub fits: bool,
     /// Whether the reader has added a fault or a request, or switched off a rule.
-    #[doc(hidden)]
     pub has_what_if: bool,
     /// Whether it needs the story's outcomes, and their chunk has not loaded. It must not be shown.
-    #[doc(hidden)]
     pub lacks_outcomes: bool,
 }
 
@@ -119,14 +108,12 @@ impl Telling {
     }
 
     /// Returns the link of the chapter's own run.
-    #[doc(hidden)]
     pub fn link(&self, pattern: &str) -> Link {
         Link::parse(&format!("{pattern}?{}", self.query))
     }
 
     /// Returns the value of `at=` that selects the part with this index. `at=12` selects the last
     /// part at event 12, and `at=12.1` the first.
-    #[doc(hidden)]
     pub fn moment_of(&self, index: usize) -> String {
         let event = self.parts[index].event;
         if self.parts[index + 1..].iter().all(|later| later.event != event) {
@@ -137,14 +124,12 @@ impl Telling {
     }
 
     /// Returns the index of the part that answers the question of the part with this index.
-    #[doc(hidden)]
     pub fn answering(&self, index: usize) -> Option<usize> {
         (index + 1..self.parts.len()).find(|next| !self.parts[*next].id.starts_with(ADDED_FAULTS))
     }
 
     /// Returns the part whose text is shown at `event`. If several parts share that event, it is
     /// the one with this `id`, or else the first.
-    #[doc(hidden)]
     pub fn part_at(&self, event: u32, id: &str) -> Option<&ToldPart> {
         let mut here = self.parts.iter().filter(|part| part.event == event);
         let here = here.clone().find(|part| part.id == id).or_else(|| here.next());
@@ -157,7 +142,6 @@ impl Telling {
     /// nodes. Its cues normally apply only at its own event, because a cue may hide messages or
     /// show a value that is true only at that event. A cue stays set if the part is
     /// [lasting](ToldPart::lasting) or if the next part has the same cue.
-    #[doc(hidden)]
     pub fn direction(&self, storyboard: &Storyboard, event: u32, id: &str) -> Direction {
         let earlier = self.parts.iter().rfind(|part| part.event < event);
         let mut direction = Direction {
@@ -179,7 +163,6 @@ impl Telling {
     }
 
     /// Converts the parts to the type in which a trace stores its story.
-    #[doc(hidden)]
     pub fn narrated(&self) -> Vec<NarratedPart> {
         let narrate = |(index, part): (usize, &ToldPart)| NarratedPart {
             name: part.id,
@@ -201,7 +184,6 @@ impl Telling {
     }
 
     /// Drops the parts from the one with this index on, and the question that it answers.
-    #[doc(hidden)]
     pub fn cut_at(&mut self, index: usize) {
         if index >= self.parts.len() {
             return;

@@ -57,7 +57,6 @@ fn due_event(trace: &Trace, act: &PlannedIntervention) -> u32 {
 
 impl<'r, L: Lesson> Run<'r, L> {
     /// Returns [the orders](Order::all) by their times.
-    #[doc(hidden)]
     pub fn orders(&self) -> Vec<Order<'r, L>> {
         Order::all(self.trace)
     }

@@ -15,12 +15,9 @@ pub struct Outcome {
     /// The cause that the run records. It stands alone under the outcome's row, and follows the
     /// result in a part where there is no card. May be empty.
     pub cause: String,
-    #[doc(hidden)]
     pub row: Option<Row>,
-    #[doc(hidden)]
     pub harm: Harm,
     /// The waits for faults. One is told only if the result is later than in the other run.
-    #[doc(hidden)]
     pub holdups: Vec<Holdup>,
 }
 
@@ -134,7 +131,6 @@ impl Outcome {
     }
 }
 
-#[doc(hidden)]
 impl Outcome {
     /// Compares the row by the figure that its cell shows, in any unit. Only a difference above
     /// `tolerance` is a change. [`compared_as`](Self::compared_as) may follow, to tell kinds of

@@ -25,7 +25,6 @@ pub struct ToldPart {
     /// The index of the part of the unchanged chapter that this one stands for.
     pub origin: Option<usize>,
     /// The keys of the **What if** card's rows whose results it tells.
-    #[doc(hidden)]
     pub rows: Vec<String>,
     /// The question that this part answers, until the part before it takes it.
     pub(super) answered: Option<ToldQuiz>,

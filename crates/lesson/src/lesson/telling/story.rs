@@ -227,21 +227,18 @@ impl<L: Lesson> Story<L> {
 
     /// Sets the events that playback fast-forwards, whatever their weight in the narration table. A
     /// part may have several ranges.
-    #[doc(hidden)]
     pub const fn fast_forwarding(mut self, repetitions: &'static [Repetition]) -> Self {
         self.repetitions = repetitions;
         self
     }
 
     /// Sets the parts whose pictures are built up in order.
-    #[doc(hidden)]
     pub const fn key_moments(mut self, key_moments: &'static [KeyMoment]) -> Self {
         self.key_moments = key_moments;
         self
     }
 
     /// Refines the order in which the items of a move change.
-    #[doc(hidden)]
     pub const fn changing_in(mut self, order: ChangeOrder) -> Self {
         self.change_order = order;
         self

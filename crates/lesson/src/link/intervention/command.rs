@@ -45,7 +45,6 @@ pub struct CommandSpec {
 
 /// A command that **Break it** draws in place of another one, if the learner's link uses it or the
 /// search is for its guarantee alone.
-#[doc(hidden)]
 #[derive(Copy, Clone, Debug)]
 pub struct OptionalCommand {
     pub verb: &'static str,

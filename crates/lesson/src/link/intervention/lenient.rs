@@ -128,7 +128,6 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<
 }
 
 /// Normalizes a reference to a node, an event or a message: `B`, `event.12`, `A-B.3`.
-#[doc(hidden)]
 pub fn normalize_selection(cast: &[Actor], text: &str) -> String {
     let text = normalize_text(text);
     let folded = fold(bounded_prefix(&text));

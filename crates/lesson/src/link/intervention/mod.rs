@@ -31,14 +31,11 @@ mod command;
 mod lenient;
 mod strict;
 
-#[doc(hidden)]
 pub use act::{Act, Target};
-#[doc(hidden)]
 pub use command::OptionalCommand;
 pub use command::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use lenient::normalize_selection;
 pub(crate) use lenient::{may_have_free_text, split_leading_time, verb_of};
-#[doc(hidden)]
 pub use strict::VERBS;
 pub use strict::split_time;
 

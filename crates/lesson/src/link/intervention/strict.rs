@@ -8,7 +8,6 @@ use sim::fault::{MessageFault, MessageName};
 use sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
 
 /// The built-in verbs, which every pattern supports.
-#[doc(hidden)]
 pub const VERBS: &[&str] = &[
     "crash", "restart", "pause", "resume", "heal", "split", "cut", "clock", "disk", "drop", "dup",
     "hold", "deliver", "delay",

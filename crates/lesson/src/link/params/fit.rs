@@ -6,7 +6,6 @@ use crate::link::Link;
 
 impl Param {
     /// Returns the valid value that is nearest to `text`. The error says why there is none.
-    #[doc(hidden)]
     pub fn nearest(&self, text: &str, values: &Values) -> Result<Value, String> {
         self.parse(text, values).or_else(|why| {
             let unbounded = Param { range: |_| (i64::MIN, i64::MAX), ..self.clone() };
@@ -31,7 +30,6 @@ impl Param {
     }
 
     /// Returns the value nearest to `value` with which the system works under `values`.
-    #[doc(hidden)]
     pub fn nearest_working(&self, value: Value, values: &Values) -> Value {
         let Some(working) = self.working else { return value };
         self.clamp(self.clamp(value, working(values)), self.range_for(values))
@@ -51,7 +49,6 @@ impl Params {
     /// Declares the inclusive range in which the setting `name` gives a working system. It may
     /// depend on any other setting. When the learner changes another setting, this one moves into
     /// the range. The learner can still set it to any valid value.
-    #[doc(hidden)]
     pub fn working(mut self, name: &str, range: WorkingRange) -> Params {
         let param = self.0.iter_mut().find(|param| param.name == name);
         param.unwrap_or_else(|| panic!("no parameter called {name}")).working = Some(range);

@@ -158,13 +158,11 @@ impl Param {
     }
 
     /// Gives the slider a fixed scale, although the range depends on other parameters.
-    #[doc(hidden)]
     pub fn scale(self, scale: (i64, i64)) -> Param {
         Param { scale: Some(scale), ..self }
     }
 
     /// Returns the ends of the slider under `values`.
-    #[doc(hidden)]
     pub fn scale_for(&self, values: &Values) -> (i64, i64) {
         self.scale.unwrap_or_else(|| self.range_for(values))
     }
@@ -232,7 +230,6 @@ pub struct Params(Vec<Param>, Option<&'static str>, Outline);
 impl Params {
     /// Declares that the link's part `name` holds free text, such as a program. It is not a
     /// setting: forms do not show it, and `Values::text` returns it unchecked.
-    #[doc(hidden)]
     pub fn with_text(self, name: &'static str) -> Params {
         Params(self.0, Some(name), self.2)
     }
@@ -243,7 +240,6 @@ impl Params {
     }
 
     /// Returns the parameters that apply under `values`.
-    #[doc(hidden)]
     pub fn applying(&self, values: &Values) -> impl Iterator<Item = &Param> {
         self.0.iter().filter(|param| param.applies(values))
     }
@@ -254,7 +250,6 @@ impl Params {
     }
 
     /// Returns the values that differ from their defaults, as name and text pairs for a link.
-    #[doc(hidden)]
     pub fn differing(&self, values: &Values) -> Vec<(String, String)> {
         let text = self.1.filter(|_| !values.text().is_empty());
         self.0

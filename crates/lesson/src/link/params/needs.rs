@@ -11,7 +11,6 @@ type Change<'p> = (&'p Param, Value);
 
 impl Params {
     /// Returns a notice for each of the `typed` pairs that has no effect under `values`.
-    #[doc(hidden)]
     pub fn without_effect(&self, typed: &[(String, String)], values: &Values) -> Vec<Complaint> {
         let mut notices = Vec::new();
         for param in self.iter() {

@@ -209,7 +209,6 @@ impl Params {
     }
 
     /// Returns the parameter that `name` refers to in a link, in any accepted spelling.
-    #[doc(hidden)]
     pub fn meant_by(&self, name: &str) -> Option<&Param> {
         Some(&self.0[self.match_name(name)?.0])
     }

@@ -26,7 +26,6 @@ const ALIASES: ValueNames = &[
 impl Param {
     /// Returns the name under which `value` is shown, given a pattern's `own` names. A name for
     /// this setting outranks one for any.
-    #[doc(hidden)]
     pub fn value_name(&self, own: &[(&str, &str)], value: Value) -> String {
         let text = self.text(value);
         let find = |key: &str| own.iter().chain(COMMON).find(|(typed, _)| *typed == key);

@@ -13,7 +13,6 @@ pub struct Values(Vec<(&'static str, Value)>, pub(super) String);
 
 impl Values {
     /// Returns the value of the link's part that `Params::with_text` declares, or "".
-    #[doc(hidden)]
     pub fn text(&self) -> &str {
         &self.1
     }

@@ -281,7 +281,6 @@ impl<L: Lesson> Plan<L> {
 
 /// Calls `visit` with every step of the run of `link`, with the pattern's own types. Tests can then
 /// assert on states and notes instead of on captions.
-#[doc(hidden)]
 pub fn watch<L: Lesson>(link: &Link, mut visit: impl FnMut(&Moment<'_, L>)) {
     let (values, _) = link_params::<L>().resolve(&link.params);
     let lesson = L::new(&values);

@@ -54,7 +54,6 @@ use story::{AdaptiveStory, Narrate};
 
 pub(crate) use live::MEASURED_S;
 pub(crate) use live::derive_live;
-#[doc(hidden)]
 pub use measure::watch;
 pub use measure::{measure, measure_each};
 pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
@@ -151,7 +150,6 @@ fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) ->
 }
 
 /// Returns the type-erased nodes of a lesson.
-#[doc(hidden)]
 pub fn cast<L: Lesson>(lesson: &L) -> Vec<Actor> {
     let actor = |role: Role| Actor { code: role.code, name: role.name, kind: role.kind };
     lesson.cast().into_iter().map(actor).collect()

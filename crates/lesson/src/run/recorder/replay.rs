@@ -213,7 +213,6 @@ impl Trace {
 
     /// Calls `read` with the pattern and the typed state at `event`. Returns `None` if this is not
     /// a run of `L`.
-    #[doc(hidden)]
     pub fn with_shot<L: Lesson, T>(
         &self,
         event: u32,

@@ -26,8 +26,6 @@ pub struct History {
     pub skewed: bool,
     /// The time of the latest note. Cards use it as the current time when they compute ages.
     pub now: DisplayOnly<Time>,
-    /// The run's first hedged sub-query. Only `compat/predictions.rs` reads it.
-    pub(crate) first_hedge: DisplayOnly<Option<SubId>>,
     /// The nodes that each open sub-query was sent to, by query number and sub-query index.
     asked: SortedMap<(u32, u8), SortedSet<NodeId>>,
     /// The sources that the engine has given up on, each with the nodes that it had asked.
@@ -94,9 +92,6 @@ impl History {
                 stats.sent += 1;
                 stats.hedged += u32::from(*why == Why::Hedged);
                 stats.failed_over += u32::from(matches!(why, Why::TimedOut | Why::Rejected));
-                if *why == Why::Hedged {
-                    self.first_hedge.0.get_or_insert(*id);
-                }
                 self.events.push(Event::Sent(*id, *source));
                 let asked = self.asked.entry((id.query, id.sub_query)).or_default();
                 // A query that is run again reuses its ids.

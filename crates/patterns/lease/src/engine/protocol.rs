@@ -6,7 +6,7 @@ use super::algorithm::{Line, switched_off};
 use super::client::{CachedPrice, Client};
 use super::coordinator::Coordinator;
 use super::message::{Command, Message, Note, Timer};
-use super::roles::{Boot, FIRST_PRICE, FIRST_TOKEN, Node};
+use super::roles::{A, Boot, FIRST_PRICE, FIRST_TOKEN, Node};
 use super::store::Store;
 use super::trader::Trader;
 use crate::checks::guarantees::GUARANTEES;

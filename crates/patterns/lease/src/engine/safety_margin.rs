@@ -49,21 +49,6 @@ pub fn drift_safe(lease: Span, deadline: Span, fastest_ppm: u32, slowest_ppm: u3
     lease * u128::from(slowest_ppm) >= deadline * u128::from(fastest_ppm)
 }
 
-/// Validates the settings by the rule of Kubernetes' client-go library: lease > deadline > 1.2 ·
-/// retry > 0.
-pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static str> {
-    if retry.0 == 0 {
-        return Err("the retry must be longer than nothing");
-    }
-    if lease <= deadline {
-        return Err("the lease must be longer than the deadline");
-    }
-    if u128::from(deadline.0) * 5 <= u128::from(retry.0) * 6 {
-        return Err("the deadline must be longer than 1.2 times the retry");
-    }
-    Ok(())
-}
-
 /// Returns how long a holder can really use a lease: Gray and Cheriton's effective term. It
 /// excludes the grant's travel time, the processing time on both sides, and the clock uncertainty.
 ///

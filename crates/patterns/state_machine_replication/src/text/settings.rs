@@ -2,7 +2,7 @@
 //! each rule.
 
 use lesson::Phrase;
-use lesson::phrase::{self, description_by_id};
+use lesson::phrase::{description_by_id, phrase};
 
 pub const SETTINGS: &[Phrase] = &[
     phrase("nodes", "Nodes", "How many nodes keep a copy of the log and of the machine's state"),

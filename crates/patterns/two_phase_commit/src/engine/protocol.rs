@@ -5,7 +5,7 @@
 use super::algorithm::switched_off;
 use super::coordinator::Coordinator;
 use super::message::{Command, Message, Note, Timer};
-use super::nodes::{Boot, Node};
+use super::nodes::{Boot, COORDINATOR, Node};
 use super::record::Log;
 use super::replicas::Backup;
 use crate::checks::history::History;

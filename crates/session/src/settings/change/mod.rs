@@ -234,7 +234,6 @@ impl Session {
     }
 
     /// Whether both sessions have the same settings, and show the same change of them or none.
-    #[doc(hidden)]
     pub fn has_same_change(&self, other: &Session) -> bool {
         let [ours, theirs] = [self, other].map(|it| it.before().map(std::ptr::from_ref));
         Rc::ptr_eq(&self.declared, &other.declared) && ours == theirs
@@ -246,14 +245,12 @@ impl Session {
     }
 
     /// Whether the change of settings came with a link, and not from a control.
-    #[doc(hidden)]
     pub fn is_change_restored(&self) -> bool {
         self.before().is_some_and(|before| before.is_restored)
     }
 
     /// Whether the outcome of the run must not be told yet, because it could answer a question that
     /// is pending, or that was pending at this event when a setting changed.
-    #[doc(hidden)]
     pub fn withholds_outcome(&self) -> bool {
         let interrupted_at = self.before().and_then(|before| before.interrupted_at);
         self.cursor < self.trace.last()

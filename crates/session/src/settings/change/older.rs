@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 impl Session {
     /// Whether the reader has edited the faults since the change of settings.
-    #[doc(hidden)]
     pub fn is_change_older(&self) -> bool {
         self.before().is_some_and(|before| before.is_older)
     }

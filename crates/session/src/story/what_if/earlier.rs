@@ -7,13 +7,11 @@ use std::rc::Rc;
 
 impl Session {
     /// Whether this further run follows a run of its chapter that has a card.
-    #[doc(hidden)]
     pub fn has_earlier_what_if(&self) -> bool {
         self.left.what_if.is_some()
     }
 
     /// Opens that run at its end.
-    #[doc(hidden)]
     pub fn changed_run_at_end(&self, catalog: &Catalog) -> Option<Session> {
         let link = self.left.what_if.as_deref()?;
         Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))

@@ -17,13 +17,11 @@ const LEAD_US: u64 = 1_000;
 
 impl Session {
     /// Whether a fault stays in this run's story, and gets a **What if** card.
-    #[doc(hidden)]
     pub fn keeps_faults(&self) -> bool {
         self.follows() && self.place.is_in_chapter()
     }
 
     /// Whether `act` is a fault or a repair that stays in this run's story.
-    #[doc(hidden)]
     pub fn keeps(&self, act: &Act) -> bool {
         let needs_free_play =
             matches!(act, Act::Repair | Act::Traffic(_) | Act::ChaosOn | Act::ChaosOff);
@@ -33,7 +31,6 @@ impl Session {
 
     /// Returns the link to open in place of `action`, which edits the chapter's interventions.
     /// Returns `None` if [`Session::update`] does all that is needed.
-    #[doc(hidden)]
     pub fn link_with_fault(&self, catalog: &Catalog, action: &Action) -> Option<Link> {
         let is_at_cursor = match action {
             Action::AddAct(_) | Action::SetClock(..) => true,

@@ -16,7 +16,6 @@ mod update;
 pub use headings::{Heading, Mark, Repaired};
 pub use remarks::Remark;
 pub use rows::{Row, Trend};
-#[doc(hidden)]
 pub use what_if::is_result;
 
 use crate::Session;
@@ -70,13 +69,11 @@ impl WhatIf {
 
 impl Session {
     /// Whether this run has a **What if** card.
-    #[doc(hidden)]
     pub fn has_what_if(&self) -> bool {
         self.is_changed() && self.follows() && self.chapter().is_some_and(|(_, it)| it.has_what_if)
     }
 
     /// Returns the card, which does not depend on the cursor.
-    #[doc(hidden)]
     pub fn what_if(&self) -> Option<WhatIf> {
         let edits = self.place.edits().filter(|_| self.has_what_if())?;
         let story = self.lesson?.story()?;
@@ -102,7 +99,6 @@ impl Session {
 
     /// Returns the text of `part` for a place without the card, such as a film. A result then
     /// keeps its cause.
-    #[doc(hidden)]
     pub fn text_without_card(&self, part: &NarratedPart) -> String {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
         let key = told.and_then(|told| told.rows.first());
@@ -114,7 +110,6 @@ impl Session {
 
     /// Returns the heading and the text of `part`, once the reader has reached it. A part about an
     /// outcome has its result as the heading. Its title only names the subject, for the way there.
-    #[doc(hidden)]
     pub fn heading_and_text<'p>(&self, part: &'p NarratedPart) -> (&'p str, &'p str) {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
         if !told.is_some_and(is_result) {
@@ -124,7 +119,6 @@ impl Session {
     }
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.
-    #[doc(hidden)]
     pub fn reveals(&self, event: u32) -> bool {
         let has_later_part = self.trace.beats.iter().any(|part| part.at > Some(self.cursor));
         let is_told = !(has_later_part || self.has_another_part_here() || self.is_settling());

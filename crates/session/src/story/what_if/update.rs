@@ -8,7 +8,6 @@ use course::catalog::Catalog;
 impl Session {
     /// Like [`Session::update`], but opens the [link with a fault](Session::link_with_fault) in
     /// place of an edit. In free play, a step can also let time pass. It needs the chunk `later`.
-    #[doc(hidden)]
     pub fn update_keeping_chapter(&self, catalog: &Catalog, action: Action) -> Session {
         if let Action::Step(by) = action
             && let Some(next) = self.stepped_live(catalog, by)

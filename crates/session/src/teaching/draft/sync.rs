@@ -63,7 +63,6 @@ impl Drafts {
 
     /// Serializes the drafts to replace `stored`, whose unknown fields they keep. Returns `None` if
     /// `stored` cannot be read, and so must not be overwritten.
-    #[doc(hidden)]
     pub fn to_text_replacing(&self, stored: &str) -> Option<String> {
         let parse = |text: &str| serde_json::from_str(text).ok();
         let known = parse(&Drafts::from_text(stored)?.to_text())?;

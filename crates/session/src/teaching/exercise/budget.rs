@@ -60,7 +60,6 @@ impl Session {
     }
 
     /// Whether the exercise's budget has room for another intervention with this verb.
-    #[doc(hidden)]
     pub fn has_room_for(&self, verb: &str) -> bool {
         self.exercise.as_ref().zip(self.attempt()).is_none_or(|(exercise, attempt)| {
             let mut entries = exercise.may.iter().zip(attempt.spent.each);

@@ -11,7 +11,6 @@ const TOLD_MAX: usize = 3;
 
 impl Session {
     /// Simulates the exercise without the learner's changes, and returns its outcomes.
-    #[doc(hidden)]
     pub fn starting_outcomes(&self) -> Vec<Outcome> {
         let start = self.lesson.zip(self.starting_link());
         start.map(|(lesson, link)| self.outcomes_of(&lesson.run(&link))).unwrap_or_default()
@@ -19,7 +18,6 @@ impl Session {
 
     /// Returns a few outcomes of this run, in order. It prefers those that the `starting` run
     /// lacks, and then the latest requests. A cause is given only once.
-    #[doc(hidden)]
     pub fn attempt_outcomes(&self, starting: &[Outcome]) -> Vec<Outcome> {
         let all = self.outcomes_of(&self.trace);
         let mut chosen: Vec<&Outcome> = Vec::new();

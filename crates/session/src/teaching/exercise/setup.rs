@@ -37,7 +37,6 @@ impl Session {
 
     /// Returns the times that the task of a student's variant names, as in "at 45 s" or "from 3 s
     /// to 4.5 s", in the task's order.
-    #[doc(hidden)]
     pub fn task_times(&self) -> Vec<Time> {
         let variant = self.exercise.iter().filter(|it| student_of(&it.id).is_some());
         let words: Vec<&str> = variant.flat_map(|it| it.task.split_whitespace()).collect();

@@ -31,7 +31,6 @@ impl Session {
     }
 
     /// Whether the learner has interventions left that the task calls for.
-    #[doc(hidden)]
     pub fn needs_further_action(&self) -> bool {
         let Some((exercise, attempt)) = self.exercise.as_ref().zip(self.attempt()) else {
             return false;
@@ -46,7 +45,6 @@ impl Session {
     }
 
     /// Whether the learner has yet to end a pause, or a fault whose repair the task names.
-    #[doc(hidden)]
     pub fn needs_repair(&self) -> bool {
         let task = self.exercise.as_ref().map_or("", |it| it.task.as_str());
         let is_named = |verb: &str| task.split(' ').any(|word| word.eq_ignore_ascii_case(verb));

@@ -10,7 +10,6 @@ const NO_WORK: &str = "No work of yours was found here.";
 
 impl Grader {
     /// Returns, for each student, the sentence that replaces the points in their feedback, if any.
-    #[doc(hidden)]
     pub fn notices(&self, book: &Gradebook, targets: &Targets) -> Vec<Option<&'static str>> {
         let Ok(import) = self.import(book, targets, &|_| String::new()) else {
             return self.notices_without_import(book);

@@ -22,7 +22,6 @@ const SKIPS: [(Skip, &str); 7] = [
 
 impl Gradebook {
     /// Returns a sentence that names every student who has 0 because no work was found.
-    #[doc(hidden)]
     pub fn missing_work_warning(&self) -> Option<String> {
         missing_work_warning(self.students.iter())
     }

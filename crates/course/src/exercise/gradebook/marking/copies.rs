@@ -15,7 +15,6 @@ pub struct Pair<'g> {
 
 impl Grader {
     /// Returns the flagged pairs that involve the answer of `student` to the item with this index.
-    #[doc(hidden)]
     pub fn flagged_pairs(&self, student: &Student, item: usize) -> Vec<Pair<'_>> {
         let entry_in = |line: u32| self.list.hand_ins.iter().position(|it| it.line == line);
         let grade = |at: usize| {

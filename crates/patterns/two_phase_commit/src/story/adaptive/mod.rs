@@ -166,15 +166,6 @@ pub(crate) fn find_note<'m, T>(
     now.notes().find_map(|(who, note)| pick(who, note))
 }
 
-/// Returns the node whose forced write completed in this step, and the records that became durable.
-pub(crate) fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
-    let Some(Event::Forced { node, token }) = &now.step.event else { return None };
-    if now.step.applied.outcome != Outcome::Done {
-        return None;
-    }
-    Some((*node, now.world.node(*node).wal().made_durable_by(*token)?))
-}
-
 /// Returns the name of `tx` inside a sentence.
 pub(crate) fn name(now: &Now, tx: Tx) -> String {
     text::tx_name(now.protocol, now.world, tx)
